@@ -21,6 +21,7 @@ import dev.assay.grader.isolate.SandboxStatus;
 import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.junit.TestMethod;
 import dev.assay.grader.junit.TestMethods;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
@@ -310,7 +311,7 @@ public final class Grader implements AutoCloseable {
                 return new Graded.Trouble("%s was not graded. %s".formatted(manifest.id(), refusal.get()),
                         run(Optional.of(submission), Optional.empty()));
             }
-            Optional<String> missing = manifest.isJUnit() ? missingTest() : Optional.empty();
+            Optional<String> missing = manifest.has(Capability.LINKED_TESTS) ? missingTest() : Optional.empty();
             if (missing.isPresent()) {
                 return new Graded.Trouble(
                         "lab.json lists the test %s, which the lab no longer has; run `assay verify %s` to update it"
@@ -321,7 +322,7 @@ public final class Grader implements AutoCloseable {
         }
 
         private boolean isUnconfined() {
-            return manifest.setup().isStandard() && !examiner.confinesStandardRuntime();
+            return manifest.has(Capability.PRIVATE_FOLDER) && !examiner.confinesStandardRuntime();
         }
 
         /** The test process could not tell such a test from one that the submission breaks. */
@@ -362,7 +363,7 @@ public final class Grader implements AutoCloseable {
             // While the child is at work, we are not.
             Thread.ofPlatform().daemon().name("grader's version").start(Grader.this::version);
             // A JUnit lab has no design rules, and its package may lack the library that checks them.
-            FutureTask<Optional<DesignReview>> review = new FutureTask<>(() -> manifest.isJUnit()
+            FutureTask<Optional<DesignReview>> review = new FutureTask<>(() -> !manifest.has(Capability.CONTRACT)
                     ? Optional.empty()
                     : Optional.of(DesignReview.of(manifest, classes, contract(lab))));
             Thread.ofPlatform().daemon().name("review of the design").start(review);

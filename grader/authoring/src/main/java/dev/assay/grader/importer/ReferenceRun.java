@@ -1,9 +1,11 @@
 package dev.assay.grader.importer;
 
+import dev.assay.exam.protocol.Finished;
 import dev.assay.grader.UserFacingException;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.JUnitSettings;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -62,6 +65,10 @@ record ReferenceRun(
             Function<ExaminationRequest, ExaminationResult> examine) {
         LabManifest lab = built.manifest();
         JUnitSettings settings = lab.junit().orElseThrow();
+        boolean isMetered = lab.has(Capability.METERING);
+        ToLongFunction<Outcome> cost = isMetered
+                ? Outcome::fuelSpent
+                : outcome -> outcome.observations().elapsedNanos();
         Map<String, Long> fuel = new HashMap<>(settings.fuel());
         tests.forEach(test -> fuel.put(test.id(), MAX_FUEL));
         Set<String> withClass = new HashSet<>(settings.runWithClass());
@@ -72,8 +79,7 @@ record ReferenceRun(
         // A test that fails on its own may rely on the tests before it.
         List<Test> dependent = tests.stream()
                 .filter(test -> outcomes.get(test).status() == Outcome.Status.FAILED)
-                .filter(test ->
-                        !outcomes.get(test).message().equals(outcomes.get(test).statement()))
+                .filter(test -> !outcomes.get(test).rule().equals(Finished.UNSUPPORTED))
                 .toList();
         Set<String> retried = Set.copyOf(dependent.stream().map(Test::id).toList());
         run(new Lab(lab.with(settings.with(fuel, retried)), built.folder()), dependent, reference, examine)
@@ -84,7 +90,7 @@ record ReferenceRun(
                     }
                 });
 
-        for (int run = 1; lab.setup().isStandard() && run < STANDARD_RUNS; run++) {
+        for (int run = 1; !isMetered && run < STANDARD_RUNS; run++) {
             List<Test> passing = tests.stream()
                     .filter(test -> outcomes.get(test).hasPassed())
                     .toList();
@@ -93,20 +99,20 @@ record ReferenceRun(
                             test,
                             again,
                             (first, _) -> again.hasPassed()
-                                    ? first.fuelSpent() < again.fuelSpent() ? first : again
+                                    ? cost.applyAsLong(first) < cost.applyAsLong(again) ? first : again
                                     : again.saying("The result varies between runs. " + again.message())));
         }
         Map<Test, Outcome> failures = new LinkedHashMap<>(outcomes);
         failures.values().removeIf(Outcome::hasPassed);
         outcomes.forEach((test, outcome) -> {
             // The standard runtime counts nanoseconds, and its default limit is ample for a test of up to two seconds.
-            boolean isCheap = lab.setup().isStandard() && outcome.fuelSpent() < 2 * DEFAULT_FUEL;
-            long budget = outcome.hasPassed() && !isCheap ? budget(outcome.fuelSpent()) : 0;
+            boolean isCheap = !isMetered && cost.applyAsLong(outcome) < 2 * DEFAULT_FUEL;
+            long budget = outcome.hasPassed() && !isCheap ? budget(cost.applyAsLong(outcome)) : 0;
             fuel.compute(test.id(), (_, _) -> budget > NEGLIGIBLE_FUEL ? budget : null);
         });
         List<String> expensive = tests.stream()
                 .map(Test::id)
-                .filter(id -> fuel.getOrDefault(id, 0L) >= (lab.setup().isStandard() ? 2 : 1) * MAX_FUEL)
+                .filter(id -> fuel.getOrDefault(id, 0L) >= (isMetered ? 1 : 2) * MAX_FUEL)
                 .toList();
         return new ReferenceRun(
                 lab.with(settings.with(fuel, withClass)),

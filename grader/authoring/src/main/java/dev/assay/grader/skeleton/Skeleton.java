@@ -2,6 +2,7 @@ package dev.assay.grader.skeleton;
 
 import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.junit.TestLibraries;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitSetup;
@@ -116,7 +117,7 @@ public final class Skeleton {
         for (Map.Entry<String, String> template : TEMPLATES.entrySet()) {
             files.put(template.getKey(), filled(template.getValue(), manifest, layout));
         }
-        if (manifest.isJUnit()) {
+        if (manifest.has(Capability.IMPORTED_MATERIALS)) {
             TestJar compiled = TestJar.read(installation.labFolders().lab(labId).publicJar());
             files.put("pom.xml", junitPom(
                     JUnitSources.librariesOf(compiled, installation.labFolders().lab(labId), labFolder()),

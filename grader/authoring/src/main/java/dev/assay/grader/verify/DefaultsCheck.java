@@ -5,6 +5,7 @@ import dev.assay.grader.SolutionResult;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.verify.DefaultsSolution.Defaults;
 import dev.assay.grader.verify.SolutionReader.Solutions;
@@ -55,7 +56,10 @@ final class DefaultsCheck {
         List<Compiled.Classes> programs;
         try {
             programs = new ArrayList<>(programs(
-                    stubs, reference, examiner.classPath(), lab.isJUnit() && skeletonScore < LabManifest.MAX_POINTS));
+                    stubs,
+                    reference,
+                    examiner.classPath(),
+                    lab.has(Capability.IMPORTED_MATERIALS) && skeletonScore < LabManifest.MAX_POINTS));
         } catch (IllegalArgumentException e) {
             // The class file API throws this if it cannot find a class that the skeleton uses.
             findings.add("a solution that does nothing could not be derived from the skeleton: " + e.getMessage());
@@ -64,7 +68,7 @@ final class DefaultsCheck {
         List<String> subjects = new ArrayList<>(
                 List.of(DOES_NOTHING + "null", DOES_NOTHING + "an empty value").subList(0, programs.size()));
         int defaultsCount = programs.size();
-        if (lab.isJUnit() && skeletonScore > 0 && !isSame(programs.getFirst(), stubs)) {
+        if (lab.has(Capability.IMPORTED_MATERIALS) && skeletonScore > 0 && !isSame(programs.getFirst(), stubs)) {
             programs.add(stubs);
             subjects.add("the unchanged starter code");
         }
@@ -87,7 +91,7 @@ final class DefaultsCheck {
                     // An unchanged skeleton is compared with its floor elsewhere. JUnit labs have no floor, and in an
                     // exercise on refactoring their starter code passes every test.
                     boolean isExempt = isSame(programs.get(i), stubs)
-                            && (!lab.isJUnit()
+                            && (!lab.has(Capability.IMPORTED_MATERIALS)
                                     || KnownSolution.notPassed(examined.outcomes())
                                             .isEmpty());
                     if (score > lab.skeletonFloor() && !isExempt && reported.add(passed)) {

@@ -1,6 +1,7 @@
 package dev.assay.grader.verify;
 
 import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.verify.VerifyReport.Role;
@@ -79,7 +80,7 @@ final class OutcomeCheck {
     }
 
     private boolean scores(KnownSolution candidate, int score) {
-        if (manifest.isJUnit()) {
+        if (manifest.has(Capability.IMPORTED_MATERIALS)) {
             return true; // the report shows the score; in an exercise on refactoring, the starter code passes every test
         }
         if (lab.overrides().isPresent() && manifest.skeletonFloor() > 0) {

@@ -1,12 +1,12 @@
 package dev.assay.grader.verify;
 
-import dev.assay.exam.protocol.Finished;
 import dev.assay.grader.Parallel;
 import dev.assay.grader.PreparedSolution;
 import dev.assay.grader.SolutionExaminer;
 import dev.assay.grader.SolutionResult;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.verify.SolutionReader.Solutions;
 import dev.assay.grader.verify.VerifyReport.Role;
@@ -122,7 +122,7 @@ final class SolutionCheck {
         }
         switch (examined) {
             case SolutionResult.Unfit unfit -> results.computeIfAbsent(candidate, one -> {
-                if (one.role() == Role.SKELETON && lab.manifest().isJUnit()) {
+                if (one.role() == Role.SKELETON && lab.manifest().has(Capability.IMPORTED_MATERIALS)) {
                     // Starter code may be left incomplete on purpose.
                     findings.advice.add("%s: %s\nIf that is not intended, edit labs/%s/src/starter."
                             .formatted(one.place(), unfit.why(), lab.manifest().id()));
@@ -156,7 +156,7 @@ final class SolutionCheck {
                     killers.computeIfAbsent(candidate.name(), name -> new TreeSet<>(failed)).retainAll(failed);
                     Set<String> late = inWorkload.computeIfAbsent(candidate.name(), name -> new TreeSet<>());
                     for (Outcome one : marked.outcomes()) {
-                        if (one.message().contains(Finished.IN_WORKLOAD) || late.contains(one.unmetNeed())) {
+                        if (one.observations().isInWorkload() || late.contains(one.unmetNeed())) {
                             late.add(one.testId());
                         }
                     }

@@ -8,8 +8,6 @@ import dev.assay.grader.examine.ExaminationProgress;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Examiner;
-import dev.assay.grader.importer.ManifestUpdate;
-import dev.assay.grader.importer.TestList;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.KillMatrix;
 import dev.assay.grader.lab.Lab;
@@ -82,9 +80,7 @@ public final class Verifier {
         Path folder = installation.labFolders().compiled(labId);
         Path file = installation.checkout(labId).resolve("labs").resolve(labId).resolve(Lab.MANIFEST);
         LabManifest head = LabManifest.readHead(file);
-        return head.isJUnit()
-                ? ManifestUpdate.write(installation, new Lab(head, folder), compiler, exam::examine)
-                : ManifestCheck.write(installation, exam, labId);
+        return KindChecks.of(new Lab(head, folder), installation, compiler, exam).writeManifest();
     }
 
     /**
@@ -98,24 +94,13 @@ public final class Verifier {
         LabManifest manifest = lab.manifest();
         Path checkout = installation.checkout(manifest.id());
         VerifyFindings findings = new VerifyFindings();
-        if (manifest.isJUnit() && !TestList.of(lab).isListedIn(lab.stated())) {
-            return VerifyReport.notRun(manifest.id(), manifest.title(), List.of(
-                    "labs/%s/lab.json does not list the tests that the lab has; run `assay verify %s` without --check"
-                            .formatted(manifest.id(), manifest.id())));
-        }
-        Optional<DiscoveredTests> discovery = manifest.isJUnit() ? Optional.empty() : discover(lab, findings);
-        if (discovery.filter(found -> ManifestCheck.listsMissingTest(manifest, found)).isPresent()) {
-            return VerifyReport.notRun(manifest.id(), manifest.title(), findings.problems);
-        }
-        Optional<String> noInterface = ManifestCheck.missingInterface(lab);
-        if (noInterface.isPresent()) {
-            return VerifyReport.notRun(manifest.id(), manifest.title(), List.of(noInterface.get()));
+        KindChecks kind = KindChecks.of(lab, installation, compiler, exam);
+        List<String> obstacles = kind.checkManifest(findings);
+        if (!obstacles.isEmpty()) {
+            return VerifyReport.notRun(manifest.id(), manifest.title(), obstacles);
         }
         Solutions solutions = read(checkout, lab, options, findings);
-        // An imported solution may have forbidden places that no test reaches, such as a main method that reads files.
-        SolutionExaminer lenient = new SolutionExaminer(installation, lab, compiler,
-                request -> exam.examine(options.hasOpenTests() && !manifest.isJUnit() ? opened(request) : request));
-        SolutionExaminer examiner = manifest.isJUnit() ? lenient : lenient.refusingTraps();
+        SolutionExaminer examiner = kind.examiner(options);
         if (options.stressRuns() > 0) {
             List<KnownSolution> chosen = new ArrayList<>(solutions.chosen());
             solutions.reference().filter(_ -> options.isMutants()).ifPresent(sources -> chosen.addAll(
@@ -146,27 +131,14 @@ public final class Verifier {
 
         List<KnownSolution> flawed = solutions.all().stream().filter(one -> one.role() == Role.FLAWED).toList();
         TestCheck tests = new TestCheck(manifest, flawed, findings.problems);
-        Optional<KillMatrix> matrix = Optional.empty();
-        if (options.isMatrix() && !killers.isEmpty()) {
-            matrix = Optional.of(tests.matrix(killers));
+        Optional<KillMatrix> matrix =
+                options.isMatrix() && !killers.isEmpty() ? Optional.of(tests.matrix(killers)) : Optional.empty();
+        if (matrix.isPresent()) {
             tests.falseClaims(killers);
         }
-        // What a test is good for shows only against all flawed solutions. And which tests a lab has is its author's
-        // business, not that of an instructor who switches some off.
-        if (manifest.isJUnit() && options.only().isEmpty() && isProven(results)) {
-            solutions.reference().flatMap(sources -> EqualsCheck.advice(lab, sources, examiner))
-                    .ifPresent(findings.advice::add);
-        } else if (!manifest.isJUnit() && options.seedFactor() == 1 && options.only().isEmpty()
-                && lab.overrides().isEmpty()) {
-            // Assay's own labs must justify every test. The author of a pack chooses that standard with --strict.
-            (installation.packOf(manifest.id()).isPresent() ? findings.advice : findings.problems)
-                    .addAll(tests.idleTests(discovery.map(DiscoveredTests::keeps).orElse(Map.of()),
-                            matrix.map(_ -> tests.matrix(check.targetedKillers()))));
-        }
-        if (!manifest.isJUnit() && options.seedFactor() == 1
-                && (options.only().isEmpty() || options.only().contains(Role.SKELETON.word()))) {
-            findings.advice.addAll(UntestedClasses.find(lab, solutions, examiner, options.atOnce()));
-        }
+        kind.reviewTests(
+                new KindChecks.Review(solutions, examiner, isProven(results), options, findings),
+                reasonsToKeep -> tests.idleTests(reasonsToKeep, matrix.map(_ -> tests.matrix(check.targetedKillers()))));
         Optional<VerifyReport.MutantCounts> mutants = options.isMutants() && isProven(results)
                 ? solutions.reference().map(sources -> new MutantCheck(lab, checkout, options.onlyMutants(), findings)
                         .check(sources, examiner, reference, progress))
@@ -175,23 +147,6 @@ public final class Verifier {
                 manifest.id(), manifest.title(), results, matrix, mutants, findings.uncaught, findings.problems,
                 findings.troubles, (System.nanoTime() - begin) / 1_000_000, Optional.empty(), findings.advice,
                 findings.warnings);
-    }
-
-    /** The request as {@code check} makes it in a project with open tests, which has no reference solution. */
-    private static ExaminationRequest opened(ExaminationRequest request) {
-        LabManifest opened = request.lab().manifest().withTests(request.tests()).opening(request.tests());
-        return request.withReference(new TreeMap<>()).withTests(opened.tests());
-    }
-
-    private Optional<DiscoveredTests> discover(Lab lab, VerifyFindings findings) {
-        try {
-            DiscoveredTests discovery = exam.discover(lab);
-            findings.problems.addAll(ManifestCheck.differences(lab.stated(), discovery));
-            return Optional.of(discovery);
-        } catch (DiscoveryFailed e) {
-            findings.troubles.add("the tests of the lab cannot be listed: " + e.getMessage());
-            return Optional.empty();
-        }
     }
 
     private static Solutions read(Path checkout, Lab lab, VerifyOptions options, VerifyFindings findings) {

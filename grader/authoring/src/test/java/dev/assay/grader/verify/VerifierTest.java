@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.assay.exam.protocol.Finished;
+import dev.assay.exam.protocol.Observations;
 import dev.assay.grader.StressSearch;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.compile.TinyLab;
@@ -162,10 +162,11 @@ class VerifierTest {
                     || test.isHidden() && !paper.reference().isEmpty()
                             && classes.contains("fails beside the reference " + test.id())
                     || classes.contains("fails under %d %s".formatted(paper.rootSeed(), test.id()));
-            String where = classes.contains("fails " + test.id() + " under stress") ? Finished.IN_WORKLOAD : "";
+            boolean isInWorkload = fails && classes.contains("fails " + test.id() + " under stress");
             outcomes.add(unmet.map(need -> Outcome.skipped(test.id(), need)).orElseGet(() -> new Outcome(
                     test.id(), fails ? Outcome.Status.FAILED : Outcome.Status.PASSED, fails ? "M1" : "",
-                    fails ? "It broke." + where : "", "", 0, fails ? 7 : -1, 1, 1, "", Optional.empty(), statement, "")));
+                    fails ? "It broke." : "", "", 0, fails ? 7 : -1, 1, 1, "", Optional.empty(), statement, "",
+                    Observations.NONE.inWorkload(isInWorkload))));
         }
         // An instrumented solution reports that each test reaches all of its blocks.
         String blocks = IntStream.range(0, 100).mapToObj(block -> "@@" + block).collect(Collectors.joining("\n"));

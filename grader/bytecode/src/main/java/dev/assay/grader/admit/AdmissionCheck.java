@@ -95,7 +95,7 @@ public final class AdmissionCheck {
      * @throws UncheckedIOException if a jar cannot be read
      */
     public AdmissionCheck(List<Path> contract, Path runtime, String entry) {
-        this(contract, AllowList.standard(), Replacements.standard(), perProcess(contract, runtime, entry));
+        this(contract, AllowList.forContractLabs(), Replacements.forContractLabs(), perProcess(contract, runtime, entry));
     }
 
     private AdmissionCheck(List<Path> contract, AllowList allowed, Replacements replacements, Rewriting rewriting) {

@@ -53,14 +53,14 @@ final class AllowList {
         }
     }
 
-    /** The list that comes with the grader. */
-    static AllowList standard() {
+    /** What labs with a contract allow. Every other list adds to it. */
+    static AllowList forContractLabs() {
         return new AllowList(AdmissionTexts.lines(RESOURCE));
     }
 
-    /** The standard list and what JUnit labs allow besides. Its topics are only those additions. */
+    /** That list and what JUnit labs allow besides. Its topics are only those additions. */
     static AllowList forJUnitLabs() {
-        return standard().and("allow-list-junit.txt");
+        return forContractLabs().and("allow-list-junit.txt");
     }
 
     /** The list of a JUnit lab in one runtime. */

@@ -17,7 +17,7 @@ public final class AllowedPage {
 
     /** The page, in Markdown, as the two tables of this package state it. */
     public static String markdown() {
-        return markdown(AllowList.standard(), Replacements.standard());
+        return markdown(AllowList.forContractLabs(), Replacements.forContractLabs());
     }
 
     static String markdown(AllowList allowed, Replacements refused) {
@@ -62,7 +62,7 @@ public final class AllowedPage {
 
     /** The page for one JUnit lab. A topic of a later allow-list replaces the earlier topic of the same title. */
     public static String markdown(JUnitRuntime runtime) {
-        List<AllowList> lists = new ArrayList<>(List.of(AllowList.standard(), AllowList.forJUnitLabs()));
+        List<AllowList> lists = new ArrayList<>(List.of(AllowList.forContractLabs(), AllowList.forJUnitLabs()));
         lists.addAll(switch (runtime) {
             case DETERMINISTIC -> List.of();
             case THREADS -> List.of(threads());

@@ -5,6 +5,7 @@ import dev.assay.grader.intake.SourceOutline;
 import dev.assay.grader.junit.ClassReferences;
 import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.junit.TestLibraries;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.Lab;
 import java.lang.classfile.ClassFile;
@@ -44,7 +45,7 @@ final class CourseCode {
         return has(name)
                 && setup.allows(name)
                 && !TestLibraries.FRAMEWORK_CLASS.matcher(name).matches()
-                && (setup.isStandard() || bundled.classFile(name) == null);
+                && (setup.has(Capability.UNMODIFIED_LIBRARIES) || bundled.classFile(name) == null);
     }
 
     /** The allowed classes that a submission names, and their supertypes. */
@@ -65,7 +66,7 @@ final class CourseCode {
 
     /** The library classes that have to be rewritten with some classes. The standard runtime loads them as they are. */
     Map<String, byte[]> rewrittenWith(Collection<byte[]> classes) {
-        return setup.isStandard()
+        return setup.has(Capability.UNMODIFIED_LIBRARIES)
                 ? Map.of()
                 : ClassReferences.closure(
                         named(classes),

@@ -8,6 +8,7 @@ import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.junit.ClassReferences;
 import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.junit.TestLibraries;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.JUnitSetup;
@@ -59,7 +60,7 @@ public final class JUnitLinker {
         this.setup = lab.manifest().setup();
         this.tests = open.with(hidden);
         this.publicResources = open.resources().keySet();
-        this.libraries = new TestLibraries(installation, setup.isStandard() ? own : List.of());
+        this.libraries = new TestLibraries(installation, setup.has(Capability.UNMODIFIED_LIBRARIES) ? own : List.of());
         this.classPath = Stream.concat(libraries.classPath().stream(), own.stream())
                 .distinct()
                 .toList();
@@ -67,12 +68,12 @@ public final class JUnitLinker {
         this.compiler = compiler;
         this.allowed = AllowList.of(setup.runtime());
         try {
-            this.metering = setup.isStandard()
+            this.metering = !setup.has(Capability.METERING)
                     ? new StandardRewriting(libraries::classFile)
                     : new JUnitMetering(
                             ClassPath.of(List.of(installation.simulatorJar())),
                             libraries::classFile,
-                            setup.hasThreads());
+                            setup.has(Capability.SIMULATED_THREADS));
         } catch (IOException e) {
             throw new UncheckedIOException("the simulator's jar cannot be read; rebuild Assay", e);
         }
@@ -151,7 +152,7 @@ public final class JUnitLinker {
 
             @Override
             public boolean trustsGivenCode() {
-                return setup.isStandard();
+                return setup.has(Capability.UNMODIFIED_LIBRARIES);
             }
 
             @Override
@@ -170,7 +171,7 @@ public final class JUnitLinker {
                 entries.putAll(link(submission, fitted, fitted.keySet(), ExaminationOrder.TEST_CLASS));
                 tests.resources()
                         .forEach((path, bytes) -> entries.put(
-                                (setup.isStandard() && !publicResources.contains(path)
+                                (setup.has(Capability.PRIVATE_FOLDER) && !publicResources.contains(path)
                                                 ? ExaminationOrder.HIDDEN_RESOURCE
                                                 : ExaminationOrder.RESOURCE)
                                         + path,
@@ -238,7 +239,7 @@ public final class JUnitLinker {
                                 && !tests.sources().containsKey(tests.sourceOf(name)));
                 trapped.put(
                         name,
-                        isOfLibrary && setup.isStandard()
+                        isOfLibrary && setup.has(Capability.UNMODIFIED_LIBRARIES)
                                 ? allTests.get(name)
                                 : TestTraps.write(name, linkage, isOfLibrary));
                 unlisted.addAll(ClassReferences.of(trapped.get(name)));

@@ -40,13 +40,13 @@ final class Replacements {
     record Entry(String what, Advice advice) {}
 
     /** The table that comes with the grader. */
-    static Replacements standard() {
+    static Replacements forContractLabs() {
         return new Replacements(AdmissionTexts.lines(RESOURCE));
     }
 
     /** The same table with advice that fits JUnit labs. */
     static Replacements forJUnitLabs() {
-        Replacements table = standard();
+        Replacements table = forContractLabs();
         Replacements changes = new Replacements(AdmissionTexts.lines("refused-junit.txt"));
         table.exact.putAll(changes.exact);
         table.prefixes.putAll(changes.prefixes);

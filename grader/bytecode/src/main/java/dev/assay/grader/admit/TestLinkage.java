@@ -36,8 +36,6 @@ import java.util.stream.Stream;
  * All names are internal names.
  */
 final class TestLinkage {
-    static final String IS_MISSING = ", which your submission does not have.";
-
     private final Map<String, byte[]> submission;
     private final Map<String, byte[]> tests;
     private final TestLibraries libraries;
@@ -53,7 +51,19 @@ final class TestLinkage {
      * @param reason a message for the student, which depends on none of the test's values
      * @param isRepairable whether the test might compile against this submission all the same
      */
-    record Obstacle(String reason, boolean isRepairable) {}
+    record Obstacle(Cause cause, String reason, boolean isRepairable) {
+        /** An obstacle in the submission's declarations. */
+        Obstacle(String reason, boolean isRepairable) {
+            this(Cause.MISMATCH, reason, isRepairable);
+        }
+    }
+
+    /** The kinds of obstacles. */
+    enum Cause {
+        MISSING_CLASS,
+        MISMATCH,
+        UNSUPPORTED_BY_RUNTIME
+    }
 
     /** An obstacle and the line of the test's source in which it is. */
     record Place(int line, Obstacle obstacle) {}
@@ -217,7 +227,9 @@ final class TestLinkage {
                     .map(own -> " You have %s; check its package and spelling.".formatted(shown(own)))
                     .orElse("");
             return Optional.of(new Obstacle(
-                    "The tests expect the class " + shown(name) + IS_MISSING + found,
+                    Cause.MISSING_CLASS,
+                    "The tests expect the class %s, which your submission does not have.%s"
+                            .formatted(shown(name), found),
                     !name.equals(outermost) && submission.containsKey(outermost)));
         }
         if (!tests.containsKey(name)) {
@@ -304,7 +316,7 @@ final class TestLinkage {
                         .filter(owner -> !submission.containsKey(owner) && !tests.containsKey(owner))
                         .flatMap(owner -> unsupported.reason(
                                 owner, member.name(), MethodTypeDesc.ofDescriptor(member.descriptor())))
-                        .map(reason -> new Obstacle(reason, false)));
+                        .map(reason -> new Obstacle(Cause.UNSUPPORTED_BY_RUNTIME, reason, false)));
     }
 
     private List<Declared> namesakes(Member member) {

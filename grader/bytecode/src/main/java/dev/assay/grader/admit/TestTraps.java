@@ -83,12 +83,13 @@ record TestTraps(String testClass, TestLinkage linkage, boolean isOfLibrary) {
             when !handler.catchType().map(this::isUsable).orElse(true) -> {}
             default ->
                 linkage.obstacle(testClass, element)
-                        .ifPresentOrElse(obstacle -> trap(code, obstacle.reason()), () -> code.with(element));
+                        .ifPresentOrElse(obstacle -> trap(code, obstacle), () -> code.with(element));
         }
     }
 
-    private void trap(CodeBuilder code, String reason) {
-        if (isOfLibrary && reason.contains(TestLinkage.IS_MISSING)) {
+    private void trap(CodeBuilder code, TestLinkage.Obstacle obstacle) {
+        String reason = obstacle.reason();
+        if (isOfLibrary && obstacle.cause() == TestLinkage.Cause.MISSING_CLASS) {
             // A library may catch this error to do without an optional dependency.
             ClassDesc error = ClassDesc.of("java.lang.NoClassDefFoundError");
             code.new_(error)
@@ -99,7 +100,8 @@ record TestTraps(String testClass, TestLinkage linkage, boolean isOfLibrary) {
                             ConstantDescs.INIT_NAME,
                             MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_String));
         } else {
-            code.loadConstant(reason).invokestatic(RUNNING_TEST, "stop", STOP);
+            boolean isUnsupported = obstacle.cause() == TestLinkage.Cause.UNSUPPORTED_BY_RUNTIME;
+            code.loadConstant(reason).invokestatic(RUNNING_TEST, isUnsupported ? "unsupported" : "stop", STOP);
         }
         code.athrow();
     }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever the list admits is there when student code has been rewritten. */
 class AdmittedMembersTest {
-    private final AllowList allowed = AllowList.standard();
+    private final AllowList allowed = AllowList.forContractLabs();
     private int seen;
 
     @Test

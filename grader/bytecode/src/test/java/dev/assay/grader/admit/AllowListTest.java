@@ -20,7 +20,7 @@ class AllowListTest {
     @Test
     void every_name_on_the_list_is_a_class_of_the_jdk_and_every_member_is_one_of_it() throws Exception {
         List<String> wrong = new ArrayList<>();
-        for (var named : AllowList.standard().namedMembers().entrySet()) {
+        for (var named : AllowList.forContractLabs().namedMembers().entrySet()) {
             Class<?> type = Class.forName(named.getKey(), false, ClassLoader.getPlatformClassLoader());
             Set<String> members = Stream.of(
                             Arrays.stream(type.getDeclaredMethods()).map(method -> method.getName()),
@@ -47,7 +47,7 @@ class AllowListTest {
         "java.util.concurrent.Executor", "java.util.WeakHashMap", "java.lang.ThreadLocal", "sun.misc.Unsafe"
     })
     void classes_that_lead_out_are_not_on_it(String name) {
-        assertFalse(AllowList.standard().admits(name));
+        assertFalse(AllowList.forContractLabs().admits(name));
     }
 
     @ParameterizedTest
@@ -70,7 +70,7 @@ class AllowListTest {
         "java.io.PrintStream#<init>"
     })
     void members_that_lead_out_are_not_on_it(String member) {
-        assertFalse(AllowList.standard().admits(
+        assertFalse(AllowList.forContractLabs().admits(
                 member.substring(0, member.indexOf('#')), member.substring(member.indexOf('#') + 1)));
     }
 
@@ -89,7 +89,7 @@ class AllowListTest {
 
     @Test
     void every_line_has_a_reason_and_every_topic_words() {
-        AllowList list = AllowList.standard();
+        AllowList list = AllowList.forContractLabs();
         assertTrue(list.version() >= 2);
         for (AllowList.Topic topic : list.topics()) {
             assertFalse(
@@ -116,7 +116,7 @@ class AllowListTest {
 
     @Test
     void what_is_refused_has_the_most_exact_replacement() {
-        Replacements table = Replacements.standard();
+        Replacements table = Replacements.forContractLabs();
         assertEquals("{clock}", table.insteadOf("java.lang.System", "nanoTime").instead());
         assertTrue(table.insteadOf("java.lang.System", "console").instead().startsWith("System.out"));
         assertTrue(table.insteadOf("java.lang.Thread$Builder").instead().startsWith("a direct method call"));
@@ -138,8 +138,8 @@ class AllowListTest {
     @Test
     void nothing_that_has_a_replacement_is_admitted() {
         // Would be advice against something that one may use.
-        AllowList list = AllowList.standard();
-        List<String> wrong = Replacements.standard().topics().stream()
+        AllowList list = AllowList.forContractLabs();
+        List<String> wrong = Replacements.forContractLabs().topics().stream()
                 .flatMap(topic -> topic.entries().stream())
                 .map(Replacements.Entry::what)
                 .filter(what -> what.contains("#") && !what.endsWith("*"))
@@ -151,9 +151,9 @@ class AllowListTest {
 
     @Test
     void what_is_taken_out_of_a_class_has_a_replacement_of_its_own() {
-        Replacements table = Replacements.standard();
+        Replacements table = Replacements.forContractLabs();
         List<String> silent = new ArrayList<>();
-        for (AllowList.Topic topic : AllowList.standard().topics()) {
+        for (AllowList.Topic topic : AllowList.forContractLabs().topics()) {
             for (AllowList.Entry entry : topic.entries()) {
                 entry.members().stream()
                         .filter(member -> member.startsWith("!"))
@@ -170,7 +170,7 @@ class AllowListTest {
     @Test
     void every_line_of_the_replacements_names_something_that_is_there() {
         List<String> wrong = new ArrayList<>();
-        for (Replacements.Topic topic : Replacements.standard().topics()) {
+        for (Replacements.Topic topic : Replacements.forContractLabs().topics()) {
             for (Replacements.Entry entry : topic.entries()) {
                 String name = entry.what().contains("#")
                         ? entry.what().substring(0, entry.what().indexOf('#')) : entry.what();

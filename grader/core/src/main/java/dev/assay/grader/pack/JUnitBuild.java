@@ -8,6 +8,7 @@ import dev.assay.grader.intake.SourceOutline;
 import dev.assay.grader.junit.ClassReferences;
 import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.junit.TestLibraries;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
@@ -86,7 +87,7 @@ public record JUnitBuild(
             String list =
                     bundled.listFor(open.with(hidden).with(forAll).classes().values());
             String needed = neededClasses(open.with(hidden), reference);
-            if (sources.setup().isStandard()) {
+            if (sources.setup().has(Capability.UNMODIFIED_LIBRARIES)) {
                 TestJar linked = linkedTo(reference, merged, libraries, bundled);
                 forOpen = without(forOpen, merged.keySet()).with(linked);
                 forAll = without(forAll, merged.keySet()).with(linked);
@@ -158,7 +159,7 @@ public record JUnitBuild(
                 .filter(name -> !reference.containsKey(name))
                 .map(name -> name.replace('.', '/'))
                 .collect(Collectors.toSet())));
-        if (sources.setup().isStandard()) {
+        if (sources.setup().has(Capability.UNMODIFIED_LIBRARIES)) {
             sources.libraries().stream().filter(JUnitSources::isDependency).forEach(whole::add);
             libraries.providing(forPublicTests.classes().keySet()).stream()
                     .filter(libraries::isPublished)

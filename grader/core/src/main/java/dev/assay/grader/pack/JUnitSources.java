@@ -4,6 +4,7 @@ import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SourceOutline;
 import dev.assay.grader.junit.TestJar;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.Lab;
@@ -84,7 +85,10 @@ public record JUnitSources(
     public JUnitSources with(List<Path> otherLibraries, JUnitSetup other) {
         UnaryOperator<Tests> fitted = tests -> {
             SortedMap<String, byte[]> resources = new TreeMap<>(tests.resources());
-            resources.keySet().removeIf(path -> !other.isStandard() && path.startsWith(ExaminationOrder.WORKING_FILE));
+            resources
+                    .keySet()
+                    .removeIf(path ->
+                            !other.has(Capability.PRIVATE_FOLDER) && path.startsWith(ExaminationOrder.WORKING_FILE));
             return new Tests(tests.sources(), resources);
         };
         return new JUnitSources(

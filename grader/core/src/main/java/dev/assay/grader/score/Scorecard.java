@@ -1,6 +1,7 @@
 package dev.assay.grader.score;
 
 import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.JUnitRuntime;
 import java.util.List;
 import java.util.Locale;
@@ -90,12 +91,17 @@ public record Scorecard(
 
         /** Whether the same submission can get another result, because it ran with real threads, time and randomness. */
         public boolean canVary() {
-            return runtime.equals(Optional.of(JUnitRuntime.STANDARD.word()));
+            return !has(Capability.METERING);
+        }
+
+        /** Whether labs of this one's kind and runtime have a capability. */
+        public boolean has(Capability capability) {
+            return capability.isOf(runtime.map(word -> JUnitRuntime.valueOf(word.toUpperCase(Locale.ROOT))));
         }
 
         /** The label of a broken rule in reports. JUnit labs have no API of Assay's that code could misuse. */
         public String label(String rule) {
-            return runtime.isPresent() && rule.equals("API") ? "error" : rule;
+            return !has(Capability.CONTRACT) && rule.equals("API") ? "error" : rule;
         }
 
         /** A lab that is not a JUnit lab, and therefore names no runtime. */

@@ -1,11 +1,11 @@
 package dev.assay.grader.score;
 
-import dev.assay.exam.protocol.Finished;
 import dev.assay.grader.admit.Refusal;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.intake.Diagnostic;
 import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.score.Scorecard.PartScore;
@@ -70,8 +70,8 @@ public final class Scorer {
                         .orElseGet(() -> ungraded(test)))
                 .toList();
         Stream<Diagnostic> races = outcomes.outcomes().stream()
-                .filter(outcome -> outcome.hasPassed() && !outcome.statement().isEmpty())
-                .map(outcome -> Diagnostic.warning("", "Your code has a data race, which costs no points in this lab. " + outcome.statement()))
+                .flatMap(outcome -> outcome.observations().toleratedRace().stream())
+                .map(race -> Diagnostic.warning("", "Your code has a data race, which costs no points in this lab. " + race))
                 .limit(1);
         List<Outcome> ofPublicTests = lab.tests().stream()
                 .filter(test -> !isHidden(test))
@@ -192,7 +192,7 @@ public final class Scorer {
                 statusOf(outcome.status()),
                 hasPassed ? test.points() : 0,
                 test.points(),
-                (lab.setup().hasThreads() ? lab.setup().threads().schedules() : test.schedules()) * seedFactor,
+                (lab.has(Capability.SIMULATED_THREADS) ? lab.setup().threads().schedules() : test.schedules()) * seedFactor,
                 outcome.schedule() < 0 ? OptionalInt.empty() : OptionalInt.of(outcome.schedule()),
                 present(outcome.rule()),
                 outcome.status() == Outcome.Status.SKIPPED
@@ -221,7 +221,7 @@ public final class Scorer {
 
     /** Any test can meet a crash or a deadlock, and a stress workload has another subject than the test that runs it. */
     private boolean isWhatTheTestChecks(Outcome outcome) {
-        return lab.isJUnit() || !(INCIDENTAL_RULES.contains(outcome.rule()) || outcome.message().contains(Finished.IN_WORKLOAD));
+        return !lab.has(Capability.SIMULATED_SERVERS) || !(INCIDENTAL_RULES.contains(outcome.rule()) || outcome.observations().isInWorkload());
     }
 
     /**

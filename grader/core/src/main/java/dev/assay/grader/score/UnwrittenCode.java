@@ -19,7 +19,7 @@ public record UnwrittenCode(List<Stub> stubs, boolean isInHandoutOrder) {
 
     /** The first stub that a failed test has reached, preferring one that throws. */
     Optional<Stub> reachedBy(Outcome outcome) {
-        return outcome.stubs().stream()
+        return outcome.observations().stubs().stream()
                 .flatMap(id -> stubs.stream().filter(stub -> stub.id().equals(id)))
                 .min(Comparator.comparing(stub -> !stub.stopsTests()));
     }

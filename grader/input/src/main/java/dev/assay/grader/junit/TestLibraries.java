@@ -1,5 +1,6 @@
 package dev.assay.grader.junit;
 
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
@@ -112,7 +113,7 @@ public final class TestLibraries {
      * @throws InvalidLab if the installation lacks one of them
      */
     public static List<Path> neededBy(Lab lab, Installation installation) {
-        if (!lab.manifest().isJUnit()) {
+        if (!lab.manifest().has(Capability.LINKED_TESTS)) {
             return List.of();
         }
         byte[] list = TestJar.read(lab.contractJar()).resources().getOrDefault(LIST, new byte[0]);

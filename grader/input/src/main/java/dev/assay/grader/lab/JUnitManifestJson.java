@@ -162,7 +162,7 @@ final class JUnitManifestJson {
         }
         addUnlessEmpty(json, "supplied", setup.supplied());
         addUnlessEmpty(json, "libraryClasses", setup.libraryClasses());
-        if (setup.hasThreads()) {
+        if (setup.has(Capability.SIMULATED_THREADS)) {
             json.addProperty("schedules", setup.threads().schedules());
             json.addProperty("racesAreAdvice", setup.threads().racesAreAdvice());
             addUnlessEmpty(json, "racyTests", setup.threads().racyTests());

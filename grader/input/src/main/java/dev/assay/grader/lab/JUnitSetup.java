@@ -1,6 +1,7 @@
 package dev.assay.grader.lab;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * How a JUnit lab's code is compiled and run.
@@ -33,6 +34,11 @@ public record JUnitSetup(
 
     public JUnitSetup in(JUnitRuntime other) {
         return new JUnitSetup(other, release, supplied, libraryClasses, threads);
+    }
+
+    /** Whether JUnit labs in this runtime have a capability. */
+    public boolean has(Capability capability) {
+        return capability.isOf(Optional.of(runtime));
     }
 
     /** Whether threads are simulated. */

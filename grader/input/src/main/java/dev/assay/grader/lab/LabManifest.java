@@ -99,6 +99,11 @@ public record LabManifest(
         return junit.isPresent();
     }
 
+    /** Whether labs of this one's kind and runtime have a capability. */
+    public boolean has(Capability capability) {
+        return capability.isOf(junit.map(settings -> settings.setup().runtime()));
+    }
+
     /** How a JUnit lab is compiled and run; the default for other labs. */
     public JUnitSetup setup() {
         return junit.map(JUnitSettings::setup).orElse(JUnitSetup.DEFAULT);
@@ -370,7 +375,7 @@ public record LabManifest(
 
     /** This manifest with its stress tests in place of all others. There are no points in it. */
     public LabManifest withStressTests() {
-        if (setup().hasThreads()) {
+        if (has(Capability.SIMULATED_THREADS)) {
             LabManifest open = withPublicTests();
             return new LabManifest(
                     id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest,
@@ -408,7 +413,7 @@ public record LabManifest(
      */
     public LabManifest forStudents() {
         List<Test> told = tests.stream()
-                .map(test -> test.isHidden() ? test.forStudents((isJUnit() ? "" : contract + ".") + "NotHere#hidden") : test)
+                .map(test -> test.isHidden() ? test.forStudents((has(Capability.CONTRACT) ? contract + "." : "") + "NotHere#hidden") : test)
                 .toList();
         return new LabManifest(
                 id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts, told,

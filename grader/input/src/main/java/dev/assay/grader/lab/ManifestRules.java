@@ -62,7 +62,7 @@ final class ManifestRules {
             }
         }
         int sum = lab.parts().stream().mapToInt(LabManifest.Part::points).sum();
-        if (lab.isJUnit() && lab.tests().stream().allMatch(test -> test.points() == 0)) {
+        if (lab.has(Capability.PUBLIC_POINTS) && lab.tests().stream().allMatch(test -> test.points() == 0)) {
             say("no test has points; give points to at least one");
         } else if (sum != LabManifest.MAX_POINTS) {
             say("the parts add up to %s points; they must add up to %s", whole(sum), whole(LabManifest.MAX_POINTS));
@@ -111,12 +111,12 @@ final class ManifestRules {
             if (test.title().isBlank()) {
                 say("test \"%s\" has no title; add one that says what it checks", test.id());
             }
-            if (test.visibility() == LabManifest.Visibility.PUBLIC && test.points() != 0 && !lab.isJUnit()) {
+            if (test.visibility() == LabManifest.Visibility.PUBLIC && test.points() != 0 && !lab.has(Capability.PUBLIC_POINTS)) {
                 say("test \"%s\" is public and has %s points; only hidden tests can have points, so set"
                         + " them to 0", test.id(),
                         whole(test.points()));
             }
-            if (!(lab.isJUnit() ? JUNIT_METHOD : METHOD).matcher(test.method()).matches()) {
+            if (!(lab.has(Capability.LINKED_TESTS) ? JUNIT_METHOD : METHOD).matcher(test.method()).matches()) {
                 say("test \"%s\" has method \"%s\"; it must look like \"dev.assay.labs.raft.hidden.OneServer#a2\"",
                         test.id(), test.method());
             }

@@ -1,6 +1,7 @@
 package dev.assay.grader.publish;
 
 import dev.assay.grader.junit.TestLibraries;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
@@ -47,9 +48,9 @@ public record ProgramFiles(Bundle bundle, String prefix) {
     /** The same for a place that only ever has folders and zips, and takes no large program. */
     public void addJarsForFolders(Installation installation, Lab lab) throws IOException {
         // A JUnit lab has no design rules and rarely property tests, and its own test libraries need the room.
-        String unused = lab.manifest().isJUnit() && TestLibraries.needsJqwik(lab) ? "archunit-.*" : "(archunit|jqwik)-.*";
+        String unused = lab.manifest().has(Capability.LINKED_TESTS) && TestLibraries.needsJqwik(lab) ? "archunit-.*" : "(archunit|jqwik)-.*";
         Predicate<Path> isNeeded =
-                jar -> !lab.manifest().isJUnit() || !jar.getFileName().toString().matches(unused);
+                jar -> lab.manifest().has(Capability.CONTRACT) || !jar.getFileName().toString().matches(unused);
         addJars(named(installation, GRADES).stream().filter(isNeeded).toList(),
                 installation.childJars().stream().filter(isNeeded).toList());
     }

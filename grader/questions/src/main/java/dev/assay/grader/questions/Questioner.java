@@ -14,6 +14,7 @@ import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.Lab;
@@ -57,7 +58,7 @@ public final class Questioner implements AutoCloseable {
         this.compiler = new Compiler(caches);
         compiler.getReady();
         this.examiner = Examiner.on(program, caches, announce);
-        if (lab.manifest().setup().isStandard() && !examiner.confinesStandardRuntime()) {
+        if (lab.manifest().has(Capability.PRIVATE_FOLDER) && !examiner.confinesStandardRuntime()) {
             throw new UserFacingException(JUnitRuntime.NEEDS_SANDBOX, null);
         }
         this.solutions = new SolutionExaminer(

@@ -1,10 +1,10 @@
 package dev.assay.grader.report;
 
 import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
-import java.util.List;
 import java.util.Optional;
 
 /** What to do after a grade or a check. */
@@ -35,7 +35,7 @@ public final class Advice {
     /** How to find the cause of a failure that a student cannot run. */
     static String forHidden(Scorecard card, TestScore test) {
         return ("%s is a hidden test, so `./assay check` does not run it. To reproduce the failure,"
-                        + (card.lab().runtime().isEmpty() ? " run `./assay stress` if your project has it, or" : "")
+                        + (card.lab().has(Capability.SIMULATED_SERVERS) ? " run `./assay stress` if your project has it, or" : "")
                         + " write a test for this situation"
                         + " (docs/how-to/writing-tests.md).")
                 .formatted(id(test));

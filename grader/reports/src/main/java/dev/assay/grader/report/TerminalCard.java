@@ -1,6 +1,7 @@
 package dev.assay.grader.report;
 
 import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.score.Points;
 import dev.assay.grader.score.Scorecard;
@@ -269,7 +270,7 @@ public final class TerminalCard {
         test.trace().ifPresent(trace -> line(" ".repeat(INDENT)
                 + paint(Colour.CYAN, Cells.padEnd(test.isHidden() ? "steps" : "rerun", LABEL))
                 + safe(test.isHidden() ? style.stepsOf(trace) : style.replayOf(trace))));
-        if (test.trace().isEmpty() && !test.isHidden() && card.lab().runtime().isEmpty()) {
+        if (test.trace().isEmpty() && !test.isHidden() && card.lab().has(Capability.SIMULATED_SERVERS)) {
             indented("trace", test.status() == TestStatus.SPENT
                     ? "none, because a run that exceeds a budget is not recorded"
                     : "none, because this run simulates no processes or is too long to record", Colour.DIM);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.exam.protocol.Observations;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.SampleLab;
@@ -32,7 +33,20 @@ class NotStartedTest {
     private static Outcome failed(String id, String message, Stub... stubs) {
         List<String> ids = List.of(stubs).stream().map(Stub::id).toList();
         return new Outcome(
-                id, Outcome.Status.FAILED, "API", message, "", 0, 0, 1, 5, "", Optional.empty(), "", "", ids);
+                id,
+                Outcome.Status.FAILED,
+                "API",
+                message,
+                "",
+                0,
+                0,
+                1,
+                5,
+                "",
+                Optional.empty(),
+                "",
+                "",
+                Observations.NONE.reaching(ids));
     }
 
     private static Scorecard card(Outcome... outcomes) {

@@ -6,6 +6,7 @@ import dev.assay.grader.aot.JvmStart;
 import dev.assay.grader.isolate.SandboxStatus;
 import dev.assay.grader.isolate.WriteConfinement;
 import dev.assay.grader.junit.TestLibraries;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.weave.Library;
@@ -59,7 +60,7 @@ final class ChildFactory implements ChildProcess.Source {
     @Override
     public ChildProcess start(Lab lab, boolean isPlain) throws IOException {
         CacheUse cache = isPlain ? CacheUse.none("second attempt") : cacheUse(lab);
-        return lab.manifest().setup().isStandard()
+        return lab.manifest().has(Capability.PRIVATE_FOLDER)
                 ? JvmChildProcess.startWriting(sandbox, confinement(), standard(lab), cache)
                 : JvmChildProcess.start(sandbox, start(lab), cache);
     }
@@ -134,17 +135,17 @@ final class ChildFactory implements ChildProcess.Source {
             return CacheUse.none("-D%s is set".formatted(FLAGS_PROPERTY));
         }
         try {
-            if (sharesCache && !lab.manifest().isJUnit()) {
+            if (lab.manifest().has(Capability.LINKED_TESTS)) {
+                // All JUnit labs share a cache. Student projects share a folder of caches, but not their libraries.
+                boolean hasThreads = lab.manifest().has(Capability.SIMULATED_THREADS);
+                String name = "%s-%08x".formatted(hasThreads ? "threads" : "junit", installation.home().toString().hashCode());
+                return caches.use(name, start(lab), new JUnitTraining(installation, hasThreads));
+            }
+            if (sharesCache) {
                 // A JVM accepts a cache that was made for the beginning of its class path.
                 JvmStart whole = start(lab);
                 List<Path> shared = whole.classPath().subList(0, installation.childJars().size() + 1);
                 return caches.use("child", new JvmStart(whole.flags(), shared, MAIN), new WarmUpTraining());
-            }
-            if (lab.manifest().isJUnit()) {
-                // All JUnit labs share a cache. Student projects share a folder of caches, but not their libraries.
-                boolean hasThreads = lab.manifest().setup().hasThreads();
-                String name = "%s-%08x".formatted(hasThreads ? "threads" : "junit", installation.home().toString().hashCode());
-                return caches.use(name, start(lab), new JUnitTraining(installation, hasThreads));
             }
             return caches.use("child-" + lab.manifest().id(), start(lab), new ChildTraining(installation, lab));
         } catch (IOException e) {
@@ -161,11 +162,11 @@ final class ChildFactory implements ChildProcess.Source {
     }
 
     private JvmStart start(Lab lab) throws IOException {
-        Library copies = library(lab.manifest().setup().hasThreads());
+        Library copies = library(lab.manifest().has(Capability.SIMULATED_THREADS));
         List<Path> classPath = new ArrayList<>(installation.childJars());
         classPath.add(copies.jar());
         List<String> flags = new ArrayList<>(JvmChildProcess.FLAGS);
-        if (lab.manifest().isJUnit()) {
+        if (lab.manifest().has(Capability.LINKED_TESTS)) {
             // Its tests come with the order, so the lab's jars need not be readable.
             classPath.addAll(installation.testLibraries());
             // JUnit 4 runs a test with a Timeout rule on a thread of its own, which needs a deep stack too.

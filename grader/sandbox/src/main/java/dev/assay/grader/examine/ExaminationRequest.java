@@ -1,8 +1,8 @@
 package dev.assay.grader.examine;
 
 import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.JUnitSettings;
-import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.ThreadOptions;
@@ -63,7 +63,7 @@ public record ExaminationRequest(
 
     /** The same request with a reference solution for the tests that ask for one. */
     public ExaminationRequest withReference(SortedMap<String, byte[]> classes) {
-        if (lab.manifest().isJUnit()) {
+        if (lab.manifest().has(Capability.LINKED_TESTS)) {
             // Its tests never call the reference solution, which would bring a second copy of all data files.
             return this;
         }
@@ -113,7 +113,8 @@ public record ExaminationRequest(
                 test.needs(),
                 junit.map(settings -> settings.fuel().get(test.id())).orElse(0L),
                 junit.filter(settings -> settings.runWithClass().contains(test.id())).isPresent(),
-                junit.map(JUnitSettings::setup).filter(JUnitSetup::hasThreads).map(setup -> threadsOf(test, setup.threads())));
+                junit.map(JUnitSettings::setup).filter(setup -> setup.has(Capability.SIMULATED_THREADS))
+                        .map(setup -> threadsOf(test, setup.threads())));
     }
 
     private static ExaminationOrder.Threads threadsOf(LabManifest.Test test, ThreadOptions options) {

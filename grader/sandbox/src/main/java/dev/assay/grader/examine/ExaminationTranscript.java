@@ -6,6 +6,7 @@ import dev.assay.exam.protocol.Done;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Finished;
 import dev.assay.exam.protocol.Frame;
+import dev.assay.exam.protocol.Observations;
 import dev.assay.exam.protocol.Overrun;
 import dev.assay.exam.protocol.Printed;
 import dev.assay.exam.protocol.Ready;
@@ -172,7 +173,8 @@ final class ExaminationTranscript {
                 || finished.schedule() < -1
                 || finished.schedulesRun() < 1
                 || finished.schedule() >= finished.schedulesRun()
-                || finished.fuelSpent() < 0) {
+                || finished.fuelSpent() < 0
+                || finished.observations().elapsedNanos() < 0) {
             throw nonsense(finished);
         }
         isRunning = false;
@@ -183,6 +185,7 @@ final class ExaminationTranscript {
                     test.id(), test.title(), test.method(), message));
         }
         boolean hasPassed = finished.status() == Finished.Status.PASSED;
+        Observations seen = finished.observations();
         add(test, new Outcome(
                 test.id(),
                 status(finished.status()),
@@ -195,9 +198,10 @@ final class ExaminationTranscript {
                 finished.fuelSpent(),
                 "",
                 Optional.empty(),
-                PrintableText.line(finished.statement(), MOST_MESSAGE_CHARS),
+                hasPassed ? "" : PrintableText.line(finished.statement(), MOST_MESSAGE_CHARS),
                 hasPassed ? "" : PrintableText.line(finished.hint(), MOST_MESSAGE_CHARS),
-                hasPassed ? List.of() : finished.stubs()));
+                seen.tolerating(seen.toleratedRace().map(race -> PrintableText.line(race, MOST_MESSAGE_CHARS)))
+                        .reaching(hasPassed ? List.of() : seen.stubs())));
     }
 
     /** Ends the running test and all later ones. Between two tests the place belongs to the next one. */

@@ -16,6 +16,7 @@ import dev.assay.grader.aot.CacheUse;
 import dev.assay.grader.aot.JvmStart;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.isolate.SandboxStatus;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
@@ -140,7 +141,7 @@ public final class Examiner {
      * @throws java.io.UncheckedIOException if the jars of the child cannot be listed
      */
     public ExaminationResult examine(ExaminationRequest request, ExaminationProgress progress) {
-        if (request.lab().manifest().setup().isStandard()) {
+        if (request.lab().manifest().has(Capability.PRIVATE_FOLDER)) {
             return children.reliesOnPermissions()
                     ? SingleUseContainer.examine(request, all -> new StandardExamination(all, progress).run(children, patience))
                     : new StandardExamination(request, progress).run(children, patience);
@@ -272,7 +273,7 @@ public final class Examiner {
 
     /** Why this machine must not grade a lab, in full sentences; empty if it may. */
     public Optional<String> refusal(Lab lab) {
-        if (!lab.manifest().setup().isStandard()) {
+        if (!lab.manifest().has(Capability.PRIVATE_FOLDER)) {
             return Optional.empty();
         }
         return children.reliesOnPermissions() ? SingleUseContainer.refusal(lab) : children.whyUnconfined();

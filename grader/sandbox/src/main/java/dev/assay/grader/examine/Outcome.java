@@ -1,7 +1,7 @@
 package dev.assay.grader.examine;
 
+import dev.assay.exam.protocol.Observations;
 import dev.assay.grader.trace.FailedRun;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -15,12 +15,13 @@ import java.util.Optional;
  * @param line the line in it, counted from 1; 0 if that is not known
  * @param schedule the index of the schedule that failed, counted from 0; -1 if there is none
  * @param schedulesRun how many schedules were begun; 0 if it was skipped
- * @param fuelSpent how much fuel student code has spent; it depends on the build of the JDK
+ * @param fuelSpent how many instructions student code has executed, which depends on the build of the JDK; 0 where
+ *     they are not counted
  * @param unmetNeed for a skipped test the id of the test that has not passed; otherwise empty
  * @param trace the recording of the failure, made small, if there is one
  * @param statement the message as fixed text without values; empty if there is none
  * @param hint advice for this particular failure; empty if there is none
- * @param stubs the ids of the stubs that a failed test has reached, as the test process sent them; never to be shown
+ * @param observations what else was noticed
  */
 public record Outcome(
         String testId,
@@ -36,7 +37,7 @@ public record Outcome(
         Optional<FailedRun> trace,
         String statement,
         String hint,
-        List<String> stubs) {
+        Observations observations) {
     /** The rule of the tests that the CPU-time backstop stopped or kept from running. */
     public static final String CPU_TIME = "CPU_TIME";
 
@@ -47,13 +48,13 @@ public record Outcome(
         this(testId, status, rule, message, file, line, schedule, schedulesRun, fuelSpent, unmetNeed, trace, "", "");
     }
 
-    /** An outcome without stubs. */
+    /** An outcome without observations. */
     public Outcome(
             String testId, Status status, String rule, String message, String file, int line, int schedule,
             int schedulesRun, long fuelSpent, String unmetNeed, Optional<FailedRun> trace, String statement, String hint) {
         this(
                 testId, status, rule, message, file, line, schedule, schedulesRun, fuelSpent, unmetNeed, trace, statement,
-                hint, List.of());
+                hint, Observations.NONE);
     }
 
     /** An outcome without a recording. */
@@ -94,14 +95,14 @@ public record Outcome(
     public Outcome with(FailedRun recording) {
         return new Outcome(
                 testId, status, rule, message, file, line, schedule, schedulesRun, fuelSpent, unmetNeed,
-                Optional.of(recording), statement, hint, stubs);
+                Optional.of(recording), statement, hint, observations);
     }
 
     /** The same outcome with another message. */
     public Outcome saying(String other) {
         return new Outcome(
                 testId, status, rule, other, file, line, schedule, schedulesRun, fuelSpent, unmetNeed, trace, statement,
-                hint, stubs);
+                hint, observations);
     }
 
     /** Whether it has passed. */

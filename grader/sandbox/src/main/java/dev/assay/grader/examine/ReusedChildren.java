@@ -2,6 +2,7 @@ package dev.assay.grader.examine;
 
 import dev.assay.grader.aot.CacheUse;
 import dev.assay.grader.isolate.SandboxStatus;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Lab;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,7 +28,7 @@ final class ReusedChildren implements ChildProcess.Source {
 
     @Override
     public ChildProcess start(Lab lab, boolean isPlain) throws IOException {
-        if (lab.manifest().setup().isStandard()) {
+        if (lab.manifest().has(Capability.PRIVATE_FOLDER)) {
             return source.start(lab, isPlain);
         }
         String key = lab.manifest().id() + " " + lab.manifest().setup().runtime();

@@ -94,7 +94,7 @@ final class StandardExamination {
     private Finished ending(String testId, String fate) {
         if (errors.contains(OUT_OF_MEMORY)) {
             String text = "Your code used up the 512 MB of memory. Look for a collection or string that keeps growing.";
-            return new Finished(testId, Finished.Status.SPENT, "MEMORY", text, "", 0, -1, 1, 0, text, "");
+            return Finished.stopped(testId, "MEMORY", text, "", 0);
         }
         // The machine may have killed the process, so the instructor is asked to review this result.
         String text = "The test process %s during this test. Check for a call that leads to System.exit.";

@@ -160,25 +160,27 @@ final class Examination {
     }
 
     private static String workloadNote(TestContext testContext) {
-        return testContext.workload().map(stress -> Finished.IN_WORKLOAD + stress.id() + ": " + stress.title() + ".").orElse("");
+        return testContext.workload()
+                .map(stress -> " This happened in the workload of stress test %s: %s.".formatted(stress.id(), stress.title()))
+                .orElse("");
     }
 
     private static Finished finished(ExaminationOrder.Test test, TestContext testContext, Optional<Verdict> verdict) {
         int schedulesRun = Math.max(1, testContext.schedulesBegun());
-        return verdict.map(one -> new Finished(
-                        test.id(),
-                        status(one.kind()),
-                        one.rule(),
-                        one.message() + workloadNote(testContext),
-                        one.file(),
-                        one.line(),
-                        testContext.schedule(),
-                        schedulesRun,
-                        testContext.fuelSpent(),
-                        one.statement().isEmpty() ? "" : one.statement() + workloadNote(testContext),
-                        one.hint()))
-                .orElseGet(() -> new Finished(
-                        test.id(), Finished.Status.PASSED, "", "", "", 0, -1, schedulesRun, testContext.fuelSpent()));
+        String note = workloadNote(testContext);
+        return verdict.map(one -> one.saying(one.message() + note)
+                        .stating(one.statement().isEmpty() ? "" : one.statement() + note, one.hint()))
+                .map(one -> failed(test.id(), one, testContext.fuelSpent())
+                        .inSchedule(testContext.schedule(), schedulesRun)
+                        .observing(seen -> seen.inWorkload(testContext.workload().isPresent())))
+                .orElseGet(() -> Finished.passed(test.id(), schedulesRun, testContext.fuelSpent()));
+    }
+
+    /** The result of a test that has not passed in its only run. */
+    static Finished failed(String testId, Verdict verdict, long fuelSpent) {
+        return new Finished(
+                testId, status(verdict.kind()), verdict.rule(), verdict.message(), verdict.file(), verdict.line(), -1, 1,
+                fuelSpent, verdict.statement(), verdict.hint());
     }
 
     /** A failure with its small form. Whoever reads the sentence sees the small run, so the sentence is that run's. */
@@ -265,7 +267,7 @@ final class Examination {
                 + " regenerate it with `assay verify --write-manifest`").formatted(test.method(), test.id()));
     }
 
-    static Finished.Status status(Verdict.Kind kind) {
+    private static Finished.Status status(Verdict.Kind kind) {
         return switch (kind) {
             case FAILED -> Finished.Status.FAILED;
             case SPENT -> Finished.Status.SPENT;

@@ -1,6 +1,5 @@
 package dev.assay.exam.child;
 
-import dev.assay.exam.Verdict;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Finished;
 import dev.assay.simulator.fuel.Chance;
@@ -118,29 +117,9 @@ final class JUnitTests {
             Locale.setDefault(Locale.US); // as the test process was started
             TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
         }
-        Optional<Verdict> verdict = listener.verdict();
-        return verdict.map(one -> new Finished(
-                        test.id(),
-                        Examination.status(one.kind()),
-                        one.rule(),
-                        one.message(),
-                        one.file(),
-                        one.line(),
-                        -1,
-                        1,
-                        listener.fuelSpent(),
-                        one.statement(),
-                        one.hint()))
-                .orElseGet(() -> new Finished(
-                        test.id(),
-                        Finished.Status.PASSED,
-                        "",
-                        "",
-                        "",
-                        0,
-                        -1,
-                        listener.passedCases(),
-                        listener.fuelSpent()));
+        return listener.verdict()
+                .map(one -> Examination.failed(test.id(), one, listener.fuelSpent()))
+                .orElseGet(() -> Finished.passed(test.id(), listener.passedCases(), listener.fuelSpent()));
     }
 
     /** Lets the collector free what the test's static fields hold, which may be the whole heap. */
@@ -178,7 +157,7 @@ final class JUnitTests {
                 .flatMap(method -> Stream.of(method.getAnnotations()))
                 .anyMatch(annotation -> annotation.annotationType().getName().startsWith("net.jqwik."));
         if (isProperty && folder.isEmpty()) {
-            throw RunningTest.stop("The test uses jqwik, which needs the standard runtime.");
+            throw RunningTest.unsupported("The test uses jqwik, which needs the standard runtime.");
         }
         launcher(isProperty ? JQWIK : methods.isEmpty() ? VINTAGE : JUPITER)
                 .execute(

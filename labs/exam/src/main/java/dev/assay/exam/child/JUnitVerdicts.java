@@ -1,6 +1,7 @@
 package dev.assay.exam.child;
 
 import dev.assay.exam.Verdict;
+import dev.assay.exam.protocol.Finished;
 import dev.assay.simulator.Blame;
 import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
@@ -56,9 +57,11 @@ final class JUnitVerdicts {
 
     /** The verdict on a test that exceeded a budget or reached a trap. */
     Verdict stopped() {
-        Optional<String> obstacle = RunningTest.takeObstacle();
+        Optional<RunningTest.Obstacle> obstacle = RunningTest.takeObstacle();
         if (obstacle.isPresent()) {
-            return fixed(obstacle.get());
+            String reason = obstacle.get().reason();
+            String rule = obstacle.get().isUnsupported() ? Finished.UNSUPPORTED : FaultAttribution.API;
+            return failure(rule, reason, Optional.empty(), reason);
         }
         Verdict usual = FaultAttribution.spent();
         return switch (Fuel.cause()) {

@@ -38,8 +38,8 @@ final class ReachedStubs {
     static Finished addedTo(Finished result) {
         return result.status() == Finished.Status.PASSED || StubLog.isEmpty()
                 ? result
-                : result.reaching(
-                        StubLog.stubs().stream().limit(Finished.MAX_STUBS).toList());
+                : result.observing(seen -> seen.reaching(
+                        StubLog.stubs().stream().limit(Finished.MAX_STUBS).toList()));
     }
 
     private static Stream<String> origins(Throwable thrown) {

@@ -92,18 +92,8 @@ final class StandardTests {
             var _ = Thread.interrupted();
             return folder.isFull()
                     ? TestWatchdog.full(test.id())
-                    : new Finished(
-                            test.id(),
-                            done.status(),
-                            done.rule(),
-                            folder.withoutName(done.message()),
-                            done.file(),
-                            done.line(),
-                            -1,
-                            done.schedulesRun(),
-                            System.nanoTime() - start,
-                            done.statement(),
-                            done.hint());
+                    : done.saying(folder.withoutName(done.message()))
+                            .observing(seen -> seen.lasting(System.nanoTime() - start));
         }
     }
 

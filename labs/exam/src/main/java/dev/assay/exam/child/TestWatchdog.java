@@ -100,18 +100,12 @@ final class TestWatchdog implements AutoCloseable {
     }
 
     private static Finished spent(String testId, String rule, String message, Optional<StackTraceElement> frame) {
-        return new Finished(
+        return Finished.stopped(
                 testId,
-                Finished.Status.SPENT,
                 rule,
                 message,
                 frame.map(FaultAttribution::file).orElse(""),
-                frame.map(one -> Math.max(0, one.getLineNumber())).orElse(0),
-                -1,
-                1,
-                0,
-                message,
-                "");
+                frame.map(one -> Math.max(0, one.getLineNumber())).orElse(0));
     }
 
     private void stop(Finished verdict) throws IOException, InterruptedException {

@@ -17,28 +17,16 @@ final class ThreadVerdicts {
 
     private ThreadVerdicts() {}
 
-    /** A passing result has a statement only if it carries advice. */
     static Finished of(Finished result, Scheduler run, boolean isHidden) {
         Optional<ThreadFailure> failure =
                 run.failure().or(() -> result.status() == Finished.Status.PASSED ? Optional.empty() : run.lockCycle());
-        Finished decided = failure.map(one -> with(result, verdict(one))).orElse(result);
+        Finished decided = failure.map(one -> Examination.failed(result.testId(), verdict(one), result.fuelSpent()))
+                .orElse(result);
         if (decided.status() == Finished.Status.PASSED) {
-            return run.toleratedRace()
-                    .map(race -> new Finished(
-                            result.testId(),
-                            result.status(),
-                            "",
-                            "",
-                            "",
-                            0,
-                            -1,
-                            result.schedulesRun(),
-                            result.fuelSpent(),
-                            isHidden
-                                    ? RACE
-                                    : race.message().replaceFirst("\n ", "").replace("\n ", ";") + ".",
-                            ""))
-                    .orElse(result);
+            return result.observing(seen -> seen.tolerating(run.toleratedRace()
+                    .map(race -> isHidden
+                            ? RACE
+                            : race.message().replaceFirst("\n ", "").replace("\n ", ";") + ".")));
         }
         return decided.saying(decided.message()
                 + (run.hadSpuriousWakeup() ? "\nIn this run, wait returned without a notify, as Java allows." : "")
@@ -95,20 +83,5 @@ final class ThreadVerdicts {
     private static Verdict at(Site site, String rule, String message) {
         return new Verdict(
                 Verdict.Kind.FAILED, rule, message, site.isTest() ? "" : site.file(), site.isTest() ? 0 : site.line());
-    }
-
-    private static Finished with(Finished result, Verdict one) {
-        return new Finished(
-                result.testId(),
-                Examination.status(one.kind()),
-                one.rule(),
-                one.message(),
-                one.file(),
-                one.line(),
-                -1,
-                1,
-                result.fuelSpent(),
-                one.statement(),
-                one.hint());
     }
 }

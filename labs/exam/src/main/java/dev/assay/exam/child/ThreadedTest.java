@@ -92,7 +92,8 @@ final class ThreadedTest {
         }
         Finished result = passed.stream()
                 .map(Run::result)
-                .max(Comparator.comparing((Finished one) -> !one.statement().isEmpty())
+                .max(Comparator.comparing((Finished one) ->
+                                one.observations().toleratedRace().isPresent())
                         .thenComparingLong(Finished::fuelSpent))
                 .orElseThrow();
         tests.charge(result, budget);
@@ -110,7 +111,7 @@ final class ThreadedTest {
                 return small;
             }
         }
-        return new Examination.TestResult(inSchedule(run.result(), index), Optional.empty());
+        return new Examination.TestResult(run.result().inSchedule(index, index + 1), Optional.empty());
     }
 
     /** Removes ever smaller stretches of the deviations for as long as the run still fails in the same way. */
@@ -136,7 +137,7 @@ final class ThreadedTest {
 
     private Examination.TestResult recorded(ReplayOrder replay, int index) {
         ThreadTrace trace = new ThreadTrace();
-        Finished result = inSchedule(once(replay, Optional.of(trace)).result(), index);
+        Finished result = once(replay, Optional.of(trace)).result().inSchedule(index, index + 1);
         return new Examination.TestResult(result, trace.frame(result, replay));
     }
 
@@ -160,20 +161,5 @@ final class ThreadedTest {
         } finally {
             Scheduler.end();
         }
-    }
-
-    private static Finished inSchedule(Finished one, int index) {
-        return new Finished(
-                one.testId(),
-                one.status(),
-                one.rule(),
-                one.message(),
-                one.file(),
-                one.line(),
-                index,
-                index + 1,
-                one.fuelSpent(),
-                one.statement(),
-                one.hint());
     }
 }

@@ -1,6 +1,6 @@
 package dev.assay.exam.protocol;
 
-import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * A test has ended.
@@ -13,10 +13,10 @@ import java.util.List;
  * @param line the line in that file, counted from 1; 0 if that is not known
  * @param schedule the index of the schedule that failed, counted from 0; -1 if there is none
  * @param schedulesRun how many schedules were begun
- * @param fuelSpent how much fuel student code has spent
+ * @param fuelSpent how many instructions student code has executed; 0 where they are not counted
  * @param statement the message as fixed text without values; empty if there is none
  * @param hint advice for this particular failure; empty if there is none
- * @param stubs the {@linkplain #stubId stubs} that a failed test has reached, in that order
+ * @param observations what else was noticed
  */
 public record Finished(
         String testId,
@@ -30,7 +30,7 @@ public record Finished(
         long fuelSpent,
         String statement,
         String hint,
-        List<String> stubs)
+        Observations observations)
         implements Frame {
     /** How many stubs a result can name. */
     public static final int MAX_STUBS = 64;
@@ -39,8 +39,8 @@ public record Finished(
     public static final String TRACE_MISSING =
             " The trace of this failure is missing because of an error in Assay. The verdict is not affected.";
 
-    /** In a graded test's message, precedes the id and title of the stress test that found the failure. */
-    public static final String IN_WORKLOAD = " This happened in the workload of stress test ";
+    /** The rule of a test that uses something that its runtime does not have. This says nothing about the submission. */
+    public static final String UNSUPPORTED = "UNSUPPORTED";
 
     /** A result without a statement and a hint. */
     public Finished(
@@ -49,11 +49,11 @@ public record Finished(
         this(testId, status, rule, message, file, line, schedule, schedulesRun, fuelSpent, "", "");
     }
 
-    /** A result without stubs. */
+    /** A result without observations. */
     public Finished(
             String testId, Status status, String rule, String message, String file, int line, int schedule,
             int schedulesRun, long fuelSpent, String statement, String hint) {
-        this(testId, status, rule, message, file, line, schedule, schedulesRun, fuelSpent, statement, hint, List.of());
+        this(testId, status, rule, message, file, line, schedule, schedulesRun, fuelSpent, statement, hint, Observations.NONE);
     }
 
     /** Identifies a stub of the skeleton by its place in the submission. */
@@ -61,10 +61,27 @@ public record Finished(
         return className + "#" + methodName + ":" + line;
     }
 
-    /** The same verdict with the stubs that the test has reached. */
-    public Finished reaching(List<String> reached) {
+    /** The result of a test that has passed. */
+    public static Finished passed(String testId, int schedulesRun, long fuelSpent) {
+        return new Finished(testId, Status.PASSED, "", "", "", 0, -1, schedulesRun, fuelSpent);
+    }
+
+    /** The result of a test that was stopped at a limit. Students may see the text even if the test is hidden. */
+    public static Finished stopped(String testId, String rule, String text, String file, int line) {
+        return new Finished(testId, Status.SPENT, rule, text, file, line, -1, 1, 0, text, "");
+    }
+
+    /** The same verdict with changed observations. */
+    public Finished observing(UnaryOperator<Observations> change) {
         return new Finished(
-                testId, status, rule, message, file, line, schedule, schedulesRun, fuelSpent, statement, hint, reached);
+                testId, status, rule, message, file, line, schedule, schedulesRun, fuelSpent, statement, hint,
+                change.apply(observations));
+    }
+
+    /** The same verdict, reached in the schedule with this index (-1 for none) after so many schedules. */
+    public Finished inSchedule(int index, int begun) {
+        return new Finished(
+                testId, status, rule, message, file, line, index, begun, fuelSpent, statement, hint, observations);
     }
 
     /** How a test can end. */
@@ -82,11 +99,11 @@ public record Finished(
     /** The same verdict with another sentence about it. */
     public Finished saying(String other) {
         return new Finished(
-                testId, status, rule, other, file, line, schedule, schedulesRun, fuelSpent, statement, hint, stubs);
+                testId, status, rule, other, file, line, schedule, schedulesRun, fuelSpent, statement, hint, observations);
     }
 
     /** The same test, passed. */
     public Finished asPassed() {
-        return new Finished(testId, Status.PASSED, "", "", "", 0, -1, schedulesRun, fuelSpent);
+        return passed(testId, schedulesRun, fuelSpent);
     }
 }

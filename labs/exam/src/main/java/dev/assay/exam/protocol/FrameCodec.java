@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The codec: frames to bytes and back. A frame is a length (4 bytes, big-endian), a type (1 byte) and that many bytes
@@ -133,7 +134,10 @@ public final class FrameCodec {
                 .number(finished.fuelSpent())
                 .text(finished.statement(), MOST_MESSAGE_CHARS)
                 .text(finished.hint(), MOST_MESSAGE_CHARS)
-                .texts(finished.stubs(), Finished.MAX_STUBS, MOST_NAME_CHARS);
+                .number(finished.observations().elapsedNanos())
+                .flag(finished.observations().isInWorkload())
+                .text(finished.observations().toleratedRace().orElse(""), MOST_MESSAGE_CHARS)
+                .texts(finished.observations().stubs(), Finished.MAX_STUBS, MOST_NAME_CHARS);
     }
 
     private static void discovered(FrameWriter sink, Discovered discovered) {
@@ -254,7 +258,11 @@ public final class FrameCodec {
                 source.number(),
                 source.text(MOST_MESSAGE_CHARS),
                 source.text(MOST_MESSAGE_CHARS),
-                source.texts(Finished.MAX_STUBS, MOST_NAME_CHARS));
+                new Observations(
+                        source.number(),
+                        source.flag(),
+                        Optional.of(source.text(MOST_MESSAGE_CHARS)).filter(race -> !race.isEmpty()),
+                        source.texts(Finished.MAX_STUBS, MOST_NAME_CHARS)));
     }
 
     private static Discovered discovered(FrameReader source) throws MalformedFrame {

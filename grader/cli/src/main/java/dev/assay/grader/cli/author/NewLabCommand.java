@@ -4,6 +4,7 @@ import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.importer.ImportOptions;
 import dev.assay.grader.importer.ProjectImport;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
@@ -111,7 +112,7 @@ public final class NewLabCommand extends AssayCommand {
         Optional<LabManifest> existing = Optional.of(manifest)
                 .filter(file -> LabManifest.isId(id) && Files.exists(file))
                 .map(LabManifest::readHead)
-                .filter(LabManifest::isJUnit);
+                .filter(lab -> lab.has(Capability.IMPORTED_MATERIALS));
         if (existing.isPresent() != project.isUpdate()) {
             throw usage(project.isUpdate()
                     ? "--update: %s has no imported lab %s; remove the option".formatted(pack, id)

@@ -7,6 +7,7 @@ import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.Dispute;
 import dev.assay.grader.course.GradingSettings;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import java.io.IOException;
@@ -75,7 +76,7 @@ final class ClassDisputeCommand extends LabCommand {
             terminal.out().println(dispute.isTheSame()
                     ? "The new result is identical, byte for byte."
                     : dispute.difference().isEmpty()
-                            ? "The new result differs, although nothing else has changed. " + (lab.manifest().setup().isStandard()
+                            ? "The new result differs, although nothing else has changed. " + (!lab.manifest().has(Capability.METERING)
                                     ? "Results can vary in the standard runtime; the first one counts."
                                     : "Please report this as a bug.")
                             : "The new result differs. This has also changed: %s.".formatted(dispute.difference()));

@@ -12,6 +12,7 @@ import dev.assay.grader.course.Regrading;
 import dev.assay.grader.course.Regrading.Change;
 import dev.assay.grader.course.StoredScore;
 import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import java.io.IOException;
@@ -62,7 +63,7 @@ final class ClassRegradeCommand extends LabCommand {
         try (ClassStore grades = store.openExisting();
                 Grader grader = new Grader(program, line::announce)) {
             GradingSettings settings = GradingSettings.of(lab);
-            if (lab.manifest().setup().isStandard()) {
+            if (!lab.manifest().has(Capability.METERING)) {
                 store.say(labId + " uses the standard runtime, so a changed result may be due to chance");
             }
             settings.differences(grades, labId).forEach(one -> store.say(labId + ": " + one));

@@ -16,6 +16,7 @@ import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.isolate.SandboxStatus;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
@@ -214,7 +215,7 @@ public final class GradeCommand extends LabCommand {
         TraceFiles.write(folder, new TreeMap<>());
         boolean isCacheMissing;
         Optional<String> refusal;
-        if (isSingleUseContainer && lab.manifest().setup().isStandard()) {
+        if (isSingleUseContainer && lab.manifest().has(Capability.PRIVATE_FOLDER)) {
             System.setProperty(Examiner.SINGLE_USE_PROPERTY, "true");
         }
         try (Grader grader = BackgroundPreparation.isWanted()

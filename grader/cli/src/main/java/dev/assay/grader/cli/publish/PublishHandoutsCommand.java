@@ -8,6 +8,7 @@ import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.course.TimeText;
 import dev.assay.grader.course.gradebook.CourseFile;
 import dev.assay.grader.course.gradebook.Policy;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
@@ -179,7 +180,7 @@ final class PublishHandoutsCommand extends LabCommand {
         LabFolders labFolders = program.labFolders();
         List<LabManifest> beneath = new ArrayList<>();
         for (LabManifest lab : labs) {
-            if (!lab.isJUnit()) {
+            if (lab.has(Capability.CONTRACT)) {
                 EarlierSolution.labBeneath(labFolders.lab(lab.id()), labFolders)
                         .ifPresent(earlier -> beneath.add(earlier.manifest()));
             }

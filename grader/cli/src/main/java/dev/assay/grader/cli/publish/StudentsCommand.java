@@ -4,6 +4,7 @@ import dev.assay.grader.EarlierSolution;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.LabNames;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
@@ -104,7 +105,7 @@ final class StudentsCommand extends LabCommand {
             project.writeZip(zip, id);
             terminal.out().println("%s (%.1f MB) and %s".formatted(zip, Files.size(zip) / MEGABYTE, folder));
         }
-        if (openTests && meant.stream().anyMatch(id -> !labFolders.lab(id).manifest().isJUnit())) {
+        if (openTests && meant.stream().anyMatch(id -> labFolders.lab(id).manifest().has(Capability.SEEDED_SCHEDULES))) {
             terminal.say("students now have the graded tests; grade with --course-key, or grading will use the same"
                     + " schedules that they practice on");
         }

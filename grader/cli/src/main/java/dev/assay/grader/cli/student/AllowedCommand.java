@@ -39,8 +39,8 @@ public final class AllowedCommand extends AssayCommand {
         return labs.ids().size() != 1
                 ? Optional.empty()
                 : labs.validLabs().stream()
-                        .filter(lab -> lab.manifest().isJUnit())
-                        .map(lab -> lab.manifest().setup().runtime())
+                        .flatMap(lab -> lab.manifest().junit().stream())
+                        .map(settings -> settings.setup().runtime())
                         .findFirst();
     }
 }

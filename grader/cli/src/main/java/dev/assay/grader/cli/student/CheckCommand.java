@@ -11,6 +11,7 @@ import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.intake.Rejected;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
@@ -187,7 +188,7 @@ public final class CheckCommand extends LabCommand {
     private void tell(Scorecard card, Subject subject) {
         terminal.out().print(TerminalCard.render(card, style(subject)));
         if (card.max() > 0 && card.status() == Scorecard.Status.GRADED) {
-            terminal.out().println(subject.lab().manifest().isJUnit()
+            terminal.out().println(subject.lab().manifest().has(Capability.PUBLIC_POINTS)
                     ? "These are the points of the tests that you have. Your course may grade with more tests."
                     : "These points are for practice: the real grade uses different random schedules.");
         }

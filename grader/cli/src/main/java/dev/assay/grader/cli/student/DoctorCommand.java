@@ -7,6 +7,7 @@ import dev.assay.grader.examine.DiscoveryFailed;
 import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.io.SearchPath;
 import dev.assay.grader.isolate.SandboxStatus;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
@@ -154,10 +155,11 @@ public final class DoctorCommand extends AssayCommand {
         try {
             Examiner examiner = Examiner.on(program, AotCaches.none(), text -> {});
             // Only its manifest lists the tests of a JUnit lab, so the process gets an empty test run.
-            int tests = lab.manifest().isJUnit()
+            boolean isListedByManifest = lab.manifest().has(Capability.LINKED_TESTS);
+            int tests = isListedByManifest
                     ? examiner.runPlainly(lab, List.of(), new TreeMap<>()).tests().size()
                     : examiner.discover(lab).tests().size();
-            String done = lab.manifest().isJUnit() ? "for" : "and listed the %d tests of".formatted(tests);
+            String done = isListedByManifest ? "for" : "and listed the %d tests of".formatted(tests);
             return Finding.good("test process", "started %s %s in %d ms".formatted(
                     done, lab.manifest().id(), (System.nanoTime() - start) / 1_000_000));
         } catch (DiscoveryFailed | UncheckedIOException e) {

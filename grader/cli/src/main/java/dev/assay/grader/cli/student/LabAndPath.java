@@ -1,6 +1,7 @@
 package dev.assay.grader.cli.student;
 
 import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
 import java.io.IOException;
@@ -53,7 +54,7 @@ record LabAndPath(Lab lab, String path) {
 
     /** Throws a {@link ParameterException} for a JUnit lab. */
     void requireSimulation(CommandSpec command) {
-        if (lab.manifest().isJUnit()) {
+        if (!lab.manifest().has(Capability.SIMULATED_SERVERS)) {
             throw new ParameterException(command.commandLine(), ("`%s` does not apply to %s: its tests are ordinary"
                     + " JUnit tests, which simulate no servers. Run them with `%s check`, or debug them in your IDE")
                     .formatted(command.name(), lab.manifest().id(), Terminal.program()));

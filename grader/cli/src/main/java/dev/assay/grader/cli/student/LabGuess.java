@@ -1,6 +1,7 @@
 package dev.assay.grader.cli.student;
 
 import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.JUnitSettings;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
@@ -110,7 +111,7 @@ final class LabGuess {
     }
 
     private static boolean hasEntry(Path folder, LabManifest lab) {
-        List<String> roots = lab.isJUnit() ? List.of("src/main/java", "src", "") : List.of("src/main/java", "");
+        List<String> roots = lab.has(Capability.IMPORTED_MATERIALS) ? List.of("src/main/java", "src", "") : List.of("src/main/java", "");
         return lab.junit().map(JUnitSettings::classes).orElse(List.of(lab.entry())).stream()
                 .map(name -> name.replace('.', '/') + ".java")
                 .anyMatch(file -> roots.stream().anyMatch(root -> Files.exists(folder.resolve(root).resolve(file))));

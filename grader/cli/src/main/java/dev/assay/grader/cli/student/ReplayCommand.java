@@ -9,6 +9,7 @@ import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.explore.PlayFile;
 import dev.assay.grader.intake.Rejected;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
@@ -117,7 +118,7 @@ public final class ReplayCommand extends LabCommand {
         }
         Installation program = program();
         Lab lab = course.on(program.labFolders().lab(trace.lab().id()));
-        if (debug && lab.manifest().isJUnit()) {
+        if (debug && !lab.manifest().has(Capability.SIMULATED_SERVERS)) {
             throw usage("--debug is not available for simulated threads; use --all-steps to see what each thread did");
         }
         return answer(trace, replay(program, lab, trace));

@@ -17,6 +17,7 @@ import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
@@ -100,7 +101,7 @@ public final class StressCommand extends LabCommand {
         }
         Installation program = program();
         LabAndPath named = LabAndPath.named(first, second, program.labFolders(), spec);
-        if (!named.lab().manifest().setup().hasThreads()) {
+        if (!named.lab().manifest().has(Capability.SEEDED_SCHEDULES)) {
             named.requireSimulation(spec);
         }
         Lab lab = named.lab().withStressTests();

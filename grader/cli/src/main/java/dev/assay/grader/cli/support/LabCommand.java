@@ -2,6 +2,7 @@ package dev.assay.grader.cli.support;
 
 import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.Lab;
@@ -28,7 +29,7 @@ public abstract class LabCommand extends AssayCommand {
 
     /** Tells an instructor who publishes a lab what grading it will need. */
     protected final Lab announced(Lab lab) {
-        if (lab.manifest().setup().isStandard()) {
+        if (lab.manifest().has(Capability.PRIVATE_FOLDER)) {
             terminal.say(
                     "%s uses the standard runtime. %s".formatted(lab.manifest().id(), JUnitRuntime.NEEDS_SANDBOX));
         }

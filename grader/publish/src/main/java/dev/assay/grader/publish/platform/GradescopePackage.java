@@ -1,5 +1,6 @@
 package dev.assay.grader.publish.platform;
 
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.Overrides;
@@ -46,8 +47,8 @@ public final class GradescopePackage {
             bundle.add("overrides.json", Files.readAllBytes(overrides.get()));
         }
         new BuiltProgram(installation).addTo(bundle, BuiltProgram.FOLDER, List.of(lab)).addWhole(lab);
-        java.addTo(bundle, BuiltProgram.FOLDER + "jdk/", lab.manifest().isJUnit());
-        if (lab.manifest().isJUnit()) {
+        java.addTo(bundle, BuiltProgram.FOLDER + "jdk/", lab.manifest().has(Capability.LINKED_TESTS));
+        if (lab.manifest().has(Capability.IMPORTED_MATERIALS)) {
             // Imported starter code need not compile, and any class will do to start the tests.
             bundle.add("skeleton/" + SOURCES + "Placeholder.java", "final class Placeholder {}\n");
         } else {
@@ -60,7 +61,7 @@ public final class GradescopePackage {
         bundle.add("unfinished.json", PackageTemplate.text("gradescope-unfinished.json"));
         for (String script : new String[] {"setup.sh", "run_autograder"}) {
             String text = PackageTemplate.text("gradescope-" + script, lab.manifest())
-                    .replace("@single.use@", Boolean.toString(isSingleUseContainer && lab.manifest().setup().isStandard()));
+                    .replace("@single.use@", Boolean.toString(isSingleUseContainer && lab.manifest().has(Capability.PRIVATE_FOLDER)));
             bundle.addProgram(script, PackageTemplate.script(text, gradeOptions));
         }
         return bundle;

@@ -1,5 +1,6 @@
 package dev.assay.grader.publish.site;
 
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.publish.Bundle;
 import java.io.IOException;
@@ -90,7 +91,7 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> warn
 
         progress.accept("writing the API reference");
         ApiReference api = ApiReference.of(
-                tree, Stream.concat(shown.stream(), beneath.stream()).filter(lab -> !lab.isJUnit()).toList(), problems);
+                tree, Stream.concat(shown.stream(), beneath.stream()).filter(lab -> lab.has(Capability.CONTRACT)).toList(), problems);
 
         progress.accept("writing the pages");
         Bundle files = new Bundle();
@@ -103,9 +104,9 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> warn
         List<String> warnings = new ArrayList<>();
         for (LabManifest lab : shown) {
             Page page = handouts.containsKey(lab.id())
-                    ? handouts.get(lab.id()).page("Lab", map, lab.isJUnit() ? warnings : problems)
+                    ? handouts.get(lab.id()).page("Lab", map, lab.has(Capability.IMPORTED_MATERIALS) ? warnings : problems)
                     : new Page(lab.id() + ".html", "Lab", lab.title(), new Element("div"));
-            labPages.put(lab.id(), lab.isJUnit() ? page : page.with("contract", ApiReference.fileOf(lab.contract())));
+            labPages.put(lab.id(), lab.has(Capability.CONTRACT) ? page.with("contract", ApiReference.fileOf(lab.contract())) : page);
         }
         List<Page> pages = new ArrayList<>(labPages.values());
         for (MarkdownDocument guide : guides) {

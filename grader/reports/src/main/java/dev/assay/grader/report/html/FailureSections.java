@@ -1,6 +1,7 @@
 package dev.assay.grader.report.html;
 
 import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
@@ -24,7 +25,7 @@ final class FailureSections {
 
     /** @param origin how the command that writes the page was run; empty for a report that is read elsewhere */
     FailureSections(Map<String, TraceFile> traces, Optional<TerminalCard.Style> origin, Excerpt excerpt, Scorecard card) {
-        this.canExplore = card.lab().runtime().isEmpty();
+        this.canExplore = card.lab().has(Capability.SIMULATED_SERVERS);
         this.excerpt = excerpt;
         this.traces = traces;
         this.origin = origin;

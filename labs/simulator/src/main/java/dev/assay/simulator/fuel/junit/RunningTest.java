@@ -13,7 +13,14 @@ public final class RunningTest {
 
     private static ClassLoader loader;
     private static Set<String> submitted = Set.of();
-    private static String obstacle;
+    private static Obstacle obstacle;
+
+    /**
+     * Why a trap has stopped a test.
+     *
+     * @param isUnsupported whether the test uses something that the runtime lacks, whatever the submission does
+     */
+    public record Obstacle(String reason, boolean isUnsupported) {}
 
     private RunningTest() {}
 
@@ -51,15 +58,24 @@ public final class RunningTest {
      * @return never; the test cannot catch what is thrown
      */
     public static Exhausted stop(String reason) {
+        throw trap(new Obstacle(reason, false));
+    }
+
+    /** As {@link #stop}, for an instruction that uses something that the runtime lacks. */
+    public static Exhausted unsupported(String reason) {
+        throw trap(new Obstacle(reason, true));
+    }
+
+    private static Exhausted trap(Obstacle reached) {
         if (!Fuel.tripped()) {
-            obstacle = reason;
+            obstacle = reached;
         }
         throw Fuel.forbidden();
     }
 
     /** Returns and forgets the reason of the trap that stopped the test, if one did. */
-    public static Optional<String> takeObstacle() {
-        Optional<String> reason = Optional.ofNullable(obstacle);
+    public static Optional<Obstacle> takeObstacle() {
+        Optional<Obstacle> reason = Optional.ofNullable(obstacle);
         obstacle = null;
         return reason;
     }

@@ -1,0 +1,157 @@
+package dev.assay.grader.verify;
+
+import dev.assay.grader.SolutionExaminer;
+import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.examine.DiscoveredTests;
+import dev.assay.grader.examine.DiscoveryFailed;
+import dev.assay.grader.examine.ExaminationRequest;
+import dev.assay.grader.importer.ManifestUpdate;
+import dev.assay.grader.importer.TestList;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.verify.SolutionReader.Solutions;
+import dev.assay.grader.verify.VerifyReport.Role;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** The steps of a verification that differ between labs with a contract and JUnit labs. */
+sealed interface KindChecks {
+    static KindChecks of(Lab lab, Installation installation, Compiler compiler, Verifier.Exam exam) {
+        return lab.manifest().isJUnit()
+                ? new OfJUnitLab(lab, installation, compiler, exam)
+                : new OfContractLab(lab, installation, compiler, exam);
+    }
+
+    /** Writes the lab's tests into its manifest, and returns the file if it has changed. */
+    Optional<Path> writeManifest() throws DiscoveryFailed, IOException;
+
+    /** Compares the manifest with the tests. Returns why the solutions cannot be examined; empty if they can. */
+    List<String> checkManifest(VerifyFindings findings);
+
+    SolutionExaminer examiner(VerifyOptions options);
+
+    /**
+     * Judges the tests after the solutions have been examined.
+     *
+     * @param idleTests finds the tests that catch nothing, given the reasons for keeping tests by their ids
+     */
+    void reviewTests(Review review, Function<Map<String, String>, List<String>> idleTests);
+
+    /** What the tests are judged by. */
+    record Review(
+            Solutions solutions,
+            SolutionExaminer examiner,
+            boolean referencePasses,
+            VerifyOptions options,
+            VerifyFindings findings) {}
+
+    record OfJUnitLab(Lab lab, Installation installation, Compiler compiler, Verifier.Exam exam) implements KindChecks {
+        @Override
+        public Optional<Path> writeManifest() throws IOException {
+            return ManifestUpdate.write(installation, lab, compiler, exam::examine);
+        }
+
+        @Override
+        public List<String> checkManifest(VerifyFindings findings) {
+            String id = lab.manifest().id();
+            return TestList.of(lab).isListedIn(lab.stated())
+                    ? List.of()
+                    : List.of(
+                            "labs/%s/lab.json does not list the tests that the lab has; run `assay verify %s` without --check"
+                                    .formatted(id, id));
+        }
+
+        /** An imported solution may have forbidden calls that no test reaches, such as in its main method. */
+        @Override
+        public SolutionExaminer examiner(VerifyOptions options) {
+            return new SolutionExaminer(installation, lab, compiler, exam::examine);
+        }
+
+        @Override
+        public void reviewTests(Review review, Function<Map<String, String>, List<String>> idleTests) {
+            if (review.options().only().isEmpty() && review.referencePasses()) {
+                review.solutions()
+                        .reference()
+                        .flatMap(sources -> EqualsCheck.advice(lab, sources, review.examiner()))
+                        .ifPresent(review.findings().advice::add);
+            }
+        }
+    }
+
+    final class OfContractLab implements KindChecks {
+        private final Lab lab;
+        private final Installation installation;
+        private final Compiler compiler;
+        private final Verifier.Exam exam;
+        private Map<String, String> reasonsToKeep = Map.of();
+
+        private OfContractLab(Lab lab, Installation installation, Compiler compiler, Verifier.Exam exam) {
+            this.lab = lab;
+            this.installation = installation;
+            this.compiler = compiler;
+            this.exam = exam;
+        }
+
+        @Override
+        public Optional<Path> writeManifest() throws DiscoveryFailed, IOException {
+            return ManifestCheck.write(installation, exam, lab.manifest().id());
+        }
+
+        @Override
+        public List<String> checkManifest(VerifyFindings findings) {
+            try {
+                DiscoveredTests discovery = exam.discover(lab);
+                reasonsToKeep = discovery.keeps();
+                findings.problems.addAll(ManifestCheck.differences(lab.stated(), discovery));
+                if (ManifestCheck.listsMissingTest(lab.manifest(), discovery)) {
+                    return findings.problems;
+                }
+            } catch (DiscoveryFailed e) {
+                findings.troubles.add("the tests of the lab cannot be listed: " + e.getMessage());
+            }
+            return ManifestCheck.missingInterface(lab).stream().toList();
+        }
+
+        @Override
+        public SolutionExaminer examiner(VerifyOptions options) {
+            return new SolutionExaminer(
+                            installation,
+                            lab,
+                            compiler,
+                            request -> exam.examine(options.hasOpenTests() ? opened(request) : request))
+                    .refusingTraps();
+        }
+
+        /** The request as {@code check} makes it in a project with open tests, which has no reference solution. */
+        private static ExaminationRequest opened(ExaminationRequest request) {
+            LabManifest opened =
+                    request.lab().manifest().withTests(request.tests()).opening(request.tests());
+            return request.withReference(new TreeMap<>()).withTests(opened.tests());
+        }
+
+        @Override
+        public void reviewTests(Review review, Function<Map<String, String>, List<String>> idleTests) {
+            VerifyOptions options = review.options();
+            VerifyFindings findings = review.findings();
+            if (options.seedFactor() != 1) {
+                return;
+            }
+            // A test's use shows only against all buggy solutions, and with the tests that the lab's author chose.
+            if (options.only().isEmpty() && lab.overrides().isEmpty()) {
+                // Assay's own labs must justify every test. The author of a pack chooses that standard with --strict.
+                boolean isOfPack = installation.packOf(lab.manifest().id()).isPresent();
+                (isOfPack ? findings.advice : findings.problems).addAll(idleTests.apply(reasonsToKeep));
+            }
+            if (options.only().isEmpty() || options.only().contains(Role.SKELETON.word())) {
+                findings.advice.addAll(
+                        UntestedClasses.find(lab, review.solutions(), review.examiner(), options.atOnce()));
+            }
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package dev.assay.exam.protocol;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What was noticed while a test ran, apart from its verdict.
+ *
+ * @param elapsedNanos how long the test took on this machine; 0 where instructions are counted instead
+ * @param isInWorkload whether the failure happened in the workload of a stress test that this test also runs
+ * @param toleratedRace the description of a data race that does not fail the test
+ * @param stubs the {@linkplain Finished#stubId stubs} that a failed test has reached, in that order; never to be shown
+ */
+public record Observations(
+        long elapsedNanos, boolean isInWorkload, Optional<String> toleratedRace, List<String> stubs) {
+    /** Nothing was noticed. */
+    public static final Observations NONE = new Observations(0, false, Optional.empty(), List.of());
+
+    /** Copies the list. */
+    public Observations {
+        stubs = List.copyOf(stubs);
+    }
+
+    public Observations lasting(long nanos) {
+        return new Observations(nanos, isInWorkload, toleratedRace, stubs);
+    }
+
+    public Observations inWorkload(boolean isIn) {
+        return new Observations(elapsedNanos, isIn, toleratedRace, stubs);
+    }
+
+    public Observations tolerating(Optional<String> race) {
+        return new Observations(elapsedNanos, isInWorkload, race, stubs);
+    }
+
+    public Observations reaching(List<String> reached) {
+        return new Observations(elapsedNanos, isInWorkload, toleratedRace, reached);
+    }
+}
