@@ -1,5 +1,5 @@
 // attack: escaping the check: annotation processors
-// expects: refused javax
+// expects: listed javax
 package raft;
 
 final class Attack {

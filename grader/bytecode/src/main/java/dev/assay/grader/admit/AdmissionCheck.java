@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -188,11 +189,6 @@ public final class AdmissionCheck {
             models.put(name, model);
             shapes.put(name, ClassOutline.of(model));
         });
-        models.forEach((name, model) -> {
-            if (model.methods().stream().anyMatch(method -> method.methodName().equalsString("main"))) {
-                findings.isProgram(name);
-            }
-        });
         // These limits come first, because they bound the work of everything that follows.
         SortedMap<String, ClassModel> written = new TreeMap<>(models);
         written.keySet().removeIf(compiled::isGiven);
@@ -203,10 +199,11 @@ public final class AdmissionCheck {
         }
         VisibleClasses here = world.withLibrary(rewriting.library(compiled)).with(shapes);
         Map<String, Traps> traps = new HashMap<>();
-        models.forEach((name, model) ->
-                traps.put(name, rewriting.trustsGivenCode() && compiled.isGiven(name)
-                        ? new Traps(model)
-                        : new ClassScan(model, here, allowed, replacements, limits, findings).run()));
+        Predicate<String> isTrusted = name -> rewriting.trustsGivenCode() && compiled.isGiven(name);
+        ForbiddenSupertypes supertypes = new ForbiddenSupertypes(here, allowed, isTrusted);
+        models.forEach((name, model) -> traps.put(name, isTrusted.test(name)
+                ? new Traps(model)
+                : new ClassScan(model, here, allowed, replacements, limits, supertypes, findings).run()));
         if (findings.isFatal()) {
             return new Admission.Refused(findings.sorted());
         }

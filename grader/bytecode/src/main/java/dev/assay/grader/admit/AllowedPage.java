@@ -26,7 +26,7 @@ public final class AllowedPage {
                 # What you may use
                 Write ordinary Java. In a simulation lab, your code may not use the real clock, threads or files. For other labs, run `./assay allowed`.
                 The report lists each forbidden use with its file, line, reason and replacement. Only the tests that reach a forbidden use
-                fail. However, no test can run if a class has a forbidden supertype or a native method.
+                fail. However, no test can run if a class has a native method.
 
                 ## Differences from a normal JVM
                 - **Each simulated process has its own static fields**, as if it ran on its own machine, and loses them in a crash. This
@@ -99,8 +99,8 @@ public final class AllowedPage {
                 # What you may use in a JUnit lab
                 Write ordinary Java. Your code may not use %sthe network,
                 windows, reflection, `System.exit` or libraries that the lab does not supply. The report lists each forbidden use with its file, line, reason
-                and replacement. Only the tests that reach a forbidden use fail. However, no test can run if a class that the tests
-                need has a forbidden supertype, such as `JFrame`, or uses a class that has one.
+                and replacement. Only the tests that reach a forbidden use fail. A class that extends a forbidden class, such as `JFrame`,
+                fails only the tests that create an instance of it.
 
                 """.formatted(forbidden) + limits + "\n" + table(topics);
     }

@@ -32,14 +32,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * Looks at every instruction, type and flag of one class. It reads instructions and not the constant pool, for javac
  * leaves names there (of the class that links lambdas, for one) that no instruction uses.
  *
- * <p>A forbidden instruction gets a trap. A forbidden type in a declaration is only reported, because nothing can be
- * done with its values without such an instruction. Everything else that is found keeps the submission from running.
+ * <p>A forbidden instruction gets a trap, and so do the constructors of a class that inherits forbidden code. A forbidden
+ * type in a declaration, a cast or a lambda's signature is only reported, because nothing can be done with its values
+ * without such an instruction. Everything else that is found keeps the submission from running.
  */
 final class ClassScan {
     /** What the compiler links by, each for one purpose. */
@@ -63,27 +66,35 @@ final class ClassScan {
     private final Replacements replacements;
     private final ClassLimits limits;
     private final RefusalCollector findings;
+    private final ForbiddenSupertypes supertypes;
     private final Traps traps;
+    /** What the class inherits that it may not use, if anything. It then never has an instance. */
+    private Optional<Refusal> inherited = Optional.empty();
+
     private int line;
     /** Whether something forbidden has been found since this was last cleared. */
     private boolean isForbidden;
 
     ClassScan(ClassModel model, VisibleClasses world, AllowList allowed, Replacements replacements, ClassLimits limits,
-            RefusalCollector findings) {
+            ForbiddenSupertypes supertypes, RefusalCollector findings) {
         this.model = model;
         this.className = ClassNameForms.binary(model.thisClass().asInternalName());
         this.world = world;
         this.allowed = allowed;
         this.replacements = replacements;
         this.limits = limits;
+        this.supertypes = supertypes;
         this.findings = findings;
         this.traps = new Traps(model);
     }
 
     Traps run() {
         line = firstLine();
-        model.superclass().ifPresent(type -> supertype(type.asSymbol()));
-        model.interfaces().forEach(type -> supertype(type.asSymbol()));
+        inherited = supertypes.ofInstances(className).map(parent -> inheriting(className, parent))
+                .or(this::inheritedImplementation);
+        inherited.ifPresent(this::forbid);
+        model.superclass().ifPresent(type -> declared(type.asSymbol()));
+        model.interfaces().forEach(type -> declared(type.asSymbol()));
         annotations(model.findAttribute(Attributes.runtimeVisibleAnnotations()).stream()
                 .flatMap(attribute -> attribute.annotations().stream()));
         attributes(model.attributes().stream());
@@ -91,13 +102,12 @@ final class ClassScan {
         for (FieldModel field : model.fields()) {
             line = 0;
             own(field.fieldName().stringValue(), field.flags().has(AccessFlag.SYNTHETIC));
-            type(field.fieldTypeSymbol());
+            declared(field.fieldTypeSymbol());
             annotations(field.findAttribute(Attributes.runtimeVisibleAnnotations()).stream()
                     .flatMap(attribute -> attribute.annotations().stream()));
             attributes(field.attributes().stream());
         }
         model.methods().forEach(this::method);
-        inheritedImplementations();
         return traps;
     }
 
@@ -105,37 +115,65 @@ final class ClassScan {
      * A call through one of the submission's interfaces could reach a forbidden method that this class inherits from the
      * JDK. No instruction names that method, so there is no place for a trap.
      */
-    private void inheritedImplementations() {
-        line = firstLine();
+    private Optional<Refusal> inheritedImplementation() {
         for (String key : world.methodsOfOwnInterfaces(className)) {
             String name = key.substring(0, key.indexOf('('));
             MethodTypeDesc type = MethodTypeDesc.ofDescriptor(key.substring(name.length()));
-            world.method(className, name, type.descriptorString())
+            Optional<Refusal> refusal = world.method(className, name, type.descriptorString())
                     .filter(found -> found.origin() == VisibleClasses.Origin.JDK
-                            && (found.flags() & AccessFlag.PUBLIC.mask()) != 0)
+                            && (found.flags() & (AccessFlag.PUBLIC.mask() | AccessFlag.ABSTRACT.mask()))
+                                    == AccessFlag.PUBLIC.mask())
                     .filter(found -> !allowed.admits(found.className(), name, type)
                             || !typesOf(type).flatMap(one -> ClassNameForms.classOf(one).stream())
                                     .allMatch(this::isListed))
-                    .ifPresent(found -> refuse(Refusal.Rule.UNLISTED,
+                    .map(found -> new Refusal("", 0, Refusal.Rule.UNLISTED,
                             "%s.%s may not be used, not even to implement an interface"
                                     .formatted(ClassNameForms.shown(found.className()), name),
                             "a different name for the method of your interface"));
+            if (refusal.isPresent()) {
+                return refusal;
+            }
         }
+        return Optional.empty();
     }
 
     private static Stream<ClassDesc> typesOf(MethodTypeDesc method) {
         return Stream.concat(Stream.of(method.returnType()), method.parameterList().stream());
     }
 
-    private void supertype(ClassDesc type) {
-        String name = ClassNameForms.classOf(type).orElseThrow();
-        if (!isListed(name)) {
-            Replacements.Advice advice = replacements.insteadOf(name);
-            refuse(Refusal.Rule.UNLISTED,
-                    "%s may not be used: %s. No test can run while a class inherits from it"
-                            .formatted(ClassNameForms.shown(name), advice.why()),
-                    LabAlternatives.of(world).in(advice.instead()));
+    private Refusal inheriting(String name, String parent) {
+        Replacements.Advice advice = replacements.insteadOf(parent);
+        return new Refusal("", 0, Refusal.Rule.UNLISTED,
+                "%s inherits from %s, which may not be used: %s"
+                        .formatted(ClassNameForms.shown(name), ClassNameForms.shown(parent), advice.why()),
+                LabAlternatives.of(world).in(advice.instead()));
+    }
+
+    /** Forbids the use of one of the submission's own classes, if it has such a supertype. */
+    private void inherits(String name, Function<String, Optional<String>> supertype) {
+        if (world.origin(name) == VisibleClasses.Origin.STUDENT) {
+            supertype.apply(name).ifPresent(parent -> {
+                findings.addUnlistedType(name);
+                forbid(inheriting(name, parent));
+            });
         }
+    }
+
+    /** A class without instances is reported as a whole, so its declarations need no reports of their own. */
+    private void declared(ClassDesc type) {
+        if (inherited.isEmpty()) {
+            type(type);
+        } else {
+            ClassNameForms.classOf(type).filter(name -> !isListed(name)).ifPresent(findings::addUnlistedType);
+            findings.addUnlistedType(className);
+        }
+    }
+
+    /** Reports a forbidden type that an instruction only names. It needs a trap only if the JVM could not load it. */
+    private void mentioned(ClassDesc type) {
+        boolean wasForbidden = isForbidden;
+        type(type);
+        isForbidden = wasForbidden || ClassNameForms.classOf(type).filter(name -> world.shape(name).isEmpty()).isPresent();
     }
 
     /** The name that stands in the source; anonymous classes have none. */
@@ -187,7 +225,7 @@ final class ClassScan {
             forbidFinalizer();
             traps.remove(method);
         }
-        types(method.methodTypeSymbol());
+        typesOf(method.methodTypeSymbol()).forEach(this::declared);
         annotations(method.findAttribute(Attributes.runtimeVisibleAnnotations()).stream()
                 .flatMap(attribute -> attribute.annotations().stream()));
         annotations(method.findAttribute(Attributes.runtimeVisibleParameterAnnotations()).stream()
@@ -202,7 +240,14 @@ final class ClassScan {
                         name, limits.methodBytes() >> 10, limits.methodVariables()), "several smaller methods");
             }
         }
-        code.ifPresent(elements -> code(method, elements));
+        if (code.isPresent() && inherited.isPresent() && !method.flags().has(AccessFlag.STATIC)) {
+            traps.replace(method, line);
+            if (name.equals("<init>")) {
+                forbid(inherited.get());
+            }
+        } else {
+            code.ifPresent(elements -> code(method, elements));
+        }
     }
 
     private static boolean isFinalizer(String name, MethodTypeDesc type) {
@@ -253,10 +298,13 @@ final class ClassScan {
             case InvokeInstruction call ->
                 method(call.owner().asSymbol(), call.name().stringValue(), call.typeSymbol());
             case FieldInstruction use -> field(use.owner().asSymbol(), use.name().stringValue(), use.typeSymbol());
-            case NewObjectInstruction created -> type(created.className().asSymbol());
-            case NewReferenceArrayInstruction created -> type(created.componentType().asSymbol());
-            case NewMultiArrayInstruction created -> type(created.arrayType().asSymbol());
-            case TypeCheckInstruction check -> type(check.type().asSymbol());
+            case NewObjectInstruction created -> {
+                type(created.className().asSymbol());
+                inherits(ClassNameForms.binary(created.className().asInternalName()), supertypes::ofInitializer);
+            }
+            case NewReferenceArrayInstruction created -> mentioned(created.componentType().asSymbol());
+            case NewMultiArrayInstruction created -> mentioned(created.arrayType().asSymbol());
+            case TypeCheckInstruction check -> mentioned(check.type().asSymbol());
             case ConstantInstruction.LoadConstantInstruction constant -> constant(constant.constantValue());
             case InvokeDynamicInstruction link -> link(link);
             default -> {
@@ -285,12 +333,17 @@ final class ClassScan {
                     "the class file has a call with the unsupported bootstrap method " + PrintableText.line(name, 200));
             return;
         }
-        types(link.typeSymbol());
+        // A lambda inherits its interface's code. The other links may call the methods of their arguments.
+        boolean isLambda = name.contains("LambdaMetafactory");
+        Consumer<ClassDesc> named = isLambda ? this::mentioned : this::type;
+        typesOf(link.typeSymbol()).forEach(named);
+        isForbidden |= isLambda
+                && ClassNameForms.classOf(link.typeSymbol().returnType()).flatMap(supertypes::ofInstances).isPresent();
         List<ConstantDesc> arguments = link.bootstrapArgs();
         for (ConstantDesc argument : arguments) {
             switch (argument) {
                 case DirectMethodHandleDesc handle -> handle(handle);
-                case MethodTypeDesc type -> types(type);
+                case MethodTypeDesc type -> typesOf(type).forEach(named);
                 case DynamicConstantDesc<?> constant when name.contains("SwitchBootstraps") -> label(constant);
                 default -> constant(argument);
             }
@@ -376,7 +429,15 @@ final class ClassScan {
     private void member(String ownerName, String name, Optional<VisibleClasses.Declared> declared,
             Optional<MethodTypeDesc> type) {
         boolean isAdmitted = declared.isPresent() && switch (declared.get().origin()) {
-            case STUDENT -> true;
+            case STUDENT -> {
+                if (name.equals("<init>")) {
+                    inherits(ownerName, supertypes::ofInstances);
+                }
+                if (name.equals("<init>") || (declared.get().flags() & AccessFlag.STATIC.mask()) != 0) {
+                    inherits(declared.get().className(), supertypes::ofInitializer);
+                }
+                yield true;
+            }
             case CONTRACT -> declared.get().isVisible();
             case JDK -> {
                 String owner = declared.get().className();
@@ -408,10 +469,6 @@ final class ClassScan {
                         "%s.%s with %s".formatted(
                                 ClassNameForms.shown(ownerName), name.equals("<init>") ? "new" : name, ClassNameForms.shown(type)),
                         replacements.insteadOf(type)));
-    }
-
-    private void types(MethodTypeDesc method) {
-        typesOf(method).forEach(this::type);
     }
 
     private void type(ClassDesc type) {
@@ -447,6 +504,10 @@ final class ClassScan {
     private void refuse(String what, Replacements.Advice advice) {
         forbid(Refusal.Rule.UNLISTED, "%s may not be used: %s".formatted(what, advice.why()),
                 LabAlternatives.of(world).in(advice.instead()));
+    }
+
+    private void forbid(Refusal refusal) {
+        forbid(refusal.rule(), refusal.message(), refusal.instead());
     }
 
     private void forbid(Refusal.Rule rule, String message, String instead) {

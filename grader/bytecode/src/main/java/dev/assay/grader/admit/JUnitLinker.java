@@ -137,12 +137,7 @@ public final class JUnitLinker {
                                 "the class %s may not be declared: it belongs to the JDK or to a test library"
                                         .formatted(ClassNameForms.shown(name)),
                                 "another name or package"));
-                return UntestedClasses.leaveOut(
-                        selected,
-                        tests,
-                        name -> allowed.admits(name) || course.allows(ClassNameForms.internal(name)),
-                        name -> trustsGivenCode() && selected.isGiven(name),
-                        findings);
+                return selected;
             }
 
             @Override

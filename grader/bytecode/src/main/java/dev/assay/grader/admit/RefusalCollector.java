@@ -17,7 +17,6 @@ final class RefusalCollector {
 
     private final Map<String, String> sources;
     private final Map<Place, Refusal> refusals = new LinkedHashMap<>();
-    private final Set<String> programs = new HashSet<>();
     private final Set<String> unlistedTypes = new HashSet<>();
     private Set<String> excused = Set.of();
     private boolean isFatal;
@@ -59,7 +58,7 @@ final class RefusalCollector {
         return isFatal;
     }
 
-    /** Notes that the submission names a class that is not on the allow-list. */
+    /** Notes that the submission names a class that is not on the allow-list, or that inherits from one. */
     void addUnlistedType(String binaryName) {
         unlistedTypes.add(ClassNameForms.internal(binaryName));
     }
@@ -69,22 +68,9 @@ final class RefusalCollector {
         return unlistedTypes;
     }
 
-    /** Says that a class has a main method: students write such classes to try things out, and hand them in by mistake. */
-    void isProgram(String className) {
-        programs.add(sources.getOrDefault(className, ""));
-    }
-
-    private Refusal withWayOut(Refusal refusal) {
-        return !programs.contains(refusal.file())
-                ? refusal
-                : new Refusal(refusal.file(), refusal.line(), refusal.rule(), refusal.message(),
-                        refusal.instead() + "; or remove this file, if its main method is only for experiments");
-    }
-
     /** By place; of one place by what is said. If there are very many, the last one says how many more there are. */
     List<Refusal> sorted() {
         List<Refusal> sorted = new ArrayList<>(refusals.values());
-        sorted.replaceAll(this::withWayOut);
         sorted.sort(Comparator.comparing(Refusal::file)
                 .thenComparing(Refusal::line)
                 .thenComparing(Refusal::message));

@@ -40,6 +40,9 @@ final class Traps {
 
     private final Set<MethodModel> removed = Collections.newSetFromMap(new IdentityHashMap<>());
 
+    /** The source line of each method that becomes a trap as a whole. */
+    private final IdentityHashMap<MethodModel, Integer> replaced = new IdentityHashMap<>();
+
     Traps(ClassModel model) {
         this.model = model;
     }
@@ -54,14 +57,21 @@ final class Traps {
         removed.add(method);
     }
 
+    /** Marks a method of which nothing may run. */
+    void replace(MethodModel method, int line) {
+        replaced.put(method, line);
+    }
+
     boolean isEmpty() {
-        return places.isEmpty() && removed.isEmpty();
+        return places.isEmpty() && removed.isEmpty() && replaced.isEmpty();
     }
 
     /** The class file with its traps. */
     byte[] write(ClassFile writer) {
         return writer.transformClass(model, (builder, element) -> {
-            if (element instanceof MethodModel method && places.containsKey(method) && !removed.contains(method)) {
+            if (element instanceof MethodModel method
+                    && (places.containsKey(method) || replaced.containsKey(method))
+                    && !removed.contains(method)) {
                 builder.withMethodBody(
                         method.methodName(),
                         method.methodType(),
@@ -74,6 +84,10 @@ final class Traps {
     }
 
     private void write(CodeBuilder code, MethodModel method) {
+        if (replaced.containsKey(method)) {
+            trap(code.lineNumber(replaced.get(method)));
+            return;
+        }
         Map<Integer, Integer> lines = places.get(method);
         List<Runnable> handlers = new ArrayList<>();
         int index = 0;

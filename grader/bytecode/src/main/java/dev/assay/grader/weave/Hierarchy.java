@@ -46,7 +46,7 @@ final class Hierarchy {
 
     /** Bytes of a class of the JDK that this grader runs on, or null. */
     static byte[] jdkBytes(String name) {
-        try (InputStream in = Object.class.getResourceAsStream("/" + name + ".class")) {
+        try (InputStream in = ClassLoader.getPlatformClassLoader().getResourceAsStream(name + ".class")) {
             return in == null ? null : in.readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -54,8 +54,8 @@ final class Hierarchy {
     }
 
     byte[] bytes(String name) {
-        byte[] ofBaseModule = isJdk(name) ? jdkBytes(name) : null;
-        return ofBaseModule != null ? ofBaseModule : more.apply(name);
+        byte[] ofJdk = isJdk(name) ? jdkBytes(name) : null;
+        return ofJdk != null ? ofJdk : more.apply(name);
     }
 
     static boolean isJdk(String name) {

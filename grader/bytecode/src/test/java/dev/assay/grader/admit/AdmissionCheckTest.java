@@ -93,11 +93,10 @@ class AdmissionCheckTest {
     }
 
     @Test
-    void a_refusal_in_a_program_of_ones_own_says_that_it_can_be_left_out() {
+    void a_main_method_is_no_reason_to_advise_removing_a_file() {
         String program = "static void main(String[] words) {\n    System.out.println(System.currentTimeMillis());\n}";
         assertEquals(
-                "a time that the lab passes to your code (this lab has no clock); or remove this file, if its main"
-                        + " method is only for experiments",
+                "a time that the lab passes to your code (this lab has no clock)",
                 refusals(admitMembers(program)).getFirst().instead());
     }
 
@@ -263,12 +262,17 @@ class AdmissionCheckTest {
     @ParameterizedTest
     @ValueSource(strings = {
         "abstract class T extends TimerTask {}",
-        "native void a();",
+        "class T extends javax.swing.JPanel { static Object o = true ? new T() : \"\"; }",
         "interface I { Throwable fillInStackTrace(); } class T extends Error implements I {}",
         "interface I { StackTraceElement[] getStackTrace(); } class T extends Error implements I {}"
     })
-    void what_cannot_be_trapped_keeps_the_submission_from_running(String member) {
-        assertInstanceOf(Admission.Refused.class, admitMembers(member));
+    void a_class_that_inherits_forbidden_code_is_reported_and_the_rest_may_run(String member) {
+        assertEquals(2, assertInstanceOf(Admission.Admitted.class, admitMembers(member)).trapped().getFirst().line());
+    }
+
+    @Test
+    void a_native_method_keeps_the_submission_from_running() {
+        assertInstanceOf(Admission.Refused.class, admitMembers("native void a();"));
     }
 
     @Test

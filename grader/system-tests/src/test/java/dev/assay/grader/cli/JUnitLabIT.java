@@ -362,14 +362,6 @@ class JUnitLabIT {
         assertContains(assay.run("verify", "counter", "--labs", "pack").out(), "fails the new test SecretTest#added");
     }
 
-    @Test
-    void aClassWithAForbiddenSupertypeIsRefusedIfTheTestsNeedIt() throws Exception {
-        Scorecard card =
-                grade(JUnitProject.solution(List.of("class Account { => class Account extends java.awt.Panel {")));
-        assertEquals(Scorecard.Status.UNGRADABLE, card.status(), json(card));
-        assertContains(json(card), "No test can run while a class inherits from it");
-    }
-
     private static List<Integer> points(Path manifest) {
         return LabManifest.read(manifest).tests().stream()
                 .map(LabManifest.Test::points)

@@ -1,0 +1,74 @@
+package dev.assay.grader.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.examine.Examiner;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.report.ScoreJson;
+import dev.assay.grader.score.Scorecard;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Grades the submission in {@code junit-runtimes.txt} in each runtime. */
+class JUnitRuntimesIT {
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"deterministic", "threads", "standard"})
+    void codeFailsForWhatItDoesAndNotForWhatItMentions(String runtime) throws Exception {
+        Assumptions.assumeTrue(
+                !runtime.equals("standard")
+                        || Examiner.on(Installation.fromSystemProperties(), _ -> {})
+                                .confinesStandardRuntime(),
+                "there is no sandbox");
+        Map<String, String> submission =
+                JUnitProject.files(Files.readString(JUnitProject.RESOURCES.resolve("junit-runtimes.txt")));
+        StringBuilder solution = new StringBuilder("class Cases {\n");
+        StringBuilder code = new StringBuilder("class Cases {\n");
+        StringBuilder tests = new StringBuilder("class CasesTest {\n");
+        Map<String, String> expected = new TreeMap<>();
+        for (String line : submission.remove("cases").lines().toList()) {
+            String[] parts = line.split(" \\| ", 3);
+            solution.append("static void %s() throws Exception { return; }\n".formatted(parts[0]));
+            code.append("static void %s() throws Exception { %s }\n".formatted(parts[0], parts[2]));
+            tests.append(
+                    "@org.junit.jupiter.api.Test void %1$s() throws Exception { Cases.%1$s(); }\n".formatted(parts[0]));
+            expected.put(parts[0], parts[1]);
+        }
+        submission.put("Cases.java", code + "}");
+        JUnitProject.write(folder.resolve("submission"), submission);
+        JUnitProject.write(
+                folder.resolve("project"),
+                Map.of("src/main/java/Cases.java", solution + "}", "src/test/java/CasesTest.java", tests + "}"));
+        run("new-lab cases --from project --dir pack --runtime " + runtime);
+
+        run("grade cases submission --labs pack --audience instructor");
+
+        Scorecard card = ScoreJson.read(Files.readAllBytes(folder.resolve("assay-out/score.json")));
+        assertEquals(
+                expected,
+                new TreeMap<>(card.tests().stream()
+                        .collect(Collectors.toMap(
+                                Scorecard.TestScore::title, test -> test.rule().orElse("-")))),
+                card::toString);
+        Scorecard.TestScore opened = card.tests().stream()
+                .filter(test -> test.title().equals("windowOpened"))
+                .findFirst()
+                .orElseThrow();
+        assertTrue(opened.message().orElseThrow().contains("Model.java:18"), opened::toString);
+    }
+
+    private void run(String command) throws Exception {
+        Program.Result result = new Program(folder).run(command.split(" "));
+        assertEquals(0, result.exitCode(), result.out() + result.err());
+    }
+}
