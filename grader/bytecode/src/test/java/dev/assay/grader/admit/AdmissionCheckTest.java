@@ -262,12 +262,12 @@ class AdmissionCheckTest {
     @ParameterizedTest
     @ValueSource(strings = {
         "abstract class T extends TimerTask {}",
-        "class T extends javax.swing.JPanel { static Object o = true ? new T() : \"\"; }",
+        "static class T extends javax.swing.JPanel { Object f; static Object g(T t) { return t == null ? \"\" : t; } }",
         "interface I { Throwable fillInStackTrace(); } class T extends Error implements I {}",
         "interface I { StackTraceElement[] getStackTrace(); } class T extends Error implements I {}"
     })
     void a_class_that_inherits_forbidden_code_is_reported_and_the_rest_may_run(String member) {
-        assertEquals(2, assertInstanceOf(Admission.Admitted.class, admitMembers(member)).trapped().getFirst().line());
+        assertEquals(2, assertInstanceOf(Admission.Admitted.class, admitMembers(member)).trapped().getLast().line());
     }
 
     @Test
