@@ -1,6 +1,6 @@
 package dev.assay.grader.verify;
 
-import dev.assay.grader.course.Student;
+import dev.assay.grader.course.model.Student;
 import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Installation;

@@ -2,18 +2,33 @@ package dev.assay.grader.course;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.assay.grader.course.folder.CourseFolder;
-import dev.assay.grader.course.folder.LabSubmissions;
-import dev.assay.grader.course.folder.UpdateReport;
-import dev.assay.grader.course.gradebook.CourseFile;
-import dev.assay.grader.course.gradebook.MoodleWorksheet;
-import dev.assay.grader.course.gradebook.PointsImport;
-import dev.assay.grader.course.gradebook.Policy;
-import dev.assay.grader.course.gradebook.Term;
-import dev.assay.grader.course.handins.ClassListFile;
-import dev.assay.grader.course.handins.DownloadOptions;
-import dev.assay.grader.course.handins.Handins;
+import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.grading.ClassGrading.Result;
+import dev.assay.grader.course.grading.ClassGrading.Status;
+import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.GradeKey;
+import dev.assay.grader.course.model.Place;
+import dev.assay.grader.course.model.Policy;
+import dev.assay.grader.course.model.Reading;
+import dev.assay.grader.course.model.Source;
+import dev.assay.grader.course.model.StoredGrade;
+import dev.assay.grader.course.model.StoredScore;
+import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.course.model.Upload;
 import dev.assay.grader.course.people.Person;
+import dev.assay.grader.course.read.ClassListFile;
+import dev.assay.grader.course.read.CourseJson;
+import dev.assay.grader.course.read.MoodleWorksheet;
+import dev.assay.grader.course.read.submissions.UploadFinder;
+import dev.assay.grader.course.store.ClassStore;
+import dev.assay.grader.course.update.CourseFolder;
+import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.course.update.Imports;
+import dev.assay.grader.course.update.PointsImport;
+import dev.assay.grader.course.update.RosterChanges;
+import dev.assay.grader.course.update.UpdateReport;
 import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SubmittedSources;
@@ -40,27 +55,29 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A course in a temporary folder with the real readers, store and gradebook, and a grader that runs no tests. */
-final class FakeCourse implements AutoCloseable {
-    static final String LAB = "kv";
-    static final String DUE = "2026-10-09T23:59:00+02:00";
+public final class FakeCourse implements AutoCloseable {
+    public static final String LAB = "kv";
+    public static final String DUE = "2026-10-09T23:59:00+02:00";
     private static final Pattern POINTS = Pattern.compile("worth (\\d+)");
     private static final GradeInputs IDENTITY = new GradeInputs("lab", "0.1.0+abc", "25");
 
-    final Path folder;
-    final String place;
-    final ClassStore store;
+    public final Path folder;
+    public final String place;
+    public final ClassStore store;
+    public final Gradebook book;
     int scoresBeforeInterruption = Integer.MAX_VALUE;
-    final List<String> remarks = new ArrayList<>();
+    public final List<String> remarks = new ArrayList<>();
     Optional<ZoneId> zone = Optional.empty();
     Policy policy = policy(Policy.Attempts.BEST, DUE);
 
     /** The score of a submission whose sources do not state one. */
-    ToIntFunction<Delivery> otherwise = delivery -> 0;
+    ToIntFunction<Upload> otherwise = delivery -> 0;
 
     FakeCourse(Path folder, String store) {
         this.folder = folder;
         this.place = store;
         this.store = ClassStore.open(store);
+        this.book = new Gradebook(this.store);
     }
 
     FakeCourse(Path folder) {
@@ -68,7 +85,7 @@ final class FakeCourse implements AutoCloseable {
     }
 
     /** A course in a file, or in a new schema of a PostgreSQL server. */
-    static FakeCourse in(Path folder, String place) throws SQLException {
+    public static FakeCourse in(Path folder, String place) throws SQLException {
         if (place.equals("file")) {
             return new FakeCourse(folder);
         }
@@ -81,23 +98,23 @@ final class FakeCourse implements AutoCloseable {
     }
 
     /** Ten percent a day, for at most five days. */
-    static Policy policy(Policy.Attempts attempts, String due) {
+    public static Policy policy(Policy.Attempts attempts, String due) {
         return new Policy(attempts, Duration.ZERO, 0, 0, 10, 5, Map.of(LAB, ZonedDateTime.parse(due)), Map.of());
     }
 
-    Path write(String path, String text) throws IOException {
+    public Path write(String path, String text) throws IOException {
         Path file = folder.resolve(path);
         Files.createDirectories(file.getParent());
         return Files.writeString(file, text);
     }
 
     /** Writes a project that scores these points. */
-    void project(String path, int points) throws IOException {
+    public void project(String path, int points) throws IOException {
         write(path + "/src/main/java/kv/Solution.java", "package kv; class Solution {} // worth " + points);
     }
 
     /** Commits everything in a folder. */
-    void commit(String path, String time) throws IOException, InterruptedException {
+    public void commit(String path, String time) throws IOException, InterruptedException {
         for (String command :
                 List.of("init -q", "add -A", "-c user.name=A -c user.email=a@example.org commit -qm work")) {
             List<String> words =
@@ -110,52 +127,35 @@ final class FakeCourse implements AutoCloseable {
         }
     }
 
-    RosterChanges grade(String path) throws Exception {
+    public RosterChanges grade(String path) throws Exception {
         return grade(LAB, path, Optional.empty());
     }
 
-    RosterChanges grade(String lab, String path, Optional<String> worksheet) throws Exception {
-        Intake intake = new Intake().forPackage("kv");
-        DownloadOptions options = new DownloadOptions(
-                lab,
-                zone,
-                intake,
-                worksheet.isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(MoodleWorksheet.read(folder.resolve(worksheet.get()))),
-                Optional.empty(),
-                store.history().setting(lab, "prefix"),
-                100,
-                store.ledger().classList());
-        try (Handins handins = Handins.read(folder.resolve(path), options)) {
-            remarks.addAll(handins.remarks());
-            handins.repositoryPrefix().ifPresent(prefix -> store.history().record(lab, "prefix", prefix));
-            RosterChanges changes = store.readings()
-                    .add(
-                            new Reading(
-                                    Source.of(lab, Source.Role.COMMAND, path, zone),
-                                    handins.facts(),
-                                    receive(handins.deliveries()).stream()
-                                            .map(Received::row)
-                                            .toList()),
-                            handins.isRoster());
-            score(
-                    lab,
-                    store.ledger().ungraded(lab).stream().map(Received::stored).toList());
-            return changes;
+    public RosterChanges grade(String lab, String path, Optional<String> worksheet) throws Exception {
+        Optional<MoodleWorksheet> sheet = worksheet.isEmpty()
+                ? Optional.empty()
+                : Optional.of(MoodleWorksheet.read(folder.resolve(worksheet.get())));
+        try (UploadFinder finder = imports(lab).find(folder.resolve(path), zone, sheet, Optional.empty(), 100)) {
+            remarks.addAll(finder.remarks());
+            Imports.Added added = imports(lab).add(finder, path, zone);
+            score(lab, added.work());
+            return added.changes();
         }
     }
 
+    private Imports imports(String lab) {
+        return new Imports(book, lab, new Intake().forPackage("kv"), this::receive);
+    }
+
     /** Does what {@code class update} does with course.json, and returns the lines about changed grades. */
-    List<String> update() throws Exception {
-        CourseFile course = CourseFile.read(folder.resolve(CourseFile.NAME));
-        CourseFolder files = new CourseFolder(course, store, remarks::add);
-        UpdateReport report = new UpdateReport(store, List.of(LAB));
+    public List<String> update() throws Exception {
+        CourseFile course = CourseJson.read(folder.resolve(CourseFile.NAME));
+        CourseFolder files = new CourseFolder(course, book, remarks::add);
+        UpdateReport report = new UpdateReport(book, List.of(LAB));
         files.recordStatements(() -> {});
         for (String lab : course.labs().keySet()) {
-            LabSubmissions submissions = files.submissions(lab);
-            submissions.read(new LabSubmissions.Receiver(new Intake().forPackage("kv"), this::receive));
-            score(lab, submissions.needingScore());
+            files.submissions(lab).read(imports(lab));
+            score(lab, imports(lab).needingScore());
         }
         List<String> lines = new ArrayList<>();
         if (scoresBeforeInterruption == Integer.MAX_VALUE) {
@@ -164,13 +164,11 @@ final class FakeCourse implements AutoCloseable {
         return lines;
     }
 
-    private List<Received> receive(List<Delivery> deliveries) {
+    private List<Result> receive(List<Upload> deliveries) {
         return deliveries.stream()
                 .map(delivery -> {
                     try {
-                        SubmittedSources sources = new Intake()
-                                .forPackage("kv")
-                                .read(delivery.handin().path());
+                        SubmittedSources sources = new Intake().forPackage("kv").read(delivery.path());
                         Matcher stated =
                                 POINTS.matcher(sources.files().getFirst().text());
                         store.keep(sources);
@@ -180,37 +178,36 @@ final class FakeCourse implements AutoCloseable {
                                         stated.find()
                                                 ? Integer.parseInt(stated.group(1))
                                                 : otherwise.applyAsInt(delivery)),
-                                new Attempt.Cost(1, 1),
+                                new StoredGrade.Cost(1, 1),
                                 Map.of());
-                        return new Received(
-                                delivery.handin(), Reading.Row.of(delivery, sources.digest()), "", Optional.empty());
+                        return new Result(delivery.student(), delivery.stored(sources.digest()), Status.RECEIVED, "");
                     } catch (Rejected e) {
-                        return Received.failed(
-                                delivery,
-                                new ClassGrading.Result(
-                                        delivery.handin(), ClassGrading.Status.MISSING, e.getMessage()));
+                        return Result.unreceived(delivery, Status.MISSING, e.getMessage());
                     }
                 })
                 .toList();
     }
 
-    private void score(String lab, List<Received> submissions) {
-        submissions.stream().limit(scoresBeforeInterruption).forEach(one -> {
-            GradeKey key = new GradeKey(one.row().submission(), IDENTITY);
-            store.note(lab, one.handin(), key, store.score(key).orElseThrow());
-        });
+    private void score(String lab, List<Result> submissions) {
+        submissions.stream()
+                .filter(one -> one.submission().isReceived())
+                .limit(scoresBeforeInterruption)
+                .forEach(one -> {
+                    GradeKey key = new GradeKey(one.submission().digest(), IDENTITY);
+                    store.note(lab, one.submission(), key, store.score(key).orElseThrow());
+                });
     }
 
     /** Records a run that delivers one submission, and that submission's score. */
-    static void deliver(ClassStore store, String lab, Handin handin, GradeKey key, byte[] score) {
-        store.readings()
-                .add(
-                        new Reading(
-                                Source.of(lab, Source.Role.COMMAND, "download", Optional.empty()),
-                                List.of(),
-                                List.of(Reading.Row.of(new Delivery(handin, "", 0, 0), key.submission()))),
-                        false);
-        store.note(lab, handin, key, score);
+    public static void deliver(ClassStore store, String lab, Submission submission, GradeKey key, byte[] score) {
+        Imports.add(
+                new Gradebook(store),
+                new Reading(
+                        Source.of(lab, Source.Role.COMMAND, "download", Optional.empty()),
+                        List.of(),
+                        List.of(submission)),
+                false);
+        store.note(lab, submission, key, score);
     }
 
     private static byte[] score(int points) {
@@ -227,53 +224,48 @@ final class FakeCourse implements AutoCloseable {
                 List.of()));
     }
 
-    void importList(String name, String text) throws Exception {
-        store.readings()
-                .add(
-                        new Reading(
-                                Source.of("", Source.Role.COMMAND, name, zone),
-                                ClassListFile.students(write(name, text), remarks::add),
-                                List.of()),
-                        false);
+    public void importList(String name, String text) throws Exception {
+        Imports.add(
+                book,
+                ClassListFile.read(write(name, text), Source.of("", Source.Role.COMMAND, name, zone), remarks::add),
+                false);
     }
 
-    void importGroups(Path file, String lab) throws Exception {
-        store.readings()
-                .add(
-                        new Reading(
-                                Source.of(lab, Source.Role.COMMAND, Place.name(folder, file), zone),
-                                ClassListFile.groups(file, remarks::add),
-                                List.of()),
-                        false);
+    public void importGroups(Path file, String lab) throws Exception {
+        Imports.add(
+                book,
+                ClassListFile.read(
+                        file, Source.of(lab, Source.Role.COMMAND, Place.name(folder, file), zone), remarks::add),
+                false);
     }
 
-    int importPoints(Path file) throws Exception {
-        return PointsImport.read(file, Place.name(folder, file), LAB, List.of(LAB), store);
+    public int importPoints(Path file) throws Exception {
+        return PointsImport.read(file, Place.name(folder, file), LAB, List.of(LAB), book);
     }
 
-    Decision.SubmissionRef latest(String student) {
-        Submission one = store.ledger().counted(LAB, student).getLast();
+    public Decision.SubmissionRef latest(String student) {
+        Attempt one = book.ledger().counted(LAB, student).getLast();
         return new Decision.SubmissionRef(LAB, student, one.digest(), one.storedAt());
     }
 
-    Person person(String text) {
-        List<Person> found = store.ledger().classList().find(text, "");
+    public Person person(String text) {
+        List<Person> found = book.ledger().classList().find(text, "");
         assertEquals(1, found.size(), text);
         return found.getFirst();
     }
 
-    long decide(Decision decision) {
+    public long decide(Decision decision) {
         return store.history().add(decision, "A reason.");
     }
 
-    Term term() {
-        return store.ledger().course().isPresent()
-                ? Term.of(store.ledger(), List.of(LAB))
-                : new Term(store.ledger(), policy, "policy.json", List.of(LAB));
+    public Term term() {
+        return book.ledger().course().isPresent()
+                ? Term.of(book.ledger(), List.of(LAB))
+                : new Term(book.ledger(), policy, "policy.json", List.of(LAB));
     }
 
     /** The final grades of a lab, as "{ada=100, bo=-}". */
-    String grades(String lab) {
+    public String grades(String lab) {
         Map<String, String> grades = new TreeMap<>();
         term().marks(lab)
                 .forEach(mark -> grades.put(
@@ -282,11 +274,11 @@ final class FakeCourse implements AutoCloseable {
         return grades.toString();
     }
 
-    String grades() {
+    public String grades() {
         return grades(LAB);
     }
 
-    String warnings() {
+    public String warnings() {
         return String.join("\n", term().warnings(term().labs()));
     }
 

@@ -3,7 +3,7 @@ package dev.assay.grader.course;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.assay.grader.course.gradebook.Policy;
+import dev.assay.grader.course.model.Policy;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,7 +41,7 @@ class GitAttemptsTest {
         course.grade("kv-submissions");
 
         assertEquals("{ada=100}", course.grades());
-        assertEquals(1, course.store.attempts(FakeCourse.LAB).size());
+        assertEquals(1, course.book.ledger().attempts(FakeCourse.LAB).size());
     }
 
     @Test

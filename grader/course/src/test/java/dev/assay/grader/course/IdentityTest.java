@@ -3,8 +3,13 @@ package dev.assay.grader.course;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.assay.grader.course.gradebook.CanvasColumn;
-import dev.assay.grader.course.gradebook.Policy;
+import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.StoredScore;
+import dev.assay.grader.course.read.PolicyJson;
+import dev.assay.grader.course.write.CanvasColumn;
+import dev.assay.grader.course.write.ClassReport;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -164,9 +169,9 @@ class IdentityTest {
         course.importGroups(
                 course.write("groups.csv", "student,group\nann,Red\nbo,Red\ncy,blue-team\ndi,blue-team\n"),
                 FakeCourse.LAB);
-        course.policy = Policy.read(course.write("policy.json", """
+        course.policy = PolicyJson.policy(course.write("policy.json", """
                 {"schema": "assay/policy/v1", "late": {"percentPerDay": 10}, "due": {"kv": "%s"},
-                 "students": {"BO": {"extraDays": {"kv": 2}}}}""".formatted(FakeCourse.DUE)));
+                 "students": {"BO": {"extraDays": {"kv": 2}}}}""".formatted(FakeCourse.DUE)), Optional.empty());
 
         assertEquals("{ann=80, bo=100, cy=62, di=62}", course.grades());
     }
@@ -177,7 +182,7 @@ class IdentityTest {
         course.project("copy", 100);
         course.write("roster.csv", "student,path,group\nann,full,Red\nbo,,Red\ncy,partial,Blue\ndi,,Blue\neve,copy,\n");
         course.grade("roster.csv");
-        Ledger ledger = course.store.ledger();
+        Ledger ledger = course.book.ledger();
         List<Attempt> compared = ledger.latestByGroup(FakeCourse.LAB);
         ClassReport report = new ClassReport(
                 "KV",

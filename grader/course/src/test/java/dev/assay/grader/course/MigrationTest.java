@@ -2,10 +2,14 @@ package dev.assay.grader.course;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.assay.grader.course.folder.CourseFolder;
-import dev.assay.grader.course.gradebook.CourseFile;
-import dev.assay.grader.course.gradebook.MarkTable;
-import dev.assay.grader.course.gradebook.Term;
+import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.read.CourseJson;
+import dev.assay.grader.course.store.ClassStore;
+import dev.assay.grader.course.store.StoreCopy;
+import dev.assay.grader.course.update.CourseFolder;
+import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.course.write.MarkTable;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The databases of schemas 3 and 4 give their release's export on both engines. */
 class MigrationTest {
     @ParameterizedTest
-    @MethodSource("dev.assay.grader.course.ClassStoreTest#places")
+    @MethodSource("dev.assay.grader.course.store.ClassStoreTest#places")
     void exportsAreUnchanged(String place, @TempDir Path folder) throws Exception {
         for (String release : List.of("23966d66", "57025fe6")) {
             Path fixtures = Path.of("../system-tests/src/test/resources/released", release);
@@ -37,14 +41,15 @@ class MigrationTest {
             for (String database : List.of(original, own.resolve("dry-run.db").toString())) {
                 try (ClassStore store = ClassStore.open(database)) {
                     if (Files.exists(own.resolve(CourseFile.NAME))) {
-                        new CourseFolder(CourseFile.read(own.resolve(CourseFile.NAME)), store, _ -> {})
+                        new CourseFolder(CourseJson.read(own.resolve(CourseFile.NAME)), new Gradebook(store), _ -> {})
                                 .recordStatements(() -> {});
                     }
                     assertEquals(
                             Files.readAllLines(fixtures.resolve("grades.csv")),
                             MarkTable.CSV
                                     .of(
-                                            Term.of(store.ledger(), List.of()).marks(),
+                                            Term.of(Fixtures.ledger(store), List.of())
+                                                    .marks(),
                                             new MarkTable.Terms(Instant.EPOCH, BigDecimal.TEN, Set.of()))
                                     .lines()
                                     .toList());

@@ -6,18 +6,20 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.assay.grader.course.feedback.ClassFeedback;
-import dev.assay.grader.course.gradebook.FilledWorksheet;
-import dev.assay.grader.course.gradebook.MoodleWorksheet;
-import dev.assay.grader.course.gradebook.Policy;
+import dev.assay.grader.course.model.Policy;
+import dev.assay.grader.course.read.MoodleWorksheet;
+import dev.assay.grader.course.read.table.DelimitedTable;
+import dev.assay.grader.course.write.FilledWorksheet;
+import dev.assay.grader.course.write.feedback.ClassFeedback;
+import dev.assay.grader.course.write.feedback.UploadPackages;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.score.Audience;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +81,7 @@ class MoodleWorksheetTest {
         return FilledWorksheet.of(
                 MoodleWorksheet.read(folder.resolve(worksheet)),
                 course.term().marks(lab),
-                course.store.ledger().classList());
+                course.book.ledger().classList());
     }
 
     private List<String> column(byte[] file, String... titles) throws Exception {
@@ -122,7 +124,7 @@ class MoodleWorksheetTest {
         grade(FakeCourse.LAB, "single.zip", "worksheet-single-en.csv");
 
         assertEquals("[100, 75.2, 74, 96, 0, , 100, , 100, 74]", grades(FakeCourse.LAB, "worksheet-single-en.csv"));
-        assertEquals(10, course.store.students().size());
+        assertEquals(10, course.book.ledger().students().size());
     }
 
     @Test
@@ -150,11 +152,11 @@ class MoodleWorksheetTest {
 
         assertEquals("[100, 100, 74, 74, 74, 94, 94, 94, 94, 94]", grades("teams", "worksheet-teams-en.csv"));
         assertEquals(RIGHT, grades(FakeCourse.LAB, "worksheet-single-en.csv"));
-        assertEquals(10, course.store.students().size());
+        assertEquals(10, course.book.ledger().students().size());
         assertEquals(
                 List.of("teams"),
                 FilledWorksheet.labsOf(
-                        MoodleWorksheet.read(folder.resolve("worksheet-teams-en.csv")), course.store.ledger()));
+                        MoodleWorksheet.read(folder.resolve("worksheet-teams-en.csv")), course.book.ledger()));
     }
 
     @Test
@@ -162,16 +164,12 @@ class MoodleWorksheetTest {
     void groupFeedback() throws Exception {
         grade(FakeCourse.LAB, "teams-en.zip", "worksheet-teams-en.csv");
         String zoe = "zoe@example.edu";
-        course.store.correct(new Correction(
+        course.book.correct(
                 FakeCourse.LAB,
-                zoe,
-                course.store.ledger().counted(FakeCourse.LAB, zoe).getLast().digest(),
+                course.book.ledger().counted(FakeCourse.LAB, zoe).getLast(),
                 Optional.empty(),
                 Optional.of(50_00),
-                "Missed the oral exam.",
-                Instant.EPOCH,
-                Optional.empty(),
-                0));
+                "Missed the oral exam.");
         LabManifest lab = new LabManifest(
                 FakeCourse.LAB,
                 "Key/value server",
@@ -187,7 +185,11 @@ class MoodleWorksheetTest {
                 List.of());
 
         ClassFeedback feedback = ClassFeedback.of(
-                course.store, lab, course.term().marks(FakeCourse.LAB), Optional.of(folder.resolve("teams-en.zip")));
+                course.store,
+                lab,
+                course.term().marks(FakeCourse.LAB),
+                Optional.of(new UploadPackages(folder.resolve("teams-en.zip"), course.book.ledger())),
+                Audience.STUDENT);
 
         assertEquals(10, feedback.moodle());
         Set<String> folders = new TreeSet<>();

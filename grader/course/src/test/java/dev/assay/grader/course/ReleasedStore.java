@@ -22,11 +22,11 @@ import java.util.zip.GZIPInputStream;
  * failures; what ben and carl have handed in cannot be graded, carl's not even read; dora has handed in nothing. In
  * consistent-hashing anna has 0 points, and something of ben's waits for a worker in rate-limiter.
  */
-final class ReleasedStore {
+public final class ReleasedStore {
     private ReleasedStore() {}
 
     /** Writes it as a file. */
-    static String file(Path folder) throws IOException {
+    public static String file(Path folder) throws IOException {
         Path file = folder.resolve("released.db");
         try (InputStream packed = ReleasedStore.class.getResourceAsStream("store-version-1.db.gz")) {
             Files.write(file, new GZIPInputStream(packed).readAllBytes());
@@ -35,12 +35,12 @@ final class ReleasedStore {
     }
 
     /** Makes the same in a schema of its own on a server: the same tables by the same statements, row by row. */
-    static String onServer(String server, Path folder) throws IOException, SQLException {
+    public static String onServer(String server, Path folder) throws IOException, SQLException {
         return onServer(server, file(folder), "released");
     }
 
     /** The same for any SQLite file. */
-    static String onServer(String server, String file, String schema) throws SQLException {
+    public static String onServer(String server, String file, String schema) throws SQLException {
         try (Connection from = DriverManager.getConnection("jdbc:sqlite:" + file);
                 Connection to = DriverManager.getConnection("jdbc:" + server);
                 Statement read = from.createStatement();

@@ -3,10 +3,10 @@ package dev.assay.grader.course;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.assay.grader.course.gradebook.Mark;
-import dev.assay.grader.course.gradebook.MarkTable;
-import dev.assay.grader.course.people.Names;
+import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.model.Names;
 import dev.assay.grader.course.people.Person;
+import dev.assay.grader.course.write.MarkTable;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -85,14 +85,14 @@ class TermPropertyTest {
                 for (Command command : shuffled) {
                     command.run(course);
                     // Before the class list arrives, Canvas has only a name to go by, and such a match is reported.
-                    boolean hasList = course.store.ledger().people().stream().anyMatch(Person::isListed);
+                    boolean hasList = course.book.ledger().people().stream().anyMatch(Person::isListed);
                     grades(course)
                             .forEach((key, score) -> assertTrue(
                                     (!hasList && key.startsWith("canvas")) || score <= expected.getOrDefault(key, -1),
                                     key + " has " + score));
                 }
                 assertEquals(expected, grades(course));
-                assertEquals(STUDENTS, course.store.students().size());
+                assertEquals(STUDENTS, course.book.ledger().students().size());
                 exports.add(MarkTable.CSV.of(
                         course.term().marks(), new MarkTable.Terms(Instant.EPOCH, BigDecimal.ONE, Set.of())));
             }

@@ -4,7 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.assay.grader.course.gradebook.Term;
+import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.Place;
+import dev.assay.grader.course.model.Similarity;
+import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.course.update.RosterChanges;
 import dev.assay.grader.intake.Intake;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -44,7 +49,7 @@ class UndoTest {
     }
 
     @ParameterizedTest
-    @MethodSource("dev.assay.grader.course.ClassStoreTest#places")
+    @MethodSource("dev.assay.grader.course.store.ClassStoreTest#places")
     @DisplayName("in a roster's time or path is corrected by grading the corrected roster")
     void correctedRoster(String place) throws Exception {
         try (FakeCourse course = open(place)) {
@@ -61,12 +66,12 @@ class UndoTest {
             RosterChanges third = grade(course, "roster.csv", "ann,,,full,\nbo,,,partial,\n");
             assertEquals(
                     List.of("ty"),
-                    third.absent().stream().map(Reading.Row::account).toList());
+                    third.absent().stream().map(Submission::account).toList());
         }
     }
 
     @ParameterizedTest
-    @MethodSource("dev.assay.grader.course.ClassStoreTest#places")
+    @MethodSource("dev.assay.grader.course.store.ClassStoreTest#places")
     @DisplayName("of a whole run is withdrawn with its students and names, even if the command was repeated")
     void withdrawnRun(String place) throws Exception {
         try (FakeCourse course = open(place)) {
@@ -83,7 +88,7 @@ class UndoTest {
     }
 
     @ParameterizedTest
-    @MethodSource("dev.assay.grader.course.ClassStoreTest#places")
+    @MethodSource("dev.assay.grader.course.store.ClassStoreTest#places")
     @DisplayName("about one submission stays fixed when the same roster is graded again")
     void withdrawAndRetime(String place) throws Exception {
         try (FakeCourse course = open(place)) {
@@ -104,27 +109,26 @@ class UndoTest {
     }
 
     @ParameterizedTest
-    @MethodSource("dev.assay.grader.course.ClassStoreTest#places")
+    @MethodSource("dev.assay.grader.course.store.ClassStoreTest#places")
     @DisplayName("in a merge is undone, and each student keeps their own correction")
     void merge(String place) throws Exception {
         try (FakeCourse course = open(place)) {
             grade(course, "roster.csv", "ann,,,full,\nalee,,,partial,\n");
-            String partial = course.store
+            String partial = course.book
                     .ledger()
                     .counted(FakeCourse.LAB, "alee")
                     .getLast()
                     .digest();
             long merge = course.decide(new Decision.Link("alee", "ann"));
-            course.store.correct(new Correction(
+            course.book.correct(
                     FakeCourse.LAB,
-                    "ann",
-                    partial,
+                    course.book.ledger().counted(FakeCourse.LAB, "ann").stream()
+                            .filter(one -> one.digest().equals(partial))
+                            .findFirst()
+                            .orElseThrow(),
                     Optional.empty(),
                     Optional.of(70_00),
-                    "Oral exam.",
-                    Instant.EPOCH,
-                    Optional.empty(),
-                    0));
+                    "Oral exam.");
             assertEquals("{ann=100}", course.grades());
 
             course.decide(new Decision.Undo(merge));
@@ -133,7 +137,7 @@ class UndoTest {
     }
 
     @ParameterizedTest
-    @MethodSource("dev.assay.grader.course.ClassStoreTest#places")
+    @MethodSource("dev.assay.grader.course.store.ClassStoreTest#places")
     @DisplayName("is no reason to keep an erased student's data, while teammates keep their grade")
     void erase(String place) throws Exception {
         try (FakeCourse course = open(place)) {
@@ -146,12 +150,12 @@ class UndoTest {
                     "student,name,email,path,group\nzq7,Zelda" + " Quist,zelda@example.org,full,Red\nbo,,,,Red\n");
             course.grade("roster.csv");
             String own = new Intake().read(folder.resolve("own").toString()).digest();
-            course.store.note(
+            course.book.note(
                     FakeCourse.LAB,
                     new Similarity(List.of(new Similarity.Pair("zq7", "bo", 90)), List.of(), List.of()));
             course.decide(new Decision.Drop("zq7"));
 
-            course.store.erase(course.person("zq7"), "On request.");
+            course.book.erase(course.person("zq7"), "On request.");
 
             assertEquals("{bo=100}", course.grades());
             assertEquals(Optional.empty(), course.store.submission(own));

@@ -3,6 +3,7 @@ package dev.assay.grader.course;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.intake.Intake;
 import dev.assay.grader.io.Folders;
 import java.io.IOException;

@@ -6,15 +6,20 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.Parallel;
-import dev.assay.grader.course.folder.CourseFolder;
-import dev.assay.grader.course.folder.LabSubmissions;
-import dev.assay.grader.course.gradebook.CourseFile;
-import dev.assay.grader.course.gradebook.FilledWorksheet;
-import dev.assay.grader.course.gradebook.MoodleWorksheet;
-import dev.assay.grader.course.gradebook.Policy;
-import dev.assay.grader.course.gradebook.Problem;
-import dev.assay.grader.course.gradebook.ProblemType;
-import dev.assay.grader.course.gradebook.Term;
+import dev.assay.grader.course.calculate.Problem;
+import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.Entry;
+import dev.assay.grader.course.model.Policy;
+import dev.assay.grader.course.model.StoredScore;
+import dev.assay.grader.course.read.CourseJson;
+import dev.assay.grader.course.read.MoodleWorksheet;
+import dev.assay.grader.course.store.ClassStore;
+import dev.assay.grader.course.store.StoreCopy;
+import dev.assay.grader.course.update.CourseFolder;
+import dev.assay.grader.course.update.GradingSettings;
+import dev.assay.grader.course.write.FilledWorksheet;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,7 +38,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.mockito.Mockito;
 
 /** Situations of a term under {@code class update}: each gives the right grade or a blocking problem. */
 class UpdateTest {
@@ -264,7 +268,7 @@ class UpdateTest {
                 .history()
                 .add(new Decision.Undo(course.decide(new Decision.Drop("zquorn"))), "Zelda Quorn is back.");
         assertEquals(
-                1, course.store.erase(course.person("zquorn"), "On request.").size());
+                1, course.book.erase(course.person("zquorn"), "On request.").size());
         assertEquals(List.of(), course.update());
         assertExported("85");
         assertFalse(Files.readString(folder.resolve("class.db"), StandardCharsets.ISO_8859_1)
@@ -349,11 +353,11 @@ class UpdateTest {
         return FilledWorksheet.of(
                 MoodleWorksheet.read(folder.resolve("sheet.csv")),
                 course.term().marks(),
-                course.store.ledger().classList());
+                course.book.ledger().classList());
     }
 
     @ParameterizedTest
-    @MethodSource("dev.assay.grader.course.ClassStoreTest#places")
+    @MethodSource("dev.assay.grader.course.store.ClassStoreTest#places")
     void concurrentDecisionsAreEachStoredOnceAndCanBeCopied(String place) throws Exception {
         try (FakeCourse shared = FakeCourse.in(folder.resolve("shared"), place)) {
             List<Long> numbers = Parallel.map(
@@ -365,21 +369,6 @@ class UpdateTest {
             try (ClassStore copy = ClassStore.open(folder.resolve("copy.db").toString())) {
                 assertEquals(shared.store.history().entries(), copy.history().entries());
             }
-        }
-    }
-
-    @Test
-    void anAppendWhoseReplyIsLostIsStoredOnce() {
-        try (StoreDatabase database =
-                Mockito.spy(StoreDatabase.open(folder.resolve("class.db").toString()))) {
-            Mockito.doAnswer(committedAndRetried -> {
-                        committedAndRetried.callRealMethod();
-                        return committedAndRetried.callRealMethod();
-                    })
-                    .when(database)
-                    .transaction(Mockito.anyList());
-            assertEquals(1, new History(database).add(new Decision.Drop("ada"), "Left."));
-            assertEquals(1, course.store.history().entries().size());
         }
     }
 
@@ -421,9 +410,9 @@ class UpdateTest {
         update("", "");
         GradingSettings settings = new GradingSettings("", "");
         String graded = course.store.labDigests("kv").iterator().next();
-        settings.record(course.store, "kv", "with another test");
+        settings.record(course.book, "kv", "with another test");
         assertExported("- -", ProblemType.CHANGED_LAB);
-        settings.record(course.store, "kv", graded);
+        settings.record(course.book, "kv", graded);
         assertExported("100 60");
     }
 
@@ -432,9 +421,8 @@ class UpdateTest {
         update("", "");
         Path lab = Files.createDirectories(folder.resolve("pack/labs/kv"));
         Files.writeString(lab.resolve("lab.json"), "25 points");
-        LabSubmissions files = new CourseFolder(CourseFile.read(folder.resolve("course.json")), course.store, _ -> {})
-                .submissions("kv");
-        files.recordSettings(Optional.of(lab));
+        CourseFolder files = new CourseFolder(CourseJson.read(folder.resolve("course.json")), course.book, _ -> {});
+        files.settingFiles("kv").record(Optional.of(lab));
         files.checkIsCurrent(List.of());
         assertExported("100 60");
         Files.writeString(lab.resolve("lab.json"), "125 points");

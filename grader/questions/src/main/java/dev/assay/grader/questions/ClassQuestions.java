@@ -1,14 +1,14 @@
 package dev.assay.grader.questions;
 
 import dev.assay.grader.Parallel;
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.Student;
-import dev.assay.grader.course.feedback.FolderNames;
-import dev.assay.grader.course.feedback.UploadPackages;
-import dev.assay.grader.course.feedback.UploadPackages.Parcel;
-import dev.assay.grader.course.gradebook.Mark;
+import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.model.Identifier;
+import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.people.ClassList;
-import dev.assay.grader.course.people.Identifier;
+import dev.assay.grader.course.store.ClassStore;
+import dev.assay.grader.course.write.feedback.FolderNames;
+import dev.assay.grader.course.write.feedback.UploadPackages;
+import dev.assay.grader.course.write.feedback.UploadPackages.Parcel;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.questions.Questioner.NothingToAsk;
@@ -62,8 +62,7 @@ public record ClassQuestions(
             Optional<SubmittedSources> submission;
             synchronized (begun) {
                 progress.accept(student, begun.getAndIncrement());
-                submission = mark.filed(store)
-                        .flatMap(filed -> store.submission(filed.key().submission()));
+                submission = mark.reportedAttempt().flatMap(attempt -> store.submission(attempt.digest()));
             }
             // The id tells students with the same name apart.
             String name = student.name().equals(student.id())

@@ -10,11 +10,14 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.assay.exam.protocol.PlayOrder;
-import dev.assay.grader.course.Student;
-import dev.assay.grader.course.gradebook.CourseFile;
-import dev.assay.grader.course.gradebook.Mark;
-import dev.assay.grader.course.gradebook.MarkTable;
-import dev.assay.grader.course.gradebook.Policy;
+import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.calculate.Standing;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Student;
+import dev.assay.grader.course.read.CourseJson;
+import dev.assay.grader.course.read.PolicyJson;
+import dev.assay.grader.course.write.MarkTable;
 import dev.assay.grader.explore.Branch;
 import dev.assay.grader.explore.PlayFile;
 import dev.assay.grader.explore.PlayOutcome;
@@ -152,7 +155,8 @@ final class FileFormatsTest {
         String json = "{ \"schema\": \"assay/%s/v1\", %s }".formatted(format, fields);
 
         assertFalse(problems(format + "-v1", json).isEmpty());
-        Class<? extends Exception> refusal = format.equals("overrides") ? InvalidLab.class : Policy.Unfit.class;
+        Class<? extends Exception> refusal =
+                format.equals("overrides") ? InvalidLab.class : UnusableDataException.class;
         assertThrows(refusal, () -> read(format, json));
     }
 
@@ -171,39 +175,34 @@ final class FileFormatsTest {
     void exportedGradesMatchTheirSchema() throws IOException {
         Student student = Student.of("student-1");
         Optional<Instant> time = Optional.of(Instant.EPOCH);
-        List<Mark> grades = List.of(
-                new Mark(
-                        student,
-                        "chat",
-                        Optional.of(8_550),
-                        9_500,
-                        time,
-                        2,
-                        1,
+        Mark.Basis basis = new Mark.Basis(
+                new Standing(
+                        Optional.empty(),
                         false,
+                        CourseFile.LabSettings.DEFAULT,
+                        List.of(),
                         Optional.empty(),
-                        Mark.Basis.NONE),
-                new Mark(
-                        student,
-                        "chat",
-                        Optional.empty(),
-                        0,
-                        Optional.empty(),
-                        0,
-                        0,
-                        true,
-                        Optional.empty(),
-                        Mark.Basis.NONE));
+                        List.of(),
+                        List.of(),
+                        false,
+                        Optional.empty()),
+                List.of(),
+                Optional.empty(),
+                false,
+                false);
+        List<Mark> grades = List.of(
+                new Mark(student, "chat", Optional.of(8_550), 9_500, time, 2, 1, false, Optional.empty(), basis),
+                new Mark(student, "chat", Optional.empty(), 0, Optional.empty(), 0, 0, true, Optional.empty(), basis));
         MarkTable.Terms terms = new MarkTable.Terms(Instant.EPOCH, BigDecimal.TEN, Set.of());
 
         assertEquals(List.of(), problems("grades", MarkTable.JSON.of(grades, terms)));
     }
 
-    private void read(String format, String json) throws IOException, Policy.Unfit {
+    private void read(String format, String json) throws IOException, UnusableDataException {
         Path file = Files.writeString(folder.resolve(format + ".json"), json);
         switch (format) {
-            case "course" -> CourseFile.read(file);
-            case "policy" -> Policy.read(file);
+            case "course" -> CourseJson.read(file);
+            case "policy" -> PolicyJson.policy(file, Optional.empty());
             case "overrides" -> {
                 String lab = JsonParser.parseString(json)
                         .getAsJsonObject()

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.assay.grader.cli.LoopbackGitHub.Post;
 import dev.assay.grader.cli.LoopbackGitHub.Reply;
 import dev.assay.grader.cli.LoopbackGitHub.Repository;
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.Pushes;
+import dev.assay.grader.course.model.Push;
+import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.publish.Bundle;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -271,11 +271,11 @@ class GitHubIT {
 
     /** Stores the further repositories as read, because reading them takes minutes. */
     private void growToThreeHundredStudents() {
-        List<Pushes.Repository> read = new ArrayList<>();
+        List<Push.Repository> read = new ArrayList<>();
         for (Repository other : github.repositories.subList(0, 272)) {
             String name = other.name;
             other.name = LAB + "-" + name;
-            read.add(new Pushes.Repository(other.id, "github:" + name, "main never", ""));
+            read.add(new Push.Repository(other.id, "github:" + name, "main never", ""));
         }
         try (ClassStore store = ClassStore.open(grading.resolve("class.db").toString())) {
             store.pushes().add(LAB, read, List.of(), List.of());

@@ -86,7 +86,7 @@ class HouseTest {
             "java.time.OffsetDateTime.now()",
             "java.time.ZonedDateTime.now()");
 
-    private static final JavaClasses GRADER = new ClassFileImporter()
+    static final JavaClasses GRADER = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .withImportOption(location -> !location.contains("-tests.jar"))
             .importPackages("dev.assay.grader");
@@ -196,6 +196,7 @@ class HouseTest {
     void circles() {
         slices().matching("dev.assay.grader.(*)..").should().beFreeOfCycles().check(GRADER);
         slices().matching("dev.assay.(*)..").should().beFreeOfCycles().check(LABS);
+        slices().assignedFrom(GradebookLayersTest.PACKAGES).should().beFreeOfCycles().check(GRADER);
     }
 
     @Test

@@ -2,15 +2,15 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.course.Attempt;
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.Correction;
-import dev.assay.grader.course.StoredScore;
-import dev.assay.grader.course.gradebook.GradeChanges;
+import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.ReportedGrade;
+import dev.assay.grader.course.model.StoredScore;
+import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.people.Person;
+import dev.assay.grader.course.update.Gradebook;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +45,6 @@ import picocli.CommandLine.Parameters;
         })
 final class ClassCorrectCommand extends AssayCommand {
     private static final int MOST_REASON_CHARS = 250;
-    private static final int SHOWN_DIGITS = 12;
 
     @Parameters(paramLabel = "STUDENT", description = "The student's id, as listed by `assay class status`.")
     private String student;
@@ -104,7 +103,7 @@ final class ClassCorrectCommand extends AssayCommand {
         if (reason.isBlank() || reason.length() > MOST_REASON_CHARS) {
             throw usage("--reason must have 1 to %d characters; the student sees it".formatted(MOST_REASON_CHARS));
         }
-        try (ClassStore grades = store.openExisting()) {
+        try (Gradebook grades = store.openExisting()) {
             Person person = store.person(grades, student, labId);
             student = person.id();
             Attempt meant = meant(own(grades));
@@ -113,29 +112,27 @@ final class ClassCorrectCommand extends AssayCommand {
             Map<String, Attempt> before = withSources(grades, meant, ids);
             GradeEffect effect = new GradeEffect(store, grades);
             // All are checked before any is stored.
-            before.values().stream()
-                    .map(one -> new Correction(
-                            labId, one.student().id(), one.submission(), Optional.ofNullable(testId), points(one),
-                            reason.strip(), Instant.now(), Correction.computedIn(one.score(), Optional.ofNullable(testId)), 0))
-                    .toList()
-                    .forEach(one -> terminal.say("`assay class undo %d` reverts this".formatted(grades.correct(one))));
+            Map<Attempt, Optional<Integer>> wanted = new LinkedHashMap<>();
+            before.values().forEach(one -> wanted.put(one, points(one)));
+            wanted.forEach((one, points) -> terminal.say("`assay class undo %d` reverts this"
+                    .formatted(grades.correct(labId, one, Optional.ofNullable(testId), points, reason.strip()))));
             withSources(grades, meant, ids).forEach((id, after) -> terminal.out().println("%s, %s: %s -> %s points".formatted(
                     id, labId, points(before.get(id).points()), points(after.points()))));
             mentionOthers(grades, meant, own(grades), ids);
-            effect.print(new GradeChanges.Key(labId, student));
+            effect.print(new ReportedGrade.Key(labId, student));
         }
         return ExitCode.HOLDS;
     }
 
-    private Map<String, Attempt> withSources(ClassStore grades, Attempt meant, Set<String> ids) {
+    private Map<String, Attempt> withSources(Gradebook grades, Attempt meant, Set<String> ids) {
         Map<String, Attempt> found = new TreeMap<>();
         grades.ledger().attempts(labId).stream()
-                .filter(one -> ids.contains(one.student().id()) && one.submission().equals(meant.submission()))
+                .filter(one -> ids.contains(one.student().id()) && one.digest().equals(meant.digest()))
                 .forEach(one -> found.put(one.student().id(), one));
         return found;
     }
 
-    private List<Attempt> own(ClassStore grades) {
+    private List<Attempt> own(Gradebook grades) {
         List<Attempt> own = grades.ledger().attempts(labId).stream()
                 .filter(attempt -> attempt.student().id().equals(student))
                 .toList();
@@ -150,8 +147,8 @@ final class ClassCorrectCommand extends AssayCommand {
         if (digest == null) {
             return own.getLast();
         }
-        List<Attempt> found = own.stream().filter(one -> one.submission().startsWith(digest)).toList();
-        if (digest.isBlank() || found.stream().map(Attempt::submission).distinct().count() != 1) {
+        List<Attempt> found = own.stream().filter(one -> one.digest().startsWith(digest)).toList();
+        if (digest.isBlank() || found.stream().map(Attempt::digest).distinct().count() != 1) {
             throw usage("--submission \"%s\" matches %s of %s; choose one of: %s".formatted(
                     digest, found.isEmpty() ? "no submission" : "several submissions", student, listed(own)));
         }
@@ -193,15 +190,15 @@ final class ClassCorrectCommand extends AssayCommand {
     }
 
     /** Who has corrected one submission may have meant another one too. */
-    private void mentionOthers(ClassStore grades, Attempt corrected, List<Attempt> own, Set<String> ids) {
+    private void mentionOthers(Gradebook grades, Attempt corrected, List<Attempt> own, Set<String> ids) {
         List<Attempt> others =
-                own.stream().filter(one -> !one.submission().equals(corrected.submission())).toList();
+                own.stream().filter(one -> !one.digest().equals(corrected.digest())).toList();
         if (!others.isEmpty()) {
             terminal.say("%s has other submissions for this lab, which you can select with --submission: %s".formatted(
                     student, listed(others)));
         }
         String partners = grades.ledger().attempts(labId).stream()
-                .filter(one -> one.submission().equals(corrected.submission()))
+                .filter(one -> one.digest().equals(corrected.digest()))
                 .map(one -> one.student().id())
                 .filter(id -> !ids.contains(id))
                 .distinct()
@@ -215,7 +212,7 @@ final class ClassCorrectCommand extends AssayCommand {
     private static String listed(List<Attempt> attempts) {
         return attempts.stream()
                 .map(one -> "%s (%s%s points)".formatted(
-                        one.submission().substring(0, Math.min(SHOWN_DIGITS, one.submission().length())),
+                        Submission.abbreviate(one.digest()),
                         one.submittedAt().map(time -> time + ", ").orElse(""),
                         points(one.points())))
                 .collect(Collectors.joining(", "));

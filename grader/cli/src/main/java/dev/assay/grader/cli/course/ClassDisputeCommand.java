@@ -4,9 +4,10 @@ import dev.assay.grader.Grader;
 import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.Dispute;
-import dev.assay.grader.course.GradingSettings;
+import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.grading.Dispute;
+import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
@@ -68,10 +69,11 @@ final class ClassDisputeCommand extends LabCommand {
         if (lab.manifest().test(testId).isEmpty()) {
             throw usage("%s has no test \"%s\"; score.json lists the lab's tests".formatted(labId, testId));
         }
-        try (ClassStore grades = store.openExisting();
+        try (Gradebook grades = store.openExisting();
                 Grader grader = new Grader(program, terminal::say)) {
             GradingSettings.of(lab).differences(grades, labId).forEach(one -> store.say(labId + ": " + one));
-            Dispute dispute = Dispute.over(lab, store.person(grades, student, labId).id(), testId, grades, grader);
+            String id = store.person(grades, student, labId).id();
+            Dispute dispute = Dispute.over(lab, id, grades.ledger().counted(labId, id), testId, grades.store(), grader);
             dispute.evidence().writeZip(out, "");
             terminal.out().println(dispute.isTheSame()
                     ? "The new result is identical, byte for byte."
@@ -82,7 +84,7 @@ final class ClassDisputeCommand extends LabCommand {
                             : "The new result differs. This has also changed: %s.".formatted(dispute.difference()));
             terminal.say("wrote " + out);
             return dispute.isTheSame() ? ExitCode.HOLDS : ExitCode.DOES_NOT_HOLD;
-        } catch (Dispute.Nothing nothing) {
+        } catch (UnusableDataException nothing) {
             throw usage(nothing.getMessage());
         }
     }

@@ -2,9 +2,9 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.Decision;
+import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.people.Person;
+import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.intake.PrintableText;
 import java.io.IOException;
 import picocli.CommandLine.Command;
@@ -31,7 +31,7 @@ final class ClassDropCommand extends AssayCommand {
 
     @Override
     public Integer call() throws IOException {
-        try (ClassStore grades = store.openExisting()) {
+        try (Gradebook grades = store.openExisting()) {
             Person person = store.person(grades, student, "");
             if (grades.ledger().isDropped(person.id())) {
                 terminal.out()

@@ -2,15 +2,15 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.Ledger;
-import dev.assay.grader.course.Reading;
-import dev.assay.grader.course.gradebook.CourseFile;
-import dev.assay.grader.course.gradebook.Step;
-import dev.assay.grader.course.handins.Handins;
-import dev.assay.grader.course.people.Identifier;
+import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Identifier;
+import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.course.model.Wording;
 import dev.assay.grader.course.people.Mentions;
 import dev.assay.grader.course.people.Person;
+import dev.assay.grader.course.read.table.DelimitedTable;
+import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.lab.TextFile;
 import java.io.IOException;
@@ -48,7 +48,7 @@ final class ClassEraseCommand extends AssayCommand {
 
     @Override
     public Integer call() throws IOException {
-        try (ClassStore grades = store.openExisting()) {
+        try (Gradebook grades = store.openExisting()) {
             Person person = store.person(grades, student, "");
             requireSettled(grades.ledger(), person);
             String why = reason.text();
@@ -82,11 +82,11 @@ final class ClassEraseCommand extends AssayCommand {
                     throw usage(
                             ("nothing was erased, because this match is not confirmed: %s. Confirm it with `assay class link`, or"
                                             + " undo it with `assay class separate`")
-                                    .formatted(Step.oneLine(notice.subject())));
+                                    .formatted(Wording.oneLine(notice.subject())));
                 });
         for (String lab : ledger.labs()) {
             if (ledger.group(lab, person).isPresent()
-                    && ledger.ungraded(lab, person.id()).stream().anyMatch(Reading.Row::isReceived)) {
+                    && ledger.ungraded(lab, person.id()).stream().anyMatch(Submission::isReceived)) {
                 throw usage(
                         "nothing was erased, because the student's group has work in %s that is not graded yet; grade it first"
                                 .formatted(lab));
@@ -106,7 +106,7 @@ final class ClassEraseCommand extends AssayCommand {
                                 lab.worksheet().stream().toList())
                         .forEach(files::addAll));
         for (Path file : files.stream().filter(Files::exists).toList()) {
-            boolean isText = file.equals(course.file()) || Handins.isRoster(file);
+            boolean isText = file.equals(course.file()) || DelimitedTable.isNamedLikeOne(file);
             if (!isText || mentions.areIn(TextFile.read(file).text())) {
                 store.say("not removed: %s %s the student, who is imported again when it changes"
                         .formatted(file, isText ? "still names" : "may still contain"));

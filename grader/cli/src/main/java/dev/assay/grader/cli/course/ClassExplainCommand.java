@@ -2,13 +2,13 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.StoredScore;
-import dev.assay.grader.course.gradebook.Mark;
-import dev.assay.grader.course.gradebook.Problem;
-import dev.assay.grader.course.gradebook.Step;
-import dev.assay.grader.course.gradebook.Term;
+import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.calculate.Problem;
+import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.model.StoredScore;
+import dev.assay.grader.course.model.Wording;
 import dev.assay.grader.course.people.Person;
+import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.report.WorkflowCommands;
 import java.io.IOException;
 import java.util.function.Predicate;
@@ -41,13 +41,13 @@ final class ClassExplainCommand extends AssayCommand {
 
     @Override
     public Integer call() throws IOException {
-        try (ClassStore grades = store.openGraded()) {
+        try (Gradebook grades = store.openGraded()) {
             Person person = store.person(grades, student, labId);
             Term term = marks.term(store, grades);
             if (!labId.isEmpty()) {
                 MarksOption.requireLab(store, term, labId);
             }
-            String name = Step.oneLine(person.student().label());
+            String name = Wording.oneLine(person.student().label());
             term.rows().stream()
                     .filter(row -> row.student().equals(person.student()))
                     .findFirst()

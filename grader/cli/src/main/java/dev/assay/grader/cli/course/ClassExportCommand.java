@@ -3,18 +3,19 @@ package dev.assay.grader.cli.course;
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.OutputFolder;
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.Ledger;
-import dev.assay.grader.course.StoredScore;
 import dev.assay.grader.course.UnusableDataException;
-import dev.assay.grader.course.gradebook.CanvasColumn;
-import dev.assay.grader.course.gradebook.FilledWorksheet;
-import dev.assay.grader.course.gradebook.Mark;
-import dev.assay.grader.course.gradebook.MarkTable;
-import dev.assay.grader.course.gradebook.MoodleWorksheet;
-import dev.assay.grader.course.gradebook.Problem;
-import dev.assay.grader.course.gradebook.ProblemType;
-import dev.assay.grader.course.gradebook.Term;
+import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.calculate.Problem;
+import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.model.StoredScore;
+import dev.assay.grader.course.model.Wording;
+import dev.assay.grader.course.read.MoodleWorksheet;
+import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.course.write.CanvasColumn;
+import dev.assay.grader.course.write.FilledWorksheet;
+import dev.assay.grader.course.write.MarkTable;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -133,7 +134,7 @@ final class ClassExportCommand extends AssayCommand {
             throw usage("with several worksheets, each is filled in place for its own lab; remove --out and --lab");
         }
         MarkTable.Terms terms = new MarkTable.Terms(time(), outOf(), known());
-        try (ClassStore grades = store.openGraded()) {
+        try (Gradebook grades = store.openGraded()) {
             Term term = marks.term(store, grades);
             if (labId != null) {
                 MarksOption.requireLab(store, term, labId);

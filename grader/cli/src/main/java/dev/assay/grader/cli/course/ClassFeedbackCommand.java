@@ -2,13 +2,15 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.Student;
 import dev.assay.grader.course.UnusableDataException;
-import dev.assay.grader.course.feedback.ClassFeedback;
-import dev.assay.grader.course.gradebook.CourseFile;
-import dev.assay.grader.course.gradebook.Mark;
-import dev.assay.grader.course.gradebook.SkippedStudents;
+import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Student;
+import dev.assay.grader.course.model.Wording;
+import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.course.write.SkippedStudents;
+import dev.assay.grader.course.write.feedback.ClassFeedback;
+import dev.assay.grader.course.write.feedback.UploadPackages;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
@@ -86,13 +88,15 @@ final class ClassFeedbackCommand extends LabCommand {
             throw usage("--out: " + objection.get());
         }
         Installation program = program();
-        try (ClassStore grades = store.openGraded()) {
+        try (Gradebook grades = store.openGraded()) {
             Lab lab = program.labFolders().lab(labId);
             boolean isFull = grades.ledger().course().filter(CourseFile::isFullFeedback).isPresent();
             FeedbackLevel chosen = level != null ? level : isFull ? FeedbackLevel.FULL : FeedbackLevel.STANDARD;
             List<Mark> all = marks.termWith(store, grades, labId).releasedMarks(labId);
-            ClassFeedback feedback =
-                    ClassFeedback.of(grades, lab.manifest(), all, Optional.ofNullable(submissions), chosen.audience());
+            Optional<UploadPackages> packages = submissions == null
+                    ? Optional.empty()
+                    : Optional.of(new UploadPackages(submissions, grades.ledger()));
+            ClassFeedback feedback = ClassFeedback.of(grades.store(), lab.manifest(), all, packages, chosen.audience());
             folder.write(feedback.files());
             tell(feedback, all);
         } catch (UnusableDataException unfit) {

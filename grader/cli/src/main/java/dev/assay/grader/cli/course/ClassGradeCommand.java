@@ -5,39 +5,32 @@ import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.terminal.ProgressLine;
-import dev.assay.grader.course.ClassGrading;
-import dev.assay.grader.course.ClassGrading.Result;
-import dev.assay.grader.course.ClassGrading.Status;
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.Delivery;
-import dev.assay.grader.course.GradingSettings;
-import dev.assay.grader.course.Ledger;
-import dev.assay.grader.course.Reading;
-import dev.assay.grader.course.Received;
-import dev.assay.grader.course.RosterChanges;
-import dev.assay.grader.course.Run;
-import dev.assay.grader.course.Source;
 import dev.assay.grader.course.UnusableDataException;
-import dev.assay.grader.course.folder.LabSubmissions;
-import dev.assay.grader.course.gradebook.CourseFile;
-import dev.assay.grader.course.gradebook.MoodleWorksheet;
-import dev.assay.grader.course.handins.ClassListFile;
-import dev.assay.grader.course.handins.DownloadOptions;
-import dev.assay.grader.course.handins.Handins;
-import dev.assay.grader.course.people.Identifier;
+import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.grading.ClassGrading;
+import dev.assay.grader.course.grading.ClassGrading.Result;
+import dev.assay.grader.course.grading.ClassGrading.Status;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Identifier;
+import dev.assay.grader.course.model.Source;
+import dev.assay.grader.course.model.Wording;
+import dev.assay.grader.course.read.ClassListFile;
+import dev.assay.grader.course.read.MoodleWorksheet;
+import dev.assay.grader.course.read.submissions.UploadFinder;
+import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.course.update.GradingSettings;
+import dev.assay.grader.course.update.Imports;
 import dev.assay.grader.intake.Intake;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -147,26 +140,24 @@ final class ClassGradeCommand extends LabCommand {
                     .formatted(labId, String.join(", ", file.labs().keySet()), file.file()));
         });
         ProgressLine line = new ProgressLine(terminal, execution.isVerbose);
-        try (ClassStore grades = store.open();
-                Handins handins = Handins.read(submissions, options(grades, lab));
+        try (Gradebook grades = store.open();
                 Grader grader = new Grader(program, line::announce)) {
-            Ledger before = grades.ledger();
-            GradeEffect effect = new GradeEffect(store, grades);
-            prepare(grades, handins);
-            GradingOptions.recordSettings(store, grades, lab, grader, program);
-            ClassGrading grading = new ClassGrading(lab, grader, grades);
-            List<Received> all = new ArrayList<>(grading.receive(handins.deliveries(), atOnce));
-            RosterChanges outcome = grades.readings().add(new Reading(
-                    Source.of(labId, Source.Role.COMMAND, store.name(submissions), zone(grades)), handins.facts(),
-                    all.stream().filter(one -> !one.isMissing()).map(Received::row).toList()), handins.isRoster());
-            // An interrupted run may have left attempts that this download no longer has.
-            Set<Reading.Row> own = all.stream().map(Received::row).collect(Collectors.toSet());
-            grades.ledger().ungraded(labId).stream().filter(row -> row.isReceived() && !own.contains(row))
-                    .forEach(row -> all.addFirst(Received.stored(row)));
-            List<Result> results = execution.grade(grading, all, atOnce, isAnew, line);
-            effect.print();
-            new RunWarnings(labId, grades.ledger()).of(before, results, outcome).forEach(store::say);
-            return summary(results, outcome.number());
+            ClassGrading grading = new ClassGrading(lab, grader, grades.store());
+            Imports imports = new Imports(
+                    grades, labId, new Intake().forLab(lab.manifest()), uploads -> grading.receive(uploads, atOnce));
+            try (UploadFinder finder = find(imports, grades, lab)) {
+                Ledger before = grades.ledger();
+                GradeEffect effect = new GradeEffect(store, grades);
+                prepare(grades, finder);
+                GradingOptions.recordSettings(store, grades, lab, grader, program);
+                Imports.Added added = imports.add(finder, store.name(submissions), zone(grades));
+                List<Result> results = execution.grade(grading, added.work(), atOnce, isAnew, line);
+                effect.print();
+                new RunWarnings(labId, grades.ledger())
+                        .of(before, results, added.changes())
+                        .forEach(store::say);
+                return summary(results, added.changes().number());
+            }
         } catch (UnusableDataException unfit) {
             throw usage("--submissions " + unfit.getMessage());
         } finally {
@@ -175,7 +166,7 @@ final class ClassGradeCommand extends LabCommand {
     }
 
     /** Checks the settings against the store before a large download is unpacked. */
-    private DownloadOptions options(ClassStore grades, Lab lab) throws IOException {
+    private UploadFinder find(Imports imports, Gradebook grades, Lab lab) throws IOException, UnusableDataException {
         List<String> differences = GradingSettings.of(lab).differences(grades, labId);
         if (!differences.isEmpty()) {
             throw usage((("the settings for %s have changed: %s. Use the earlier settings, or run `assay"
@@ -193,41 +184,38 @@ final class ClassGradeCommand extends LabCommand {
         } catch (UnusableDataException unfit) {
             throw usage("--worksheet: " + unfit.getMessage());
         }
-        return new DownloadOptions(
-                labId,
+        return imports.find(
+                submissions,
                 zone(grades),
-                new Intake().forLab(lab.manifest()),
                 sheet,
                 Optional.ofNullable(repositoryPrefix).or(() -> store.lab(labId).flatMap(CourseFile.LabSettings::repositoryPrefix)),
-                grades.history().setting(labId, LabSubmissions.PREFIX_SETTING),
-                maxCommits,
-                grades.ledger().classList());
+                maxCommits);
     }
 
-    private Optional<ZoneId> zone(ClassStore grades) {
+    private Optional<ZoneId> zone(Gradebook grades) {
         return Optional.ofNullable(timeZone).or(() -> store.zone(grades));
     }
 
     /** Records the settings and the groups, and prints what there is to say about the download. */
-    private void prepare(ClassStore grades, Handins handins) throws IOException {
+    private void prepare(Gradebook grades, UploadFinder finder) throws IOException {
         if (groups != null) {
             try {
-                grades.readings().add(new Reading(Source.of(labId, Source.Role.COMMAND, store.name(groups), Optional.empty()),
-                        ClassListFile.groups(groups, store::say), List.of()), false);
+                Source source = Source.of(labId, Source.Role.COMMAND, store.name(groups), Optional.empty());
+                Imports.add(grades, ClassListFile.read(groups, source, store::say), false);
             } catch (UnusableDataException unfit) {
                 throw usage("--groups: " + unfit.getMessage());
             }
         }
-        handins.repositoryPrefix().ifPresent(prefix -> grades.history().record(labId, LabSubmissions.PREFIX_SETTING, prefix));
         if (timeZone != null) {
             StoreOption.rememberZone(grades, timeZone);
         }
-        handins.remarks().forEach(store::say);
-        List<Delivery> deliveries = handins.deliveries();
+        finder.remarks().forEach(store::say);
+
         if (worksheet != null) {
             store.say("Moodle's download has only each student's latest attempt; an earlier attempt counts only if"
                     + " you graded an earlier download");
-        } else if (deliveries.stream().anyMatch(one -> Identifier.parse(one.handin().student().id()).kind() == Identifier.Kind.MOODLE)) {
+        } else if (finder.uploads().stream()
+                .anyMatch(one -> Identifier.parse(one.student().id()).kind() == Identifier.Kind.MOODLE)) {
             store.say("Moodle's download has no submission times, email addresses, draft status, extensions or group"
                     + " members; use --worksheet to read them from the offline grading worksheet");
         }
@@ -254,6 +242,7 @@ final class ClassGradeCommand extends LabCommand {
 
     private static String words(Status status) {
         return switch (status) {
+            case RECEIVED -> "not graded yet";
             case GRADED -> "graded";
             case KNOWN -> "already graded with the same versions of the lab and Assay";
             case UNGRADABLE -> "cannot be graded; `assay class status` gives the reasons";

@@ -2,15 +2,16 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.Decision;
-import dev.assay.grader.course.Entry;
-import dev.assay.grader.course.Ledger;
-import dev.assay.grader.course.Run;
-import dev.assay.grader.course.Source;
-import dev.assay.grader.course.StoredScore;
-import dev.assay.grader.course.Submission;
-import dev.assay.grader.course.people.Identifier;
+import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.Entry;
+import dev.assay.grader.course.model.Identifier;
+import dev.assay.grader.course.model.Run;
+import dev.assay.grader.course.model.Source;
+import dev.assay.grader.course.model.StoredScore;
+import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.course.model.Wording;
+import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.intake.PrintableText;
 import java.io.IOException;
 import java.time.Instant;
@@ -41,7 +42,7 @@ final class ClassHistoryCommand extends AssayCommand {
 
     @Override
     public Integer call() throws IOException {
-        try (ClassStore grades = store.openExisting()) {
+        try (Gradebook grades = store.openExisting()) {
             ZoneId zone = store.zone(grades).orElse(ZoneOffset.UTC);
             lines(grades).stream()
                     .sorted(Comparator.comparing(line -> line.time().orElse(Instant.MIN)))
@@ -59,10 +60,10 @@ final class ClassHistoryCommand extends AssayCommand {
 
     private record Line(Optional<Instant> time, String text) {}
 
-    private static List<Line> lines(ClassStore grades) {
+    private static List<Line> lines(Gradebook grades) {
         List<Line> lines = new ArrayList<>();
-        Set<Long> withdrawn = grades.history().withdrawnRuns();
-        for (Run run : grades.readings().runs()) {
+        Set<Long> withdrawn = Entry.withdrawnRuns(grades.history().entries());
+        for (Run run : grades.store().readings().runs()) {
             String state =
                     withdrawn.contains(run.number()) ? " [withdrawn]" : run.isFinished() ? "" : " [not finished]";
             lines.add(new Line(run.startedAt(), describe(run) + state));
@@ -80,7 +81,7 @@ final class ClassHistoryCommand extends AssayCommand {
                                     action.reason())));
         }
         // The other revisions are listed with their runs.
-        grades.readings().revisions().stream()
+        grades.store().readings().revisions().stream()
                 .skip(1)
                 .filter(one -> one.role() == Source.Role.COURSE || one.role() == Source.Role.RUBRIC)
                 .forEach(one -> lines.add(new Line(

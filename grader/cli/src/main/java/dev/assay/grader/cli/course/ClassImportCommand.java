@@ -2,13 +2,15 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.Fact;
-import dev.assay.grader.course.Reading;
-import dev.assay.grader.course.Source;
 import dev.assay.grader.course.UnusableDataException;
-import dev.assay.grader.course.gradebook.SkippedStudents;
-import dev.assay.grader.course.handins.ClassListFile;
+import dev.assay.grader.course.model.Fact;
+import dev.assay.grader.course.model.Reading;
+import dev.assay.grader.course.model.Source;
+import dev.assay.grader.course.model.Wording;
+import dev.assay.grader.course.read.ClassListFile;
+import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.course.update.Imports;
+import dev.assay.grader.course.write.SkippedStudents;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -40,19 +42,14 @@ final class ClassImportCommand extends AssayCommand {
 
     @Override
     public Integer call() throws IOException {
-        try (ClassStore grades = store.open()) {
+        try (Gradebook grades = store.open()) {
             GradeEffect effect = new GradeEffect(store, grades);
             Set<String> accounts = new HashSet<>();
             for (Path file : files) {
-                List<Fact> facts = ClassListFile.students(file, store::say);
-                grades.readings()
-                        .add(
-                                new Reading(
-                                        Source.of("", Source.Role.COMMAND, store.name(file), Optional.empty()),
-                                        facts,
-                                        List.of()),
-                                false);
-                Set<String> own = facts.stream().map(Fact::account).collect(Collectors.toSet());
+                Reading list = ClassListFile.read(
+                        file, Source.of("", Source.Role.COMMAND, store.name(file), Optional.empty()), store::say);
+                Imports.add(grades, list, false);
+                Set<String> own = list.facts().stream().map(Fact::account).collect(Collectors.toSet());
                 terminal.out().println(file + ": " + Wording.count(own.size(), "student"));
                 accounts.addAll(own);
             }

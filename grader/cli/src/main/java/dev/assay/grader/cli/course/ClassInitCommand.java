@@ -8,9 +8,11 @@ import com.google.gson.JsonPrimitive;
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.OutputFolder;
-import dev.assay.grader.course.Place;
-import dev.assay.grader.course.gradebook.CourseFile;
-import dev.assay.grader.course.gradebook.Policy;
+import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Place;
+import dev.assay.grader.course.read.CourseJson;
+import dev.assay.grader.course.read.PolicyJson;
 import dev.assay.grader.lab.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +23,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -115,11 +118,11 @@ final class ClassInitCommand extends AssayCommand {
                             .create()
                             .toJson(json(folder))
                     + "\n";
-            CourseFile.parse(file, text);
+            CourseJson.parse(file, text);
             OutputFolder out = new OutputFolder(folder);
-            out.write(CourseFile.SCHEMA_FILE, CourseFile.schema());
+            out.write(CourseFile.SCHEMA_FILE, CourseJson.schema());
             out.write(file.getFileName().toString(), text.getBytes(StandardCharsets.UTF_8));
-        } catch (Policy.Unfit unfit) {
+        } catch (UnusableDataException unfit) {
             throw usage(unfit.getMessage());
         }
         terminal.out().println("wrote %s and %s".formatted(file, file.resolveSibling(CourseFile.SCHEMA_FILE)));
@@ -142,7 +145,7 @@ final class ClassInitCommand extends AssayCommand {
                 courseKey);
     }
 
-    private JsonObject json(Path folder) throws IOException, Policy.Unfit {
+    private JsonObject json(Path folder) throws IOException, UnusableDataException {
         JsonObject json = new JsonObject();
         json.addProperty("$schema", CourseFile.SCHEMA_FILE);
         json.addProperty("schema", CourseFile.SCHEMA);
@@ -186,11 +189,11 @@ final class ClassInitCommand extends AssayCommand {
         return json;
     }
 
-    private JsonObject rules() throws IOException, Policy.Unfit {
+    private JsonObject rules() throws IOException, UnusableDataException {
         if (policy == null) {
             return new JsonObject();
         }
-        Policy.read(policy);
+        PolicyJson.policy(policy, Optional.empty());
         return JsonParser.parseString(TextFile.read(policy).text()).getAsJsonObject();
     }
 

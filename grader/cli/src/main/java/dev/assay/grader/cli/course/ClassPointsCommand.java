@@ -2,9 +2,10 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.UnusableDataException;
-import dev.assay.grader.course.gradebook.PointsImport;
+import dev.assay.grader.course.model.Wording;
+import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.course.update.PointsImport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +46,7 @@ final class ClassPointsCommand extends AssayCommand {
         if (!Files.isRegularFile(file)) {
             throw usage("there is no file " + file);
         }
-        try (ClassStore grades = store.openExisting()) {
+        try (Gradebook grades = store.openExisting()) {
             Set<String> labs = new TreeSet<>(grades.ledger().labs());
             store.course().ifPresent(course -> labs.addAll(course.labs().keySet()));
             GradeEffect effect = new GradeEffect(store, grades);

@@ -4,13 +4,14 @@ import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.terminal.ProgressLine;
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.GradingSettings;
-import dev.assay.grader.course.Student;
 import dev.assay.grader.course.UnusableDataException;
-import dev.assay.grader.course.feedback.ClassFeedback;
-import dev.assay.grader.course.feedback.UploadPackages;
-import dev.assay.grader.course.gradebook.Mark;
+import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.model.Student;
+import dev.assay.grader.course.model.Wording;
+import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.course.update.GradingSettings;
+import dev.assay.grader.course.write.feedback.ClassFeedback;
+import dev.assay.grader.course.write.feedback.UploadPackages;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
@@ -100,7 +101,7 @@ final class ClassQuestionsCommand extends LabCommand {
         Installation program = program();
         Lab lab = course.on(program.labFolders().lab(labId), store.course());
         ProgressLine line = new ProgressLine(terminal, false);
-        try (ClassStore grades = store.openExisting();
+        try (Gradebook grades = store.openExisting();
                 Questioner questioner = new Questioner(program, lab, line::announce)) {
             GradingSettings.of(lab).differences(grades, labId).forEach(one -> store.say(labId + ": " + one));
             List<Mark> asked = chosen(grades, marks.of(store, grades, labId));
@@ -108,7 +109,7 @@ final class ClassQuestionsCommand extends LabCommand {
                     ? Optional.empty()
                     : Optional.of(new UploadPackages(submissions, grades.ledger()));
             ClassQuestions questions = ClassQuestions.of(
-                    grades, asked, questioner, QuestionsOption.secret(lab), count,
+                    grades.store(), asked, questioner, QuestionsOption.secret(lab), count,
                     (student, before) -> line.show("%d of %d: %s".formatted(
                             before + 1, asked.size(), PrintableText.line(student.name(), MOST_CHARS))));
             line.clear();
@@ -123,7 +124,7 @@ final class ClassQuestionsCommand extends LabCommand {
         }
     }
 
-    private List<Mark> chosen(ClassStore grades, List<Mark> all) {
+    private List<Mark> chosen(Gradebook grades, List<Mark> all) {
         Set<String> ids = only.stream().map(text -> store.person(grades, text, labId).id()).collect(Collectors.toSet());
         return only.isEmpty() ? all : all.stream().filter(mark -> ids.contains(mark.student().id())).toList();
     }

@@ -5,12 +5,13 @@ import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.terminal.ProgressLine;
-import dev.assay.grader.course.ClassGrading.Status;
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.GradingSettings;
-import dev.assay.grader.course.Regrading;
-import dev.assay.grader.course.Regrading.Change;
-import dev.assay.grader.course.StoredScore;
+import dev.assay.grader.course.grading.ClassGrading.Status;
+import dev.assay.grader.course.grading.Regrading;
+import dev.assay.grader.course.grading.Regrading.Change;
+import dev.assay.grader.course.model.StoredScore;
+import dev.assay.grader.course.model.Wording;
+import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
@@ -60,7 +61,7 @@ final class ClassRegradeCommand extends LabCommand {
         Installation program = program();
         Lab lab = course.on(program.labFolders().lab(labId), store.course());
         ProgressLine line = new ProgressLine(terminal, verbose);
-        try (ClassStore grades = store.openExisting();
+        try (Gradebook grades = store.openExisting();
                 Grader grader = new Grader(program, line::announce)) {
             GradingSettings settings = GradingSettings.of(lab);
             if (!lab.manifest().has(Capability.METERING)) {
@@ -70,15 +71,22 @@ final class ClassRegradeCommand extends LabCommand {
             GradeEffect effect = new GradeEffect(store, grades);
             GradingOptions.recordSettings(store, grades, lab, grader, program);
             AtomicInteger troubles = new AtomicInteger();
-            List<Change> changes = new Regrading(lab, grader, grades).run(
-                    Runtime.getRuntime().availableProcessors(), (result, count) -> {
-                        String student = PrintableText.line(result.handin().student().id(), MOST_CHARS);
-                        if (result.status() == Status.TROUBLE) {
-                            troubles.incrementAndGet();
-                            line.announce("%s: %s".formatted(student, PrintableText.line(result.message(), MOST_WORDS)));
-                        }
-                        line.show("%d regraded: %s".formatted(count, student));
-                    });
+            List<Change> changes = new Regrading(lab, grader, grades.store())
+                    .run(
+                            grades.ledger().submissions(labId).values().stream()
+                                    .flatMap(List::stream)
+                                    .toList(),
+                            Runtime.getRuntime().availableProcessors(),
+                            (result, count) -> {
+                                String student =
+                                        PrintableText.line(result.student().id(), MOST_CHARS);
+                                if (result.status() == Status.TROUBLE) {
+                                    troubles.incrementAndGet();
+                                    line.announce("%s: %s"
+                                            .formatted(student, PrintableText.line(result.message(), MOST_WORDS)));
+                                }
+                                line.show("%d regraded: %s".formatted(count, student));
+                            });
             line.clear();
             changes.forEach(change -> terminal.out().println(words(change)));
             terminal.out().println("%s: %s changed".formatted(labId, Wording.count(changes.size(), "score")));

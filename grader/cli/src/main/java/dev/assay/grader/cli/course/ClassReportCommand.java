@@ -3,12 +3,12 @@ package dev.assay.grader.cli.course;
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.OutputFolder;
-import dev.assay.grader.course.Attempt;
-import dev.assay.grader.course.ClassReport;
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.CoursePage;
-import dev.assay.grader.course.gradebook.CourseFile;
-import dev.assay.grader.course.gradebook.Mark;
+import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.course.write.ClassReport;
+import dev.assay.grader.course.write.CoursePage;
 import dev.assay.grader.lab.KillMatrix;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -61,7 +61,7 @@ final class ClassReportCommand extends AssayCommand {
 
     @Override
     public Integer call() throws IOException {
-        try (ClassStore grades = store.openExisting()) {
+        try (Gradebook grades = store.openExisting()) {
             String page = labId != null
                     ? labPage(grades)
                     : CoursePage.html(
@@ -74,7 +74,7 @@ final class ClassReportCommand extends AssayCommand {
         return ExitCode.HOLDS;
     }
 
-    private String labPage(ClassStore grades) throws IOException {
+    private String labPage(Gradebook grades) throws IOException {
         List<Mark> all = marks.of(store, grades, labId);
         List<Attempt> attempts = grades.ledger().attempts(labId);
         String title = attempts.isEmpty() ? labId : attempts.getFirst().score().labTitle();

@@ -2,11 +2,11 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.Decision;
-import dev.assay.grader.course.Fact;
-import dev.assay.grader.course.gradebook.CourseFile;
-import dev.assay.grader.course.gradebook.GradeChanges;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.Fact;
+import dev.assay.grader.course.model.ReportedGrade;
+import dev.assay.grader.course.update.Gradebook;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -45,7 +45,7 @@ final class ClassRetimeCommand extends AssayCommand {
 
     @Override
     public Integer call() throws IOException {
-        try (ClassStore grades = store.openExisting()) {
+        try (Gradebook grades = store.openExisting()) {
             GradeEffect effect = new GradeEffect(store, grades);
             Instant right = SubmissionOption.parseTime(store, grades, "--to", time);
             for (SubmissionOption.Selected one : submission.select(store, grades, student, false)) {
@@ -64,7 +64,7 @@ final class ClassRetimeCommand extends AssayCommand {
                                 + right.atZone(
                                         store.course().flatMap(CourseFile::zone).orElse(ZoneOffset.UTC)));
             }
-            effect.print(new GradeChanges.Key(
+            effect.print(new ReportedGrade.Key(
                     submission.lab().orElseThrow(),
                     store.person(grades, student, submission.lab().orElseThrow())
                             .id()));

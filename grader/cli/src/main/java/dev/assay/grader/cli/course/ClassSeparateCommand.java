@@ -2,11 +2,11 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.Decision;
+import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.Identifier;
 import dev.assay.grader.course.people.ClassList;
-import dev.assay.grader.course.people.Identifier;
 import dev.assay.grader.course.people.Person;
+import dev.assay.grader.course.update.Gradebook;
 import java.io.IOException;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -43,7 +43,7 @@ final class ClassSeparateCommand extends AssayCommand {
 
     @Override
     public Integer call() throws IOException {
-        try (ClassStore grades = store.openExisting()) {
+        try (Gradebook grades = store.openExisting()) {
             Person person = store.person(grades, one, "");
             String first = person.accountNamed(one);
             String second = store.person(grades, other, "").accountNamed(other);

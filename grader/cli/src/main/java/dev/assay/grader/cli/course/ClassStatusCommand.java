@@ -2,14 +2,15 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.course.Attempt;
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.Ledger;
-import dev.assay.grader.course.StoredScore;
-import dev.assay.grader.course.Student;
-import dev.assay.grader.course.Submission;
-import dev.assay.grader.course.gradebook.Mark;
-import dev.assay.grader.course.gradebook.Term;
+import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.StoredScore;
+import dev.assay.grader.course.model.Student;
+import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.course.model.Wording;
+import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.intake.PrintableText;
 import java.io.IOException;
 import java.time.Instant;
@@ -57,7 +58,7 @@ final class ClassStatusCommand extends AssayCommand {
 
     @Override
     public Integer call() throws IOException {
-        try (ClassStore grades = store.openExisting()) {
+        try (Gradebook grades = store.openExisting()) {
             Term term = marks.term(store, grades);
             ZoneId zone = store.zone(grades).orElse(ZoneOffset.UTC);
             if (labId != null) {
@@ -163,7 +164,7 @@ final class ClassStatusCommand extends AssayCommand {
                         attempt.submittedAt()
                                 .map(time -> time(time, zone) + "  ")
                                 .orElse(""),
-                        Submission.abbreviate(attempt.submission()),
+                        Submission.abbreviate(attempt.digest()),
                         counts
                                 ? "  final grade "
                                         + StoredScore.points(mark.points().orElseThrow())

@@ -2,9 +2,9 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.Decision;
-import dev.assay.grader.course.Entry;
+import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.Entry;
+import dev.assay.grader.course.update.Gradebook;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,7 +34,7 @@ final class ClassUndoCommand extends AssayCommand {
 
     @Override
     public Integer call() throws IOException {
-        try (ClassStore grades = store.openExisting()) {
+        try (Gradebook grades = store.openExisting()) {
             Entry action = grades.ledger().entries().stream()
                     .filter(one -> one.number() == number)
                     .findFirst()

@@ -6,20 +6,21 @@ import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.SandboxLevelOption;
 import dev.assay.grader.cli.terminal.ProgressLine;
-import dev.assay.grader.course.ClassGrading;
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.GradingSettings;
-import dev.assay.grader.course.Received;
-import dev.assay.grader.course.StoreCopy;
-import dev.assay.grader.course.StoreLock;
+import dev.assay.grader.course.TemporaryFolder;
 import dev.assay.grader.course.UnusableDataException;
-import dev.assay.grader.course.folder.CourseFolder;
-import dev.assay.grader.course.folder.LabSubmissions;
-import dev.assay.grader.course.folder.UpdateReport;
-import dev.assay.grader.course.gradebook.CourseFile;
-import dev.assay.grader.course.gradebook.Problem;
-import dev.assay.grader.course.gradebook.Term;
-import dev.assay.grader.course.handins.TemporaryFolder;
+import dev.assay.grader.course.calculate.Problem;
+import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.grading.ClassGrading;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Wording;
+import dev.assay.grader.course.store.ClassStore;
+import dev.assay.grader.course.store.StoreCopy;
+import dev.assay.grader.course.store.StoreLock;
+import dev.assay.grader.course.update.CourseFolder;
+import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.course.update.GradingSettings;
+import dev.assay.grader.course.update.Imports;
+import dev.assay.grader.course.update.UpdateReport;
 import dev.assay.grader.intake.Intake;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
@@ -142,7 +143,7 @@ final class ClassUpdateCommand extends LabCommand {
                         CourseChoices.withoutOptions(spec)
                                 .on(program.labFolders().lab(id), store.course())));
         ProgressLine line = new ProgressLine(terminal, execution.isVerbose);
-        try (ClassStore grades = store.connect(place);
+        try (Gradebook grades = store.connect(place);
                 Grader grader = new Grader(program, line::announce)) {
             Optional<String> tooLow = level.shortfall(grader::sandboxStatus);
             if (tooLow.isPresent()) {
@@ -154,7 +155,7 @@ final class ClassUpdateCommand extends LabCommand {
             UpdateReport report = new UpdateReport(grades, program.labFolders().ids());
             folder.recordStatements(() -> {});
             for (Lab lab : labs.values()) {
-                grade(lab, folder.submissions(lab.manifest().id()), grades, grader, line, program);
+                grade(lab, folder, grades, grader, line, program);
                 failIf(!github.post(lab.manifest(), grades, store), ExitCode.TROUBLE);
             }
             Term found = report.term();
@@ -182,28 +183,24 @@ final class ClassUpdateCommand extends LabCommand {
     }
 
     private void grade(
-            Lab lab,
-            LabSubmissions submissions,
-            ClassStore grades,
-            Grader grader,
-            ProgressLine line,
-            Installation program)
+            Lab lab, CourseFolder folder, Gradebook grades, Grader grader, ProgressLine line, Installation program)
             throws IOException, InterruptedException {
         String labId = lab.manifest().id();
         GradingSettings settings = GradingSettings.of(lab);
-        submissions.forgottenField(settings).ifPresent(field -> {
+        folder.settingFiles(labId).forgottenField(settings).ifPresent(field -> {
             throw usage(("%s was graded with a setting that the course file does not have; add %s to it, or run"
                             + " `assay class regrade --lab %s` to grade without it")
                     .formatted(labId, field, labId));
         });
         settings.differences(grades, labId).forEach(one -> store.say("regrading %s, because %s".formatted(labId, one)));
         GradingOptions.recordSettings(store, grades, lab, grader, program);
-        ClassGrading grading = new ClassGrading(lab, grader, grades);
+        ClassGrading grading = new ClassGrading(lab, grader, grades.store());
         int threads = jobs.count(spec);
-        submissions.read(new LabSubmissions.Receiver(
-                new Intake().forLab(lab.manifest()), deliveries -> grading.receive(deliveries, threads)));
+        Imports imports = new Imports(
+                grades, labId, new Intake().forLab(lab.manifest()), uploads -> grading.receive(uploads, threads));
+        folder.submissions(labId).read(imports);
         failIf(!github.fetch(labId, grades, grading, store), ExitCode.TROUBLE);
-        List<Received> work = submissions.needingScore();
+        List<ClassGrading.Result> work = imports.needingScore();
         if (!work.isEmpty()) {
             store.say("%s: grading %s".formatted(labId, Wording.count(work.size(), "submission")));
             for (ClassGrading.Result result : execution.grade(grading, work, threads, false, line)) {
@@ -215,7 +212,7 @@ final class ClassUpdateCommand extends LabCommand {
         }
     }
 
-    private void accept(String id, Term term, ClassStore grades) {
+    private void accept(String id, Term term, Gradebook grades) {
         Optional<Problem> problem =
                 term.problems().stream().filter(one -> one.id().equals(id)).findFirst();
         boolean isAcceptable = problem.filter(one -> one.type().isAcceptable()).isPresent();

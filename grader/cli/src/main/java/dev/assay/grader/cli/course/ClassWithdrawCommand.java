@@ -2,11 +2,12 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.Decision;
-import dev.assay.grader.course.Ledger;
-import dev.assay.grader.course.Run;
-import dev.assay.grader.course.gradebook.GradeChanges;
+import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.Entry;
+import dev.assay.grader.course.model.ReportedGrade;
+import dev.assay.grader.course.model.Run;
+import dev.assay.grader.course.update.Gradebook;
 import java.io.IOException;
 import java.util.Set;
 import picocli.CommandLine.Command;
@@ -59,7 +60,7 @@ final class ClassWithdrawCommand extends AssayCommand {
         if ((student == null) == (run == null)) {
             throw usage("name either a STUDENT with --lab, or a run with --run");
         }
-        try (ClassStore grades = store.openExisting()) {
+        try (Gradebook grades = store.openExisting()) {
             GradeEffect effect = new GradeEffect(store, grades);
             if (run != null) {
                 withdrawRun(grades);
@@ -70,7 +71,7 @@ final class ClassWithdrawCommand extends AssayCommand {
                 long number = grades.history().add(new Decision.Withdraw(one.reference()), reason.text());
                 ReasonOption.confirm(terminal, number, one.describe() + " is withdrawn");
             }
-            effect.print(new GradeChanges.Key(
+            effect.print(new ReportedGrade.Key(
                     submission.lab().orElseThrow(),
                     store.person(grades, student, submission.lab().orElseThrow())
                             .id()));
@@ -78,9 +79,9 @@ final class ClassWithdrawCommand extends AssayCommand {
         return ExitCode.HOLDS;
     }
 
-    private void withdrawRun(ClassStore grades) {
-        Set<Long> withdrawn = grades.history().withdrawnRuns();
-        Run meant = grades.readings().runs().reversed().stream()
+    private void withdrawRun(Gradebook grades) {
+        Set<Long> withdrawn = Entry.withdrawnRuns(grades.history().entries());
+        Run meant = grades.store().readings().runs().reversed().stream()
                 .filter(one -> !withdrawn.contains(one.number()))
                 .filter(one -> submission.lab().map(one.labId()::equals).orElse(true))
                 .filter(one -> run.equals(Long.toString(one.number()))
@@ -100,7 +101,7 @@ final class ClassWithdrawCommand extends AssayCommand {
         }
     }
 
-    private static long counted(ClassStore grades, String labId) {
+    private static long counted(Gradebook grades, String labId) {
         Ledger ledger = grades.ledger();
         return ledger.people().stream()
                 .mapToLong(person -> ledger.counted(labId, person.id()).size())

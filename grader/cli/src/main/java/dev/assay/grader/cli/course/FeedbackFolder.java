@@ -1,11 +1,12 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.Student;
-import dev.assay.grader.course.feedback.ClassFeedback;
-import dev.assay.grader.course.feedback.UploadPackages;
-import dev.assay.grader.course.gradebook.CourseFile;
-import dev.assay.grader.course.gradebook.Mark;
+import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Student;
+import dev.assay.grader.course.model.Wording;
+import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.course.write.feedback.ClassFeedback;
+import dev.assay.grader.course.write.feedback.UploadPackages;
 import dev.assay.grader.io.Sha256;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.publish.PublishedFolder;
@@ -22,7 +23,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Keeps {@code feedback/LAB} in the course folder in step with the grades. */
-record FeedbackFolder(CourseFile course, ClassStore store, Consumer<String> say) {
+record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
     /** Written last. It holds a digest of everything that the feedback depends on. */
     private static final String STAMP = ".assay-grades";
 
@@ -53,11 +54,11 @@ record FeedbackFolder(CourseFile course, ClassStore store, Consumer<String> say)
             Files.createFile(Files.createDirectories(top).resolve(ClassFeedbackCommand.LIST));
         }
         Files.deleteIfExists(out.resolve(STAMP));
-        ClassFeedback feedback = ClassFeedback.withPackages(
-                store,
+        ClassFeedback feedback = ClassFeedback.of(
+                book.store(),
                 lab,
                 marks,
-                UploadPackages.ofStored(store, lab.id()),
+                UploadPackages.ofStored(book.store(), book.ledger(), lab.id()),
                 course.isFullFeedback() ? Audience.STUDENT_FULL : Audience.STUDENT);
         folder.write(feedback.files());
         Files.writeString(out.resolve(STAMP), stamp);
@@ -77,8 +78,8 @@ record FeedbackFolder(CourseFile course, ClassStore store, Consumer<String> say)
                             mark.student(),
                             mark.lab().maxPoints(),
                             mark.steps(),
-                            mark.basis().standing().submissions().stream()
-                                    .map(one -> one.scoreDigest() + one.origin())
+                            mark.basis().standing().attempts().stream()
+                                    .map(one -> one.grade().digest() + one.origin())
                                     .toList())
                     .toString()
                     .getBytes(StandardCharsets.UTF_8));

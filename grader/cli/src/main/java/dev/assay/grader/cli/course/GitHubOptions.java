@@ -1,13 +1,14 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.course.ClassGrading;
-import dev.assay.grader.course.ClassStore;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.github.GitHub;
 import dev.assay.grader.course.github.LabRepositories;
 import dev.assay.grader.course.github.PushCollector;
 import dev.assay.grader.course.github.ResultPoster;
-import dev.assay.grader.course.gradebook.CourseFile;
+import dev.assay.grader.course.grading.ClassGrading;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Wording;
+import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.lab.LabManifest;
 import java.util.HashMap;
 import java.util.Map;
@@ -50,19 +51,19 @@ final class GitHubOptions {
     }
 
     /** Returns false if a request failed. */
-    boolean fetch(String labId, ClassStore store, ClassGrading grading, StoreOption options) {
+    boolean fetch(String labId, Gradebook store, ClassGrading grading, StoreOption options) {
         return !labs.containsKey(labId)
                 || new PushCollector(
                                 github,
                                 labs.get(labId),
-                                store,
+                                store.store(),
                                 deliveries -> grading.receive(deliveries, 1),
                                 options::say)
                         .collect();
     }
 
     /** Returns false if a request failed. */
-    boolean post(LabManifest lab, ClassStore store, StoreOption options) {
+    boolean post(LabManifest lab, Gradebook store, StoreOption options) {
         if (postsNothing || !labs.containsKey(lab.id())) {
             return true;
         }

@@ -1,8 +1,9 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.gradebook.GradeChanges;
-import dev.assay.grader.course.gradebook.Term;
+import dev.assay.grader.course.calculate.GradeChanges;
+import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.model.ReportedGrade;
+import dev.assay.grader.course.update.Gradebook;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,12 +13,12 @@ import java.util.stream.Stream;
 /** Prints what a command has done to the final grades, on standard error. */
 final class GradeEffect {
     private final StoreOption options;
-    private final ClassStore store;
-    private final Map<GradeChanges.Key, GradeChanges.Grade> before;
+    private final Gradebook store;
+    private final Map<ReportedGrade.Key, ReportedGrade> before;
     private final Set<String> knownWarnings;
 
     /** Remembers the grades before the change. */
-    GradeEffect(StoreOption options, ClassStore store) {
+    GradeEffect(StoreOption options, Gradebook store) {
         this.options = options;
         this.store = store;
         Term term = MarksOption.termAsLastUsed(options, store);
@@ -29,8 +30,8 @@ final class GradeEffect {
         printChanges(MarksOption.termAsLastUsed(options, store));
     }
 
-    private Set<GradeChanges.Key> printChanges(Term term) {
-        SortedMap<GradeChanges.Key, String> lines = GradeChanges.between(before, GradeChanges.of(term));
+    private Set<ReportedGrade.Key> printChanges(Term term) {
+        SortedMap<ReportedGrade.Key, String> lines = GradeChanges.between(before, GradeChanges.of(term));
         lines.values().forEach(line -> options.say("final grade: " + line));
         return lines.keySet();
     }
@@ -40,13 +41,13 @@ final class GradeEffect {
      *
      * @param named the grades that the command was about, which are printed even if they have not changed
      */
-    void print(GradeChanges.Key... named) {
+    void print(ReportedGrade.Key... named) {
         Term term = MarksOption.termAsLastUsed(options, store);
-        Set<GradeChanges.Key> changed = printChanges(term);
+        Set<ReportedGrade.Key> changed = printChanges(term);
         if (changed.stream().anyMatch(key -> term.settings(key.labId()).namesSubmissions())) {
             options.say("run `assay class update` to rewrite the feedback");
         }
-        List<GradeChanges.Key> unchanged = Stream.of(named)
+        List<ReportedGrade.Key> unchanged = Stream.of(named)
                 .filter(key -> !changed.contains(key) && before.containsKey(key))
                 .distinct()
                 .toList();

@@ -2,15 +2,14 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.Grader;
 import dev.assay.grader.cli.terminal.ProgressLine;
-import dev.assay.grader.course.ClassGrading;
-import dev.assay.grader.course.ClassGrading.Result;
-import dev.assay.grader.course.ClassGrading.Status;
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.GradingSettings;
-import dev.assay.grader.course.Received;
-import dev.assay.grader.course.Student;
-import dev.assay.grader.course.folder.CourseFolder;
-import dev.assay.grader.course.people.Identifier;
+import dev.assay.grader.course.grading.ClassGrading;
+import dev.assay.grader.course.grading.ClassGrading.Result;
+import dev.assay.grader.course.grading.ClassGrading.Status;
+import dev.assay.grader.course.model.Identifier;
+import dev.assay.grader.course.model.Student;
+import dev.assay.grader.course.update.CourseFolder;
+import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
@@ -35,21 +34,21 @@ final class GradingOptions {
     boolean isVerbose;
 
     /** Records the overrides and the key under which a lab is graded from now on. */
-    static void recordSettings(StoreOption options, ClassStore store, Lab lab, Grader grader, Installation program)
+    static void recordSettings(StoreOption options, Gradebook store, Lab lab, Grader grader, Installation program)
             throws IOException {
         String labId = lab.manifest().id();
         GradingSettings.of(lab).record(store, labId, grader.identity(lab).labDigest());
         if (options.lab(labId).isPresent()) {
             new CourseFolder(options.course().orElseThrow(), store, options::say)
-                    .submissions(labId)
-                    .recordSettings(program.packOf(labId)
+                    .settingFiles(labId)
+                    .record(program.packOf(labId)
                             .flatMap(LabPack::sources)
                             .map(pack -> pack.resolve("labs").resolve(labId)));
         }
     }
 
     /** Grades submissions and shows the progress; see {@link ClassGrading#grade}. */
-    List<Result> grade(ClassGrading grading, List<Received> submissions, int threads, boolean isAnew, ProgressLine line)
+    List<Result> grade(ClassGrading grading, List<Result> submissions, int threads, boolean isAnew, ProgressLine line)
             throws InterruptedException {
         long start = System.nanoTime();
         ClassGrading.Watcher watcher =
@@ -66,7 +65,7 @@ final class GradingOptions {
     }
 
     private static void tell(Result result, int count, int all, long millis, ProgressLine line) {
-        String student = PrintableText.line(label(result.handin().student()), MAX_CHARS);
+        String student = PrintableText.line(label(result.student()), MAX_CHARS);
         if (Set.of(Status.MISSING, Status.TROUBLE, Status.DIFFERENT).contains(result.status())) {
             line.announce("%s: %s".formatted(student, PrintableText.line(result.message(), MAX_CHARS)));
         }

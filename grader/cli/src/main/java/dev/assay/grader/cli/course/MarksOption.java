@@ -1,11 +1,13 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.StoreException;
-import dev.assay.grader.course.gradebook.CourseFile;
-import dev.assay.grader.course.gradebook.Mark;
-import dev.assay.grader.course.gradebook.Policy;
-import dev.assay.grader.course.gradebook.Term;
+import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Policy;
+import dev.assay.grader.course.read.PolicyJson;
+import dev.assay.grader.course.store.StoreException;
+import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.lab.Installation;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -32,7 +34,7 @@ final class MarksOption {
      *
      * @throws ParameterException if the policy cannot be used
      */
-    Term term(StoreOption options, ClassStore store) {
+    Term term(StoreOption options, Gradebook store) {
         if (policy == null) {
             forgottenPolicy(store).ifPresent(earlier -> options.say(
                     ("no policy is in effect, but an earlier command used --policy %s; run `assay class init"
@@ -43,34 +45,34 @@ final class MarksOption {
             Term term = under(policy, options, store);
             remember(options, store);
             return term;
-        } catch (Policy.Unfit unfit) {
+        } catch (UnusableDataException unfit) {
             throw options.usage("--policy " + unfit.getMessage());
         }
     }
 
     /** The final grades for a command without --policy: under the course file, or else the last policy file. */
-    static Term termAsLastUsed(StoreOption options, ClassStore store) {
+    static Term termAsLastUsed(StoreOption options, Gradebook store) {
         Optional<String> earlier = forgottenPolicy(store);
         try {
             if (earlier.isPresent()) {
                 return under(Path.of(earlier.get()), options, store);
             }
-        } catch (Policy.Unfit unfit) {
+        } catch (UnusableDataException unfit) {
             options.say("final grades are shown without a policy: " + unfit.getMessage());
         }
         return underCourseFile(store);
     }
 
-    private static Optional<String> forgottenPolicy(ClassStore store) {
+    private static Optional<String> forgottenPolicy(Gradebook store) {
         return store.history().setting("", SETTING).filter(_ -> store.ledger().course().isEmpty());
     }
 
-    private static Term under(Path file, StoreOption options, ClassStore store) throws Policy.Unfit {
-        Policy rules = Policy.read(file, store.ledger().course().flatMap(CourseFile::zone));
+    private static Term under(Path file, StoreOption options, Gradebook store) throws UnusableDataException {
+        Policy rules = PolicyJson.policy(file, store.ledger().course().flatMap(CourseFile::zone));
         return new Term(store.ledger(), rules, options.name(file), installedLabs());
     }
 
-    private static Term underCourseFile(ClassStore store) {
+    private static Term underCourseFile(Gradebook store) {
         return Term.of(store.ledger(), store.ledger().course().isEmpty() ? List.of() : installedLabs());
     }
 
@@ -83,12 +85,12 @@ final class MarksOption {
      *
      * @throws ParameterException if the lab has none
      */
-    List<Mark> of(StoreOption options, ClassStore store, String labId) {
+    List<Mark> of(StoreOption options, Gradebook store, String labId) {
         return termWith(options, store, labId).marks(labId);
     }
 
     /** The whole term, after the same checks and warnings. */
-    Term termWith(StoreOption options, ClassStore store, String labId) {
+    Term termWith(StoreOption options, Gradebook store, String labId) {
         Term term = term(options, store);
         requireLab(options, term, labId);
         term.warnings(List.of(labId)).forEach(options::say);
@@ -103,7 +105,7 @@ final class MarksOption {
         }
     }
 
-    private void remember(StoreOption options, ClassStore store) {
+    private void remember(StoreOption options, Gradebook store) {
         try {
             store.history().record("", SETTING, policy.toAbsolutePath().normalize().toString());
         } catch (StoreException readOnly) {

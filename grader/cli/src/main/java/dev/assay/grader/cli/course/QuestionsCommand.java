@@ -6,6 +6,7 @@ import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.cli.terminal.ProgressLine;
+import dev.assay.grader.course.model.Wording;
 import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SubmittedSources;

@@ -1,13 +1,14 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.course.ClassGrading.Result;
-import dev.assay.grader.course.ClassGrading.Status;
-import dev.assay.grader.course.Ledger;
-import dev.assay.grader.course.Reading;
-import dev.assay.grader.course.RosterChanges;
-import dev.assay.grader.course.Submission;
-import dev.assay.grader.course.gradebook.SkippedStudents;
+import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.grading.ClassGrading.Result;
+import dev.assay.grader.course.grading.ClassGrading.Status;
+import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.course.model.Wording;
 import dev.assay.grader.course.people.Person;
+import dev.assay.grader.course.update.RosterChanges;
+import dev.assay.grader.course.write.SkippedStudents;
 import dev.assay.grader.intake.PrintableText;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +35,7 @@ final class RunWarnings {
      */
     List<String> of(Ledger before, List<Result> results, RosterChanges outcome) {
         Map<String, Result> latest = new LinkedHashMap<>();
-        results.forEach(result -> latest.put(result.handin().student().id(), result));
+        results.forEach(result -> latest.put(result.student().id(), result));
         boolean wasGraded =
                 before.labs().contains(labId) && before.people().stream().noneMatch(Person::isListed);
         latest.forEach((account, result) -> {
@@ -73,11 +74,11 @@ final class RunWarnings {
         if (ledger.isDropped(person.id())) {
             found.add("dropped from the course, so the grade is not exported", student);
         }
-        List<Submission> all = ledger.submissions(labId).getOrDefault(person.id(), List.of());
+        List<Attempt> all = ledger.submissions(labId).getOrDefault(person.id(), List.of());
         if (!all.isEmpty() && all.getLast().withdrawal().isPresent()) {
             found.add("the latest submission is withdrawn, and does not count", student);
         }
-        List<Submission> counted = ledger.counted(labId, person.id());
+        List<Attempt> counted = ledger.counted(labId, person.id());
         if (counted.size() > 1
                 && counted.get(counted.size() - 2)
                         .digest()
@@ -89,14 +90,14 @@ final class RunWarnings {
         }
     }
 
-    private void add(String reason, Reading.Row row) {
+    private void add(String reason, Submission row) {
         for (Person person : ledger.recipients(labId, row.account())) {
             found.add(
                     reason,
                     "%s (%s%s)"
                             .formatted(
                                     person.id(),
-                                    Submission.abbreviate(row.submission()),
+                                    Submission.abbreviate(row.digest()),
                                     row.submittedAt().map(time -> " at " + time).orElse("")));
         }
     }

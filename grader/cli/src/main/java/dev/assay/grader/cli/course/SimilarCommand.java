@@ -2,10 +2,10 @@ package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
-import dev.assay.grader.course.Attempt;
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.JPlag;
-import dev.assay.grader.course.Similarity;
+import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.Similarity;
+import dev.assay.grader.course.similarity.JPlag;
+import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Installation;
@@ -68,10 +68,10 @@ public final class SimilarCommand extends LabCommand {
                     .formatted(jar));
         }
         Path skeleton = program.checkout(labId).resolve("skeletons").resolve(labId).resolve("src/main/java");
-        try (ClassStore grades = store.openExisting()) {
+        try (Gradebook grades = store.openExisting()) {
             TreeMap<String, SubmittedSources> latest = new TreeMap<>();
             for (Attempt attempt : grades.ledger().latestByGroup(labId)) {
-                grades.submission(attempt.submission())
+                grades.store().submission(attempt.digest())
                         .ifPresent(submission -> latest.put(attempt.student().id(), submission));
             }
             if (latest.size() < 2) {

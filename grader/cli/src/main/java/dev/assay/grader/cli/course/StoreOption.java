@@ -1,14 +1,15 @@
 package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.LabPacks;
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.Place;
 import dev.assay.grader.course.UnusableDataException;
-import dev.assay.grader.course.folder.CourseFolder;
-import dev.assay.grader.course.gradebook.CourseFile;
-import dev.assay.grader.course.gradebook.Policy;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Place;
 import dev.assay.grader.course.people.ClassList;
 import dev.assay.grader.course.people.Person;
+import dev.assay.grader.course.read.CourseJson;
+import dev.assay.grader.course.store.ClassStore;
+import dev.assay.grader.course.update.CourseFolder;
+import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.lab.NearName;
 import dev.assay.grader.report.WorkflowCommands;
@@ -67,8 +68,8 @@ final class StoreOption {
                 : Files.isDirectory(courseFile) ? courseFile.resolve(CourseFile.NAME) : courseFile;
         if (course == null && (courseFile != null || Files.exists(file))) {
             try {
-                course = CourseFile.read(file);
-            } catch (Policy.Unfit unfit) {
+                course = CourseJson.read(file);
+            } catch (UnusableDataException unfit) {
                 throw usage(unfit.getMessage());
             }
         }
@@ -81,13 +82,13 @@ final class StoreOption {
     }
 
     /** The course's time zone, or the last one that a command was given. */
-    Optional<ZoneId> zone(ClassStore store) {
+    Optional<ZoneId> zone(Gradebook store) {
         return course().or(() -> store.ledger().course()).flatMap(CourseFile::zone)
                 .or(() -> store.history().setting("", "time zone").map(ZoneId::of));
     }
 
     /** Keeps a time zone for later commands. */
-    static void rememberZone(ClassStore store, ZoneId zone) {
+    static void rememberZone(Gradebook store, ZoneId zone) {
         store.history().record("", "time zone", zone.getId());
     }
 
@@ -115,12 +116,12 @@ final class StoreOption {
     }
 
     /** Opens the store for a worker, which needs no class list; makes it where there is none. */
-    ClassStore openForWorker() {
+    Gradebook openForWorker() {
         return connect(place());
     }
 
     /** Opens the store, makes it where there is none, and imports the course's lists if they have changed. */
-    ClassStore open() throws IOException {
+    Gradebook open() throws IOException {
         return withLists(connect(place()));
     }
 
@@ -129,12 +130,12 @@ final class StoreOption {
      *
      * @throws ParameterException if there is no such file
      */
-    ClassStore openExisting() throws IOException {
+    Gradebook openExisting() throws IOException {
         return place == null && course().filter(file -> !file.classLists().isEmpty()).isPresent() ? open() : openGraded();
     }
 
     /** The same for a command that is useless without scores, and so never creates the store. */
-    ClassStore openGraded() throws IOException {
+    Gradebook openGraded() throws IOException {
         String where = place();
         if (!isUrl(where) && !Files.exists(Path.of(where))) {
             throw usage(("the grade database %s does not exist; `assay class update` or `assay class grade`"
@@ -143,9 +144,9 @@ final class StoreOption {
         return withLists(connect(where));
     }
 
-    ClassStore connect(String where) {
-        ClassStore store = ClassStore.open(where);
-        store.networkFileSystem()
+    Gradebook connect(String where) {
+        Gradebook store = new Gradebook(ClassStore.open(where));
+        store.store().networkFileSystem()
                 .ifPresent(type -> say(
                         ("the grade database is on a network file system (%s), where SQLite can be corrupted if two"
                                 + " machines use it; use a local disk or PostgreSQL instead")
@@ -153,16 +154,14 @@ final class StoreOption {
         return store;
     }
 
-    private ClassStore withLists(ClassStore store) throws IOException {
+    private Gradebook withLists(Gradebook store) throws IOException {
         boolean isReady = false;
         try {
             if (course().isPresent()) {
                 CourseFolder folder = new CourseFolder(course, store, this::say);
                 List<GradeEffect> effect = new ArrayList<>();
                 folder.recordStatements(() -> effect.add(new GradeEffect(this, store)));
-                for (String lab : course.labs().keySet()) {
-                    folder.submissions(lab).checkIsCurrent(LabPacks.fromEnvironment());
-                }
+                folder.checkIsCurrent(LabPacks.fromEnvironment());
                 effect.forEach(GradeEffect::printChanges);
             } else if (store.ledger().course().isPresent()) {
                 say("there is no course file here, so the course's settings are those that the grade database last"
@@ -185,7 +184,7 @@ final class StoreOption {
      * @param labId empty if the command is not about one lab
      * @throws ParameterException if there is none, or there are several
      */
-    Person person(ClassStore store, String text, String labId) {
+    Person person(Gradebook store, String text, String labId) {
         ClassList people = store.ledger().classList();
         List<Person> found = people.find(text, labId);
         if (found.isEmpty()) {

@@ -1,11 +1,12 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.Decision;
-import dev.assay.grader.course.Ledger;
-import dev.assay.grader.course.Submission;
-import dev.assay.grader.course.TimeText;
+import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.people.Person;
+import dev.assay.grader.course.read.table.TimeText;
+import dev.assay.grader.course.update.Gradebook;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -40,12 +41,16 @@ final class SubmissionOption {
     private boolean isForGroup;
 
     /** A submission, and a person for whom it counts. */
-    record Selected(Person person, String labId, Submission submission) {
+    record Selected(Person person, String labId, Attempt submission) {
         /** Refers to it under the account that has the submission, if that is the person's. */
         Decision.SubmissionRef reference() {
-            boolean isOwn = person.accounts().stream().anyMatch(one -> one.key().equals(submission.account()));
+            boolean isOwn = person.accounts().stream()
+                    .anyMatch(one -> one.key().equals(submission.stored().account()));
             return new Decision.SubmissionRef(
-                    labId, isOwn ? submission.account() : person.key(), submission.digest(), submission.storedAt());
+                    labId,
+                    isOwn ? submission.stored().account() : person.key(),
+                    submission.digest(),
+                    submission.storedAt());
         }
 
         String describe() {
@@ -64,18 +69,18 @@ final class SubmissionOption {
      * @param isEvery whether all of the student's submissions that fit are meant, and not only the latest
      * @throws ParameterException if none fits, or the digest fits different sources
      */
-    List<Selected> select(StoreOption options, ClassStore store, String student, boolean isEvery) {
+    List<Selected> select(StoreOption options, Gradebook store, String student, boolean isEvery) {
         String lab = lab().orElseThrow(() -> options.usage("--lab is missing"));
         Ledger ledger = store.ledger();
         Person person = options.person(store, student, lab);
         Optional<Instant> at = Optional.ofNullable(time).map(text -> parseTime(options, store, "--submitted-at", text));
-        List<Submission> fitting = ledger.counted(lab, person.id()).stream()
+        List<Attempt> fitting = ledger.counted(lab, person.id()).stream()
                 .filter(one -> one.digest().startsWith(digest)
                         && (at.isEmpty() || one.submittedAt().equals(at)))
                 .toList();
         if (fitting.isEmpty()
                 || (!digest.isEmpty()
-                        && fitting.stream().map(Submission::digest).distinct().count() > 1)) {
+                        && fitting.stream().map(Attempt::digest).distinct().count() > 1)) {
             throw options.usage("%s has %s for %s; `assay class status --lab %s` lists them"
                     .formatted(
                             person.id(),
@@ -83,18 +88,21 @@ final class SubmissionOption {
                             lab,
                             lab));
         }
-        Set<List<Object>> meant = (isEvery ? fitting : List.of(fitting.getLast()))
-                .stream().map(SubmissionOption::attempt).collect(Collectors.toSet());
+        Set<Version> meant = (isEvery ? fitting : List.of(fitting.getLast()))
+                .stream().map(Version::of).collect(Collectors.toSet());
         return (isForGroup ? group(options, ledger, lab, person) : List.of(person))
                 .stream()
                         .flatMap(member -> ledger.counted(lab, member.id()).stream()
-                                .filter(one -> meant.contains(attempt(one)))
+                                .filter(one -> meant.contains(Version.of(one)))
                                 .map(one -> new Selected(member, lab, one)))
                         .toList();
     }
 
-    private static List<Object> attempt(Submission submission) {
-        return List.of(submission.digest(), submission.storedAt());
+    /** What the members of a group have in common when they share a submission. */
+    private record Version(String digest, Optional<Instant> time) {
+        static Version of(Attempt attempt) {
+            return new Version(attempt.digest(), attempt.storedAt());
+        }
     }
 
     /** A person's group in a lab, including that person; ends the command if they have none. */
@@ -105,7 +113,7 @@ final class SubmissionOption {
     }
 
     /** Reads a time that the instructor has typed, in the course's time zone unless it has an offset. */
-    static Instant parseTime(StoreOption options, ClassStore store, String option, String text) {
+    static Instant parseTime(StoreOption options, Gradebook store, String option, String text) {
         try {
             return TimeText.read(text, options.zone(store)).toInstant();
         } catch (TimeText.Unclear e) {

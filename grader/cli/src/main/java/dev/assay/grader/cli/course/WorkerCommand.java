@@ -7,11 +7,11 @@ import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.LabNames;
 import dev.assay.grader.cli.support.SandboxLevelOption;
-import dev.assay.grader.course.ClassGrading;
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.GradingQueue;
-import dev.assay.grader.course.GradingQueue.Kind;
-import dev.assay.grader.course.StoreException;
+import dev.assay.grader.course.grading.ClassGrading;
+import dev.assay.grader.course.grading.GradingQueue;
+import dev.assay.grader.course.grading.GradingQueue.Kind;
+import dev.assay.grader.course.store.StoreException;
+import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.lab.Installation;
 import java.util.HashSet;
 import java.util.List;
@@ -76,7 +76,7 @@ public final class WorkerCommand extends LabCommand {
         List<String> wanted =
                 labIds.isEmpty() ? store.course().map(file -> List.copyOf(file.labs().keySet())).orElse(labIds) : labIds;
         Installation program = program();
-        try (ClassStore grades = store.openForWorker();
+        try (Gradebook grades = store.openForWorker();
                 Grader grader = new Grader(program, terminal::say)) {
             Optional<String> tooLow = level.shortfall(grader::sandboxStatus);
             if (tooLow.isPresent()) {
@@ -84,9 +84,10 @@ public final class WorkerCommand extends LabCommand {
                 return ExitCode.TROUBLE;
             }
             Map<Kind, ClassGrading> labs = LabNames.meant(program.labFolders(), wanted).stream()
-                    .map(id -> new ClassGrading(course.on(program.labFolders().lab(id), store.course()), grader, grades))
+                    .map(id -> new ClassGrading(
+                            course.on(program.labFolders().lab(id), store.course()), grader, grades.store()))
                     .collect(Collectors.toMap(ClassGrading::kind, one -> one));
-            GradingQueue queue = new GradingQueue(grades, labs.keySet());
+            GradingQueue queue = new GradingQueue(grades.store(), labs.keySet());
             GradingQueue.Work work = queue.work(atOnce, job -> {
                 try {
                     labs.get(job.kind()).gradeJob(job);

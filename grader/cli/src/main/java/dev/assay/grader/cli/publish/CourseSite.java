@@ -1,9 +1,9 @@
 package dev.assay.grader.cli.publish;
 
 import dev.assay.grader.EarlierSolution;
-import dev.assay.grader.course.gradebook.CourseFile;
-import dev.assay.grader.course.gradebook.Policy;
-import dev.assay.grader.course.gradebook.Publication;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Policy;
+import dev.assay.grader.course.model.Publication;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;

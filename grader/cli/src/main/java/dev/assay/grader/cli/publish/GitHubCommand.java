@@ -3,9 +3,10 @@ package dev.assay.grader.cli.publish;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.LabNames;
+import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.github.LabRepositories;
-import dev.assay.grader.course.gradebook.CourseFile;
-import dev.assay.grader.course.gradebook.Policy;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.read.CourseJson;
 import dev.assay.grader.lab.CourseKey;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
@@ -109,19 +110,19 @@ final class GitHubCommand extends LabCommand {
         try {
             publish(program());
             return ExitCode.HOLDS;
-        } catch (Policy.Unfit | CourseKey.Unfit | InvalidLab unfit) {
+        } catch (UnusableDataException | CourseKey.Unfit | InvalidLab unfit) {
             throw usage(unfit.getMessage());
         } catch (NoSuchFileException missing) {
             throw usage("%s does not exist; fix its path".formatted(missing.getFile()));
         }
     }
 
-    private void publish(Installation program) throws IOException, Policy.Unfit, CourseKey.Unfit {
+    private void publish(Installation program) throws IOException, UnusableDataException, CourseKey.Unfit {
         List<String> ids = LabNames.meant(program.labFolders(), labIds);
         Optional<Path> source = Optional.ofNullable(courseFile)
                 .map(path -> Files.isDirectory(path) ? path.resolve(CourseFile.NAME) : path);
         Optional<CourseFile> original =
-                source.isPresent() ? Optional.of(CourseFile.read(source.get())) : Optional.empty();
+                source.isPresent() ? Optional.of(CourseJson.read(source.get())) : Optional.empty();
         GradingCourseFile settings = new GradingCourseFile(grading(), source);
         Optional<Path> key = Optional.ofNullable(courseKey)
                 .or(() -> Optional.ofNullable(System.getenv("ASSAY_COURSE_KEY"))

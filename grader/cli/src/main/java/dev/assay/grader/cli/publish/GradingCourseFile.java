@@ -4,10 +4,11 @@ import com.google.gson.GsonBuilder;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.github.LabRepositories;
-import dev.assay.grader.course.gradebook.CourseFile;
-import dev.assay.grader.course.gradebook.GitHubSettings;
-import dev.assay.grader.course.gradebook.Policy;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.GitHubSettings;
+import dev.assay.grader.course.read.CourseJson;
 import dev.assay.grader.lab.TextFile;
 import dev.assay.grader.publish.Bundle;
 import java.io.IOException;
@@ -25,14 +26,14 @@ final class GradingCourseFile {
     private final Map<String, byte[]> copies = new TreeMap<>();
 
     /** Starts from {@code source}, or else from the repository's own course file, which the instructor may have edited. */
-    GradingCourseFile(Path repository, Optional<Path> source) throws IOException, Policy.Unfit {
+    GradingCourseFile(Path repository, Optional<Path> source) throws IOException, UnusableDataException {
         file = repository.resolve(CourseFile.NAME);
         Optional<Path> start = source.or(() -> Optional.of(file).filter(Files::exists));
         if (start.isEmpty()) {
             json = new JsonObject();
             json.addProperty("schema", CourseFile.SCHEMA);
         } else {
-            CourseFile course = CourseFile.read(start.get());
+            CourseFile course = CourseJson.read(start.get());
             json = JsonParser.parseString(TextFile.read(start.get()).text()).getAsJsonObject();
             if (!Files.exists(file) || !Files.isSameFile(file, start.get())) {
                 relocate(course);
@@ -84,7 +85,8 @@ final class GradingCourseFile {
     }
 
     /** Makes a lab's submissions come from GitHub, except from its template and the grading repository. */
-    void addLab(String labId, Optional<String> organization, Optional<Integer> dailyLimit) throws Policy.Unfit {
+    void addLab(String labId, Optional<String> organization, Optional<Integer> dailyLimit)
+            throws UnusableDataException {
         JsonObject github = object(lab(labId), "github");
         Optional<String> ofOtherLabs = github.has("organization") ? Optional.empty() : onlyOrganization();
         organization.or(() -> ofOtherLabs).ifPresent(name -> github.addProperty("organization", name));
@@ -98,7 +100,7 @@ final class GradingCourseFile {
     }
 
     /** Empty unless all labs that name an organization name the same. */
-    private Optional<String> onlyOrganization() throws Policy.Unfit {
+    private Optional<String> onlyOrganization() throws UnusableDataException {
         List<String> named = parsed().labs().values().stream()
                 .flatMap(lab -> lab.github().flatMap(GitHubSettings::organization).stream())
                 .distinct()
@@ -106,13 +108,13 @@ final class GradingCourseFile {
         return named.size() == 1 ? Optional.of(named.getFirst()) : Optional.empty();
     }
 
-    CourseFile parsed() throws Policy.Unfit {
-        return CourseFile.parse(file, json.toString());
+    CourseFile parsed() throws UnusableDataException {
+        return CourseJson.parse(file, json.toString());
     }
 
     /** The course file, its schema and the copies. */
     Bundle files() throws IOException {
-        Bundle bundle = new Bundle().add(CourseFile.SCHEMA_FILE, CourseFile.schema());
+        Bundle bundle = new Bundle().add(CourseFile.SCHEMA_FILE, CourseJson.schema());
         copies.forEach(bundle::add);
         String text = new GsonBuilder()
                 .setPrettyPrinting()

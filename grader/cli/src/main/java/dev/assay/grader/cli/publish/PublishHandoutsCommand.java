@@ -5,9 +5,10 @@ import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.LabNames;
 import dev.assay.grader.cli.terminal.ProgressLine;
-import dev.assay.grader.course.TimeText;
-import dev.assay.grader.course.gradebook.CourseFile;
-import dev.assay.grader.course.gradebook.Policy;
+import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.read.CourseJson;
+import dev.assay.grader.course.read.table.TimeText;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
@@ -128,7 +129,7 @@ final class PublishHandoutsCommand extends LabCommand {
 
     private HandoutSite courseSite(Installation program, ProgressLine progress) throws IOException {
         try {
-            CourseFile file = CourseFile.read(courseFile);
+            CourseFile file = CourseJson.read(courseFile);
             Instant time = now == null ? Instant.now() : TimeText.read(now, file.zone()).toInstant();
             CourseSite source = new CourseSite(program, file, time);
             Course course = source.course(courseLabs(program, file), terminal::say);
@@ -140,7 +141,7 @@ final class PublishHandoutsCommand extends LabCommand {
                 site.files().add(course.released().get(i).download(), source.project(released.get(i)));
             }
             return site;
-        } catch (Policy.Unfit | InvalidLab e) {
+        } catch (UnusableDataException | InvalidLab e) {
             throw usage(e.getMessage());
         } catch (TimeText.Unclear e) {
             throw usage("--now: \"%s\" is not a date and time: %s".formatted(now, e.getMessage()));

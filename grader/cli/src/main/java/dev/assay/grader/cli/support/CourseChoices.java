@@ -1,6 +1,6 @@
 package dev.assay.grader.cli.support;
 
-import dev.assay.grader.course.gradebook.CourseFile;
+import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.lab.CourseKey;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;

@@ -1,6 +1,6 @@
 package dev.assay.grader.course.github;
 
-import dev.assay.grader.course.Pushes.Push;
+import dev.assay.grader.course.model.Push;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

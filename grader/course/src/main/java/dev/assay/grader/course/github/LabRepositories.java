@@ -1,9 +1,9 @@
 package dev.assay.grader.course.github;
 
 import dev.assay.grader.course.UnusableDataException;
-import dev.assay.grader.course.gradebook.CourseFile;
-import dev.assay.grader.course.gradebook.GitHubSettings;
-import dev.assay.grader.course.people.Identifier;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.GitHubSettings;
+import dev.assay.grader.course.model.Identifier;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

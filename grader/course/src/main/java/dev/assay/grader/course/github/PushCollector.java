@@ -1,18 +1,15 @@
 package dev.assay.grader.course.github;
 
 import dev.assay.grader.Parallel;
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.Delivery;
-import dev.assay.grader.course.Handin;
-import dev.assay.grader.course.Pushes;
-import dev.assay.grader.course.Pushes.Push;
-import dev.assay.grader.course.Reading;
-import dev.assay.grader.course.Received;
-import dev.assay.grader.course.Student;
-import dev.assay.grader.course.Submission;
+import dev.assay.grader.course.TemporaryFolder;
+import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.github.GitHub.Activity;
-import dev.assay.grader.course.gradebook.ProblemType;
-import dev.assay.grader.course.handins.TemporaryFolder;
+import dev.assay.grader.course.grading.ClassGrading.Result;
+import dev.assay.grader.course.model.Push;
+import dev.assay.grader.course.model.Student;
+import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.course.model.Upload;
+import dev.assay.grader.course.store.ClassStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -39,7 +36,7 @@ public record PushCollector(
         GitHub github,
         LabRepositories lab,
         ClassStore store,
-        Function<List<Delivery>, List<Received>> receive,
+        Function<List<Upload>, List<Result>> receive,
         Consumer<String> say) {
     private static final int THREADS = 4;
 
@@ -66,9 +63,9 @@ public record PushCollector(
      */
     private record History(List<Activity> pushes, List<Activity> recorded, boolean isComplete) {}
 
-    private record Changed(GitHub.Repository remote, Pushes.Repository stored) {}
+    private record Changed(GitHub.Repository remote, Push.Repository stored) {}
 
-    private record Read(Pushes.Repository repository, List<Push> pushes, List<Reading.Row> attempts) {}
+    private record Read(Push.Repository repository, List<Push> pushes, List<Submission> attempts) {}
 
     /** Returns false if the listing failed, or if a repository has a new failure. */
     public boolean collect() {
@@ -84,7 +81,7 @@ public record PushCollector(
                 changed,
                 THREADS,
                 one -> read(one, known.getOrDefault(one.remote().id(), List.of())));
-        List<Pushes.Repository> before = store.pushes().repositories(lab.labId());
+        List<Push.Repository> before = store.pushes().repositories(lab.labId());
         List<Read> news = all.stream()
                 .filter(one -> !one.pushes().isEmpty() || !before.contains(one.repository()))
                 .toList();
@@ -104,16 +101,16 @@ public record PushCollector(
     }
 
     private List<Changed> changed(GitHub.Listing listing) {
-        Map<Long, Pushes.Repository> stored = new HashMap<>();
+        Map<Long, Push.Repository> stored = new HashMap<>();
         store.pushes().repositories(lab.labId()).forEach(one -> stored.put(one.id(), one));
         Map<Long, Changed> found = new TreeMap<>();
         for (GitHub.Repository remote : listing.repositories()) {
-            // After a rename, new pushes belong to the new name's account. LabChecks reports that to the instructor.
-            Optional<Pushes.Repository> own = Optional.ofNullable(stored.get(remote.id()))
+            // After a rename, new pushes belong to the new name's account. PushChecks reports that to the instructor.
+            Optional<Push.Repository> own = Optional.ofNullable(stored.get(remote.id()))
                     .filter(old -> lab.account(remote)
                             .map(old.account()::equalsIgnoreCase)
                             .orElse(true))
-                    .or(() -> lab.account(remote).map(account -> new Pushes.Repository(remote.id(), account, "", "")))
+                    .or(() -> lab.account(remote).map(account -> new Push.Repository(remote.id(), account, "", "")))
                     .filter(_ -> !lab.isIgnored(remote));
             if (own.isPresent() && remote.isTemplate() && !stored.containsKey(remote.id())) {
                 say.accept("%s is a template, so it is not graded".formatted(remote.name()));
@@ -133,13 +130,14 @@ public record PushCollector(
 
     private Read read(Changed changed, List<Push> known) {
         List<Push> pushes = new ArrayList<>();
-        List<Reading.Row> attempts = new ArrayList<>();
-        Pushes.Repository stored = changed.stored();
+        List<Submission> attempts = new ArrayList<>();
+        Push.Repository stored = changed.stored();
         if (lab.account(changed.remote()).isEmpty()) {
             String why = "%s is not named like a repository of this lab"
                     .formatted(changed.remote().name());
-            return new Read(new Pushes.Repository(stored.id(), stored.account(), "", why), pushes, attempts);
+            return new Read(new Push.Repository(stored.id(), stored.account(), "", why), pushes, attempts);
         }
+        // The failure is stored, and an acceptance is tied to it, so its form must stay the same.
         String failure;
         boolean isComplete = false;
         try (TemporaryFolder temporary = new TemporaryFolder()) {
@@ -170,8 +168,8 @@ public record PushCollector(
                     // A late edit of the README must not make the work late.
                     if (!digest.equals(previous)) {
                         String origin = changed.remote().name() + "@" + Submission.abbreviate(one.commit());
-                        attempts.add(new Reading.Row(
-                                stored.account(), digest, Optional.of(one.time()), origin, sequence, 0));
+                        attempts.add(
+                                new Submission(stored.account(), digest, Optional.of(one.time()), origin, sequence, 0));
                     }
                 }
                 previous = digests.get(one);
@@ -187,7 +185,7 @@ public record PushCollector(
             throw new UncheckedIOException("cannot create a temporary folder", e);
         }
         String version = failure.isEmpty() && isComplete ? changed.remote().version() : "";
-        return new Read(new Pushes.Repository(stored.id(), stored.account(), version, failure), pushes, attempts);
+        return new Read(new Push.Repository(stored.id(), stored.account(), version, failure), pushes, attempts);
     }
 
     /** All pushes, oldest first. The branch's current commit is among them even if GitHub has no record of its push. */
@@ -230,14 +228,13 @@ public record PushCollector(
         Student student = Student.of(changed.stored().account());
         Map<String, String> digests = new HashMap<>();
         for (String commit : fetch(changed.remote(), commits, folder)) {
-            Handin handin = new Handin(student, "git:%s@%s".formatted(folder, commit), Optional.empty());
-            Received received =
-                    receive.apply(List.of(new Delivery(handin, "", 0, 0))).getFirst();
-            received.failure()
-                    .ifPresentOrElse(
-                            why -> say.accept("cannot read %s: %s"
-                                    .formatted(changed.remote().name(), why.message())),
-                            () -> digests.put(commit, received.row().submission()));
+            Upload upload = new Upload(student, "git:%s@%s".formatted(folder, commit), Optional.empty(), "", 0, 0);
+            Result received = receive.apply(List.of(upload)).getFirst();
+            if (received.submission().isReceived()) {
+                digests.put(commit, received.submission().digest());
+            } else {
+                say.accept("cannot read %s: %s".formatted(changed.remote().name(), received.message()));
+            }
         }
         return digests;
     }

@@ -1,12 +1,13 @@
 package dev.assay.grader.course.github;
 
-import dev.assay.grader.course.ClassStore;
-import dev.assay.grader.course.Ledger;
-import dev.assay.grader.course.Pushes.Push;
-import dev.assay.grader.course.Reading;
-import dev.assay.grader.course.Submission;
+import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.github.GitHub.Status;
-import dev.assay.grader.course.gradebook.CourseFile;
+import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Push;
+import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.course.store.ClassStore;
+import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.report.ScoreJson;
 import dev.assay.grader.score.Audience;
@@ -36,29 +37,27 @@ public final class ResultPoster {
     private final LabRepositories lab;
     private final LabManifest manifest;
     private final ClassStore store;
-    private final Ledger ledger;
+
     private final Audience audience;
     private final DateTimeFormatter times;
-    private final Map<String, Submission> graded = new HashMap<>();
+    private final Map<String, Attempt> graded = new HashMap<>();
     private final Set<String> ungraded;
 
     /** How many results were posted, and how many are left for the next run. */
     public record Outcome(int posted, int failed) {}
 
     /** Posts the scores that the store has now. */
-    public ResultPoster(GitHub github, LabRepositories lab, LabManifest manifest, CourseFile course, ClassStore store) {
+    public ResultPoster(GitHub github, LabRepositories lab, LabManifest manifest, CourseFile course, Gradebook book) {
         this.github = github;
         this.lab = lab;
         this.manifest = manifest;
-        this.store = store;
-        ledger = store.ledger();
+        store = book.store();
+        Ledger ledger = book.ledger();
         audience = course.isFullFeedback() ? Audience.STUDENT_FULL : Audience.STUDENT;
         times = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'xxx", Locale.ROOT)
                 .withZone(course.zone().orElse(ZoneOffset.UTC));
         ledger.submissions(lab.labId()).values().forEach(own -> own.forEach(one -> graded.put(one.digest(), one)));
-        ungraded = ledger.ungraded(lab.labId()).stream()
-                .map(Reading.Row::submission)
-                .collect(Collectors.toSet());
+        ungraded = ledger.ungraded(lab.labId()).stream().map(Submission::digest).collect(Collectors.toSet());
     }
 
     /** Posts what is new. After a regrade, only each student's latest push gets its new score. */
@@ -100,7 +99,9 @@ public final class ResultPoster {
     }
 
     private Optional<Scorecard> card(String digest) {
-        return Optional.ofNullable(graded.get(digest)).map(ledger::scoreJson).map(ScoreJson::read);
+        return Optional.ofNullable(graded.get(digest))
+                .map(one -> store.scoreJson(one.grade()))
+                .map(ScoreJson::read);
     }
 
     private boolean runsTests(String digest) {

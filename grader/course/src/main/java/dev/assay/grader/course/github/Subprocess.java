@@ -1,7 +1,7 @@
 package dev.assay.grader.course.github;
 
 import dev.assay.grader.course.ProcessEnd;
-import dev.assay.grader.course.handins.TemporaryFolder;
+import dev.assay.grader.course.TemporaryFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

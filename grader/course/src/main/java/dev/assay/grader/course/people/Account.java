@@ -1,6 +1,8 @@
 package dev.assay.grader.course.people;
 
-import dev.assay.grader.course.Student;
+import dev.assay.grader.course.model.Identifier;
+import dev.assay.grader.course.model.Names;
+import dev.assay.grader.course.model.Student;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;

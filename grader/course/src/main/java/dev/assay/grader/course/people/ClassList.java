@@ -1,6 +1,8 @@
 package dev.assay.grader.course.people;
 
-import dev.assay.grader.course.Student;
+import dev.assay.grader.course.model.Identifier;
+import dev.assay.grader.course.model.Names;
+import dev.assay.grader.course.model.Student;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -37,9 +39,31 @@ public final class ClassList {
      * Something that the instructor should check.
      *
      * @param isJoined whether the accounts were matched on weak evidence; otherwise they were kept apart
-     * @param subject the accounts or students that it is about
+     * @param accounts those that were matched; empty if they were kept apart
+     * @param shared the address, id or name that they have in common
      */
-    public record Notice(boolean isJoined, boolean isByName, List<Person> people, String subject) {}
+    public record Notice(boolean isJoined, List<Person> people, List<Identifier> accounts, Identifier shared) {
+        /** The accounts or students that it is about, and what they share. */
+        public String subject() {
+            String common = switch (shared.kind()) {
+                        case EMAIL -> "the address ";
+                        case NAME -> "the name ";
+                        default -> "the id ";
+                    }
+                    + shared.value();
+            return isJoined
+                    ? "%s (by %s)"
+                            .formatted(
+                                    accounts.stream().map(Identifier::toString).collect(Collectors.joining(" and ")),
+                                    common)
+                    : "%s (who share %s)"
+                            .formatted(
+                                    people.stream()
+                                            .map(one -> one.student().label())
+                                            .collect(Collectors.joining(" and ")),
+                                    common);
+        }
+    }
 
     /** Matches accounts. The result does not depend on their order. Links to unknown accounts are ignored. */
     public ClassList(Collection<Account> accounts, List<Link> links) {
@@ -131,21 +155,16 @@ public final class ClassList {
         List<Person> involved =
                 finding.keys().stream().map(owners::get).distinct().toList();
         if (finding.isJoined()) {
-            String accounts = finding.keys().stream()
-                    .map(key -> Identifier.parse(key).toString())
-                    .collect(Collectors.joining(" and "));
             return Optional.of(new Notice(
-                    true, finding.isByName(), involved, "%s (by %s)".formatted(accounts, finding.evidence())));
+                    true,
+                    involved,
+                    finding.keys().stream().map(Identifier::parse).toList(),
+                    finding.shared()));
         }
         boolean isDecided = involved.stream()
                 .allMatch(one -> involved.stream()
                         .allMatch(two -> one.equals(two) || matching.areSeparated(one.key(), two.key())));
-        if (isDecided) {
-            return Optional.empty();
-        }
-        String students = involved.stream().map(one -> one.student().label()).collect(Collectors.joining(" and "));
-        return Optional.of(new Notice(
-                false, finding.isByName(), involved, "%s (who share %s)".formatted(students, finding.evidence())));
+        return isDecided ? Optional.empty() : Optional.of(new Notice(false, involved, List.of(), finding.shared()));
     }
 
     /** Everyone, sorted by id. */

@@ -1,5 +1,6 @@
 package dev.assay.grader.course.people;
 
+import dev.assay.grader.course.model.Identifier;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

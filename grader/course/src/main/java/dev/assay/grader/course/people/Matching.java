@@ -1,5 +1,7 @@
 package dev.assay.grader.course.people;
 
+import dev.assay.grader.course.model.Identifier;
+import dev.assay.grader.course.model.Names;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -7,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,7 +26,6 @@ final class Matching {
     /** More candidates than this for one identifier mean that it is a placeholder. */
     private static final int MAX_CANDIDATES = 200;
 
-    private static final String BY_NAME = "the name ";
     private static final String ANONYMOUS = "participant";
 
     private final SortedMap<String, Account> accounts = new TreeMap<>();
@@ -34,13 +36,9 @@ final class Matching {
     /**
      * Accounts that a rule joined, or could not decide about.
      *
-     * @param evidence what they have in common, for a message
+     * @param shared the address, id or name that they have in common
      */
-    record Finding(List<String> keys, String evidence, boolean isJoined) {
-        boolean isByName() {
-            return evidence.startsWith(BY_NAME);
-        }
-    }
+    record Finding(List<String> keys, Identifier shared, boolean isJoined) {}
 
     Matching(Collection<Account> all, List<ClassList.Link> links) {
         for (Account account : all) {
@@ -78,7 +76,10 @@ final class Matching {
                 .forEach((text, keys) -> {
                     // The same bare id can be one student's login and another's number.
                     boolean isBare = Identifier.parse(text).kind() == Identifier.Kind.ID;
-                    match(keys, "", (a, b) -> a.sharesList(b) || (isBare && a.allNames(b, Names::areUnrelated)));
+                    match(
+                            keys,
+                            Optional.empty(),
+                            (a, b) -> a.sharesList(b) || (isBare && a.allNames(b, Names::areUnrelated)));
                 });
     }
 
@@ -92,12 +93,12 @@ final class Matching {
             long spellings = keys.stream()
                     .filter(key -> Identifier.parse(key).kind() == Identifier.Kind.ID)
                     .count();
-            String evidence = "the address " + address;
-            match(keys, spellings > 1 ? evidence : "", (a, b) -> {
+            Identifier shared = new Identifier(Identifier.Kind.EMAIL, "", address);
+            match(keys, Optional.of(shared).filter(_ -> spellings > 1), (a, b) -> {
                 boolean areTwoEntries = a.differsIn(Identifier.Kind.ID, b) || a.sharesRun(b);
                 return areTwoEntries && (ids > 2 || a.allNames(b, (one, two) -> !Names.agree(one, two)));
             });
-            findings.add(new Finding(keys, evidence, false));
+            findings.add(new Finding(keys, shared, false));
         });
     }
 
@@ -110,15 +111,15 @@ final class Matching {
                             && keys.stream()
                                     .allMatch(
                                             key -> Identifier.parse(key).value().equals(id));
-                    String evidence = "the id " + id;
+                    Identifier shared = new Identifier(Identifier.Kind.ID, "", id);
                     match(
                             keys,
-                            isExact ? "" : evidence,
+                            Optional.of(shared).filter(_ -> !isExact),
                             (a, b) -> a.sharesRun(b)
                                     || contradict(a, b)
                                     || (isNumber && a.allNames(b, (one, two) -> !Names.agree(one, two))));
                     if (!distinct(keys).stream().allMatch(Matching::isListed)) {
-                        findings.add(new Finding(keys, evidence, false));
+                        findings.add(new Finding(keys, shared, false));
                     }
                 });
     }
@@ -128,7 +129,7 @@ final class Matching {
         candidates(account -> isMoodle(account)
                         ? Stream.of(Identifier.parse(account.key()).toString())
                         : Stream.empty())
-                .forEach((number, keys) -> match(keys, "", (a, b) -> a.allNames(b, (one, two) -> true)));
+                .forEach((number, keys) -> match(keys, Optional.empty(), (a, b) -> a.allNames(b, (one, two) -> true)));
         // Earlier releases stored a participant under the bare number.
         candidates(account -> isMoodle(account)
                                 || (account.runs().isEmpty() && !account.name().isEmpty())
@@ -136,14 +137,19 @@ final class Matching {
                                 + (account.name().isEmpty() ? ANONYMOUS : Names.letters(account.name())))
                         : Stream.empty())
                 .forEach((number, keys) -> match(
-                        keys, "", (a, b) -> a.isFromEarlierRelease() == b.isFromEarlierRelease() || contradict(a, b)));
+                        keys,
+                        Optional.empty(),
+                        (a, b) -> a.isFromEarlierRelease() == b.isFromEarlierRelease() || contradict(a, b)));
     }
 
     private void matchNames() {
         candidates(account -> Stream.of(Names.key(account.fullName())).filter(key -> !key.isEmpty()))
                 .forEach((name, keys) -> match(
                         keys,
-                        BY_NAME + accounts.get(keys.getLast()).fullName(),
+                        Optional.of(new Identifier(
+                                Identifier.Kind.NAME,
+                                "",
+                                accounts.get(keys.getLast()).fullName())),
                         (a, b) -> a.sharesRun(b)
                                 || contradict(a, b)
                                 || a.differsIn(Identifier.Kind.ID, b)
@@ -191,9 +197,9 @@ final class Matching {
     /**
      * Joins each set of candidates that fit each other and no other candidate.
      *
-     * @param evidence what to report about a join; empty if the join needs no report
+     * @param shared what to report about a join; empty if the join needs no report
      */
-    private void match(List<String> keys, String evidence, BiPredicate<Cluster, Cluster> conflict) {
+    private void match(List<String> keys, Optional<Identifier> shared, BiPredicate<Cluster, Cluster> conflict) {
         List<Cluster> all = distinct(keys);
         if (all.size() > MAX_CANDIDATES) {
             return;
@@ -206,27 +212,21 @@ final class Matching {
                             .filter(two -> two.equals(one) || !(areKeptApart(one, two) || conflict.test(one, two)))
                             .toList());
         }
-        List<Finding> found = new ArrayList<>();
+        List<List<String>> joined = new ArrayList<>();
         for (List<Cluster> set : new LinkedHashSet<>(fitting.values())) {
             boolean isClear = set.stream().allMatch(one -> fitting.get(one).equals(set));
             boolean isWidest = set.stream().allMatch(one -> fitting.get(one).size() <= set.size());
             if (set.size() > 1 && isWidest) {
-                found.add(new Finding(
-                        keys.stream()
-                                .filter(key -> set.contains(clusters.get(key)))
-                                .toList(),
-                        evidence,
-                        isClear));
+                List<String> own = keys.stream()
+                        .filter(key -> set.contains(clusters.get(key)))
+                        .toList();
+                shared.ifPresent(one -> findings.add(new Finding(own, one, isClear)));
+                if (isClear) {
+                    joined.add(own);
+                }
             }
         }
-        for (Finding finding : found) {
-            if (finding.isJoined()) {
-                finding.keys().forEach(key -> join(key, finding.keys().getFirst()));
-            }
-            if (!evidence.isEmpty()) {
-                findings.add(finding);
-            }
-        }
+        joined.forEach(own -> own.forEach(key -> join(key, own.getFirst())));
     }
 
     private boolean areKeptApart(Cluster one, Cluster two) {

@@ -1,5 +1,6 @@
 package dev.assay.grader.course.people;
 
+import dev.assay.grader.course.model.Identifier;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

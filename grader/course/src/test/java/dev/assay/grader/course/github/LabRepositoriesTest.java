@@ -6,14 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.course.UnusableDataException;
-import dev.assay.grader.course.gradebook.CourseFile;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.read.CourseJson;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Which repositories are submissions. */
 class LabRepositoriesTest {
-    private final CourseFile course = CourseFile.stored("""
+    private final CourseFile course = CourseJson.stored("""
             {"schema": "assay/course/v1",
              "labs": {"raft": {"github": {"ignore": ["raft-staff-*"]}}, "raft-log": {"repositoryPrefix": "raft-log-"}}}""");
 

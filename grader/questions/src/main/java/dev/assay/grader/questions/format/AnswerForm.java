@@ -1,7 +1,7 @@
 package dev.assay.grader.questions.format;
 
-import dev.assay.grader.course.DelimitedTable;
-import dev.assay.grader.course.Student;
+import dev.assay.grader.course.model.Student;
+import dev.assay.grader.course.write.CsvText;
 import dev.assay.grader.publish.Bundle;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,6 +30,6 @@ public final class AnswerForm {
         }
         folder.add("form.moodle.xml", MoodleXml.bytes(form))
                 .add("form.canvas.zip", CanvasQti.files(form).zipped())
-                .add("form.csv", DelimitedTable.csv(rows));
+                .add("form.csv", CsvText.forSpreadsheet(rows));
     }
 }

@@ -1,10 +1,11 @@
 package dev.assay.grader.questions.marking;
 
-import dev.assay.grader.course.DelimitedTable;
-import dev.assay.grader.course.Student;
 import dev.assay.grader.course.UnusableDataException;
-import dev.assay.grader.course.people.Identifier;
-import dev.assay.grader.course.people.Names;
+import dev.assay.grader.course.model.Identifier;
+import dev.assay.grader.course.model.Names;
+import dev.assay.grader.course.model.Student;
+import dev.assay.grader.course.read.table.DelimitedTable;
+import dev.assay.grader.course.write.CsvText;
 import dev.assay.grader.questions.Question;
 import dev.assay.grader.questions.marking.AnswerKey.Sheet;
 import dev.assay.grader.questions.marking.Responses.Response;
@@ -156,7 +157,7 @@ public final class Marking {
                 .forEach(n -> header.addAll(List.of("response " + n, "expected " + n, "correct " + n)));
         List<List<String>> rows = new ArrayList<>(List.of(header));
         key.sheets().stream().filter(counted::containsKey).forEach(sheet -> rows.add(row(sheet, maxPoints)));
-        return DelimitedTable.csv(rows);
+        return CsvText.forSpreadsheet(rows);
     }
 
     private List<String> row(Sheet sheet, BigDecimal maxPoints) {

@@ -1,9 +1,9 @@
 package dev.assay.grader.questions.marking;
 
-import dev.assay.grader.course.CsvRow;
-import dev.assay.grader.course.DelimitedTable;
 import dev.assay.grader.course.UnusableDataException;
-import dev.assay.grader.course.people.Identifier;
+import dev.assay.grader.course.model.Identifier;
+import dev.assay.grader.course.read.table.CsvRow;
+import dev.assay.grader.course.read.table.DelimitedTable;
 import dev.assay.grader.questions.format.AnswerForm;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,6 @@ final class Responses {
             "Matrikelnummer");
     private static final List<String> NAME_TITLES =
             List.of("name", "full name", "student name", "your name", "student");
-    private static final int MAX_ROWS_ABOVE_HEADER = 5;
 
     /**
      * One row.
@@ -74,12 +73,8 @@ final class Responses {
      * @throws UnusableDataException if a question has no column
      */
     static List<Response> read(DelimitedTable file, int count) throws UnusableDataException {
-        DelimitedTable table = IntStream.range(
-                        0, Math.min(MAX_ROWS_ABOVE_HEADER + 1, file.rows().size()))
-                .mapToObj(file::from)
-                .filter(rest ->
+        DelimitedTable table = file.fromHeader(rest ->
                         rest.rows().size() > 1 && answerColumns(rest).keySet().containsAll(List.of(1, count)))
-                .findFirst()
                 .orElse(file);
         Map<Integer, Integer> columns = answerColumns(table);
         for (int number = 1; number <= count; number++) {

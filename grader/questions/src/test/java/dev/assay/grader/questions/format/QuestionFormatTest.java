@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.assay.grader.course.Student;
+import dev.assay.grader.course.model.Student;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.questions.Question;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.assay.grader.course.DelimitedTable;
-import dev.assay.grader.course.Student;
 import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.model.Student;
+import dev.assay.grader.course.read.table.DelimitedTable;
 import dev.assay.grader.questions.Answer;
 import dev.assay.grader.questions.Question;
 import java.io.IOException;

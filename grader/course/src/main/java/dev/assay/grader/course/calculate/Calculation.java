@@ -1,0 +1,346 @@
+package dev.assay.grader.course.calculate;
+
+import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.Correction;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Policy;
+import dev.assay.grader.course.model.StoredScore;
+import dev.assay.grader.course.model.Student;
+import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.course.model.Wording;
+import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.lab.LabManifest;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.BinaryOperator;
+
+/** Calculates one student's final grade in one lab, and records each step. */
+public final class Calculation {
+    private static final int PERCENT = 100;
+    private static final int MAX_REASON_CHARS = 300;
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
+
+    private final Policy policy;
+    private final String policyFile;
+    private final Student student;
+    private final String labId;
+    private final Standing standing;
+    private final Policy.Exceptions exceptions;
+    private final Optional<ZonedDateTime> deadline;
+    private final List<Step> steps = new ArrayList<>();
+    private Optional<Integer> total = Optional.empty();
+
+    /** An attempt with its late penalty. */
+    private record Candidate(Attempt attempt, int daysLate, int freeDays, int penaltyPercent) {
+        int points() {
+            return (attempt.points() * (PERCENT - penaltyPercent) + PERCENT / 2) / PERCENT;
+        }
+
+        Instant time() {
+            return attempt.submittedAt().orElse(Instant.MIN);
+        }
+    }
+
+    private Calculation(Policy policy, String policyFile, Student student, String labId, Standing standing) {
+        this.policy = policy;
+        this.policyFile = policyFile;
+        this.student = student;
+        this.labId = labId;
+        this.standing = standing;
+        exceptions = policy.of(student.id());
+        deadline = deadline();
+    }
+
+    /**
+     * All final grades, by lab in the order in which they are due, then by student as given. A student's free days are spent on the first late labs, so an earlier grade never depends on a later lab.
+     *
+     * @param policyFile what explanations call the policy
+     * @param standings gets a lab's id and a student
+     */
+    public static List<Mark> marks(
+            Policy policy,
+            String policyFile,
+            Collection<String> labs,
+            List<Student> students,
+            BiFunction<String, Student, Standing> standings) {
+        Comparator<String> byDeadline = Comparator.comparing(
+                lab -> policy.due().containsKey(lab) ? policy.due().get(lab).toInstant() : Instant.MAX);
+        List<Mark> marks = new ArrayList<>();
+        Map<String, Integer> spent = new HashMap<>();
+        for (String lab : labs.stream()
+                .sorted(byDeadline.thenComparing(Comparator.naturalOrder()))
+                .toList()) {
+            for (Student student : students) {
+                Mark mark = new Calculation(policy, policyFile, student, lab, standings.apply(lab, student))
+                        .mark(policy.freeDays() - spent.getOrDefault(student.id(), 0));
+                spent.merge(student.id(), mark.freeDays(), Integer::sum);
+                marks.add(mark);
+            }
+        }
+        return marks;
+    }
+
+    private Mark mark(int freeDaysLeft) {
+        if (exceptions.excused().contains(labId)) {
+            steps.add(new Step("excused", "yes", Optional.empty(), ownField("excused"), "Excused."));
+            return new Mark(
+                    student, labId, Optional.empty(), 0, Optional.empty(), 0, 0, true, Optional.empty(), basis(false));
+        }
+        steps.addAll(standing.facts());
+        List<Candidate> all = standing.attempts().stream()
+                .map(attempt -> candidate(attempt, freeDaysLeft))
+                .toList();
+        Optional<Candidate> chosen =
+                all.stream().filter(one -> one.daysLate() <= policy.mostDays()).reduce(choice());
+        // Work that came too late is mentioned if it would have mattered.
+        Optional<Candidate> tooLate = all.stream()
+                .filter(one -> one.daysLate() > policy.mostDays())
+                .filter(one -> chosen.isEmpty()
+                        || one.attempt().points() > chosen.get().attempt().points())
+                .min(Comparator.comparingInt(Candidate::daysLate));
+        if (!all.isEmpty()) {
+            explainDeadline();
+        }
+        chosen.ifPresent(one -> addAttempt(one, all.size()));
+        tooLate.ifPresent(one -> steps.add(new Step(
+                "too late to count",
+                describe(one.attempt()),
+                Optional.empty(),
+                source(one.attempt()),
+                (chosen.isPresent() ? "Another attempt was " : "") + days(one.daysLate())
+                        + " late, too late to count.")));
+        if (all.isEmpty()) {
+            steps.add(new Step(
+                    Step.ATTEMPT,
+                    standing.isWaiting()
+                            ? "not graded yet"
+                            : standing.whyNothing().orElse("none"),
+                    Optional.empty(),
+                    "",
+                    standing.whyNothing().orElse("")));
+        }
+        // Manual points alone would look like a low grade while the score is missing.
+        if (chosen.isPresent() || !standing.isWaiting()) {
+            addManualPoints();
+        }
+        standing.setGrade()
+                .ifPresent(grade -> add(
+                        "set by the instructor",
+                        StoredScore.points(grade.points()) + ", " + grade.reason(),
+                        grade.points(),
+                        CourseFile.NAME + ", students." + student.id() + ".grade",
+                        "Final grade set to %s points: %s"
+                                .formatted(StoredScore.points(grade.points()), grade.reason())));
+        Optional<Attempt> attempt = chosen.map(Candidate::attempt);
+        return new Mark(
+                student,
+                labId,
+                total,
+                attempt.map(Attempt::points).orElse(0),
+                attempt.flatMap(Attempt::submittedAt),
+                chosen.or(() -> tooLate).map(Candidate::daysLate).orElse(0),
+                chosen.map(Candidate::freeDays).orElse(0),
+                false,
+                attempt,
+                basis(tooLate.isPresent()));
+    }
+
+    private Mark.Basis basis(boolean hasTooLateWork) {
+        return new Mark.Basis(
+                standing, List.copyOf(steps), deadline.map(ZonedDateTime::toInstant), hasTooLateWork, false);
+    }
+
+    private BinaryOperator<Candidate> choice() {
+        return switch (policy.attempts()) {
+            case BEST ->
+                BinaryOperator.maxBy(Comparator.comparingInt(Candidate::points)
+                        .thenComparing(
+                                Comparator.comparingInt(Candidate::daysLate).reversed())
+                        .thenComparing(one -> one.attempt().hasPoints()));
+            case LAST -> (one, next) -> next.time().isBefore(one.time()) ? one : next;
+        };
+    }
+
+    private Candidate candidate(Attempt attempt, int freeDaysLeft) {
+        int late = daysLate(attempt);
+        // A free day that saves nothing is not spent.
+        int free = attempt.points() == 0 || policy.lossPerDay() == 0
+                ? 0
+                : Math.min(late, Math.min(policy.mostFreeDays(), freeDaysLeft));
+        return new Candidate(attempt, late, free, (int) Math.min(PERCENT, (long) (late - free) * policy.lossPerDay()));
+    }
+
+    private void addAttempt(Candidate chosen, int attempts) {
+        Attempt attempt = chosen.attempt();
+        StoredScore score = attempt.score();
+        steps.add(Step.fact(
+                Step.ATTEMPT,
+                describe(attempt)
+                        + (attempts == 1
+                                ? ""
+                                : ", the " + policy.attempts().name().toLowerCase(Locale.ROOT) + " of " + attempts),
+                source(attempt)));
+        add(
+                Step.SCORE,
+                score.isGraded() ? StoredScore.points(score.score()) : "cannot be graded",
+                score.score(),
+                "",
+                attempt.hasPoints() || standing.setGrade().isPresent()
+                        ? ""
+                        : "Cannot be graded: "
+                                + shortened(score.problem()
+                                        .orElse("no reason was recorded")
+                                        .strip()
+                                        .replaceAll("\\R\\s*", "; ")));
+        if (chosen.daysLate() > 0) {
+            steps.add(new Step(
+                    "late",
+                    days(chosen.daysLate()) + ", " + chosen.freeDays() + " free",
+                    Optional.empty(),
+                    "",
+                    "%s late, %d of them free.".formatted(days(chosen.daysLate()), chosen.freeDays())));
+        }
+        for (Correction one : attempt.corrections()) {
+            steps.add(new Step(
+                    "correction" + one.testId().map(id -> " of " + id).orElse(""),
+                    StoredScore.points(one.points().orElseThrow()) + ", " + one.reason(),
+                    Optional.of(attempt.points())
+                            .filter(_ -> one.equals(attempt.corrections().getLast())),
+                    "action " + one.number(),
+                    shortened(one.sentence(score))));
+        }
+        total = Optional.of(chosen.points());
+        if (chosen.penaltyPercent() > 0) {
+            add("late penalty", chosen.penaltyPercent() + " %", chosen.points(), policyFile + ", late", "");
+        }
+        int testPoints = standing.lab().testPoints();
+        if (testPoints != LabManifest.MAX_POINTS) {
+            int scaled = (int) Math.round((double) chosen.points() * testPoints / LabManifest.MAX_POINTS);
+            add(
+                    Step.SCALE,
+                    StoredScore.points(testPoints),
+                    scaled,
+                    CourseFile.NAME + ", labs." + labId,
+                    "Points for the tests%s: %s of %s."
+                            .formatted(
+                                    chosen.penaltyPercent() > 0 ? ", after the late penalty" : "",
+                                    StoredScore.points(scaled),
+                                    StoredScore.points(testPoints)));
+        }
+    }
+
+    private void addManualPoints() {
+        int credit = exceptions.extraCredit().getOrDefault(labId, 0);
+        if (credit != 0) {
+            add(
+                    "extra credit",
+                    StoredScore.points(credit),
+                    total.orElse(0) + credit,
+                    ownField("extraCredit"),
+                    "Extra credit: %s points.".formatted(StoredScore.points(credit)));
+        }
+        for (Standing.Item item : standing.manualPoints()) {
+            String points = StoredScore.points(item.points());
+            add(
+                    "points for " + item.name(),
+                    points,
+                    total.orElse(0) + item.points(),
+                    item.source(),
+                    "Points for " + item.name() + ": " + points
+                            + (item.reason().isEmpty()
+                                    ? "."
+                                    : " (" + item.reason().replaceFirst("\\.$", "") + ")."));
+        }
+        if (total.filter(points -> points < 0).isPresent()) {
+            add("minimum", "0", 0, "", "");
+        }
+    }
+
+    private void add(String topic, String value, int newTotal, String source, String remark) {
+        total = Optional.of(newTotal);
+        steps.add(new Step(topic, value, total, source, remark));
+    }
+
+    /** The later of the policy's deadline and the platform's; empty if neither has one. */
+    private Optional<ZonedDateTime> deadline() {
+        int extraDays = exceptions.extraDays().getOrDefault(labId, 0);
+        Optional<ZonedDateTime> due = Optional.ofNullable(policy.due().get(labId))
+                .map(time -> standing.isLocalClock() ? time.withZoneSameLocal(ZoneOffset.UTC) : time);
+        if (due.isEmpty()) {
+            return standing.deadline().map(time -> time.atZone(ZoneOffset.UTC).plusDays(extraDays));
+        }
+        ZonedDateTime own = due.get().plusDays(extraDays);
+        return Optional.of(standing.deadline()
+                .map(time -> time.atZone(own.getZone()))
+                .filter(own::isBefore)
+                .orElse(own));
+    }
+
+    private void explainDeadline() {
+        deadline.ifPresent(time -> steps.add(Step.fact(
+                Step.DEADLINE,
+                TIME.format(time)
+                        + (standing.isLocalClock() ? "" : " " + time.getZone())
+                        + (policy.grace().isZero()
+                                ? ""
+                                : ", with " + policy.grace().toMinutes() + " minutes of grace"),
+                standing.deadline().equals(Optional.of(time.toInstant()))
+                        ? standing.lab().worksheet().map(Path::toString).orElse("Moodle's worksheet")
+                        : exceptions.extraDays().containsKey(labId) ? ownField("extraDays") : policyFile + ", due")));
+    }
+
+    /** The days that have begun since the deadline; 0 without a deadline or a time. */
+    private int daysLate(Attempt attempt) {
+        if (deadline.isEmpty() || attempt.submittedAt().isEmpty()) {
+            return 0;
+        }
+        ZonedDateTime last = deadline.get();
+        ZonedDateTime submitted = attempt.submittedAt().get().atZone(last.getZone());
+        if (!submitted.isAfter(last.plus(policy.grace()))) {
+            return 0;
+        }
+        long whole = ChronoUnit.DAYS.between(last, submitted);
+        return Math.toIntExact(last.plusDays(whole).isBefore(submitted) ? whole + 1 : whole);
+    }
+
+    private String describe(Attempt attempt) {
+        return Submission.abbreviate(attempt.digest())
+                + attempt.submittedAt()
+                        .map(time -> " at "
+                                + deadline.map(due -> TIME.format(time.atZone(due.getZone())))
+                                        .orElseGet(time::toString))
+                        .orElse("");
+    }
+
+    private static String source(Attempt attempt) {
+        return attempt.source()
+                + attempt.retiming()
+                        .map(entry -> "; time from " + entry.label())
+                        .orElse("");
+    }
+
+    private String ownField(String name) {
+        return policyFile + ", students." + student.id() + "." + name;
+    }
+
+    private static String days(int count) {
+        return Wording.count(count, "day");
+    }
+
+    private static String shortened(String text) {
+        return PrintableText.line(Wording.oneLine(text), MAX_REASON_CHARS);
+    }
+}

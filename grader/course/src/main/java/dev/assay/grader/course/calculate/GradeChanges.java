@@ -1,0 +1,105 @@
+package dev.assay.grader.course.calculate;
+
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.ReportedGrade;
+import dev.assay.grader.course.model.ReportedGrade.Input;
+import dev.assay.grader.course.model.StoredScore;
+import dev.assay.grader.course.model.Wording;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Says which final grades differ between two states of a term, and why. */
+public final class GradeChanges {
+    private static final ReportedGrade NONE = new ReportedGrade("-", Map.of());
+
+    private GradeChanges() {}
+
+    /** The grades of a term. */
+    public static Map<ReportedGrade.Key, ReportedGrade> of(Term term) {
+        Map<ReportedGrade.Key, ReportedGrade> grades = new HashMap<>();
+        for (Mark mark : term.marks()) {
+            Map<String, Input> inputs = new LinkedHashMap<>();
+            mark.steps().forEach(step -> inputs.put(step.topic(), new Input(step.value(), step.source())));
+            inputs.put("maxPoints", new Input(StoredScore.points(mark.lab().maxPoints()), CourseFile.NAME));
+            grades.put(
+                    new ReportedGrade.Key(mark.labId(), mark.student().id()),
+                    new ReportedGrade(
+                            mark.isExcused()
+                                    ? "excused"
+                                    : mark.points().map(StoredScore::points).orElse(NONE.value()),
+                            inputs));
+        }
+        return grades;
+    }
+
+    /** A line for each changed grade, such as "chat  bo  48 -> 44  points for report: 9 -> 5 (reports.csv, row 7)". */
+    public static SortedMap<ReportedGrade.Key, String> between(
+            Map<ReportedGrade.Key, ReportedGrade> before, Map<ReportedGrade.Key, ReportedGrade> after) {
+        SortedMap<ReportedGrade.Key, String> lines = new TreeMap<>(
+                Comparator.comparing(ReportedGrade.Key::labId).thenComparing(ReportedGrade.Key::studentId));
+        Stream.concat(before.keySet().stream(), after.keySet().stream())
+                .distinct()
+                .forEach(key -> {
+                    ReportedGrade old = before.getOrDefault(key, NONE);
+                    ReportedGrade now = after.getOrDefault(key, NONE);
+                    // Another maximum changes the grade that a platform gets.
+                    if (!old.value().equals(now.value())
+                            || (!now.value().equals(NONE.value())
+                                    && !now.inputs()
+                                            .get("maxPoints")
+                                            .equals(old.inputs().get("maxPoints")))) {
+                        lines.put(
+                                key,
+                                Wording.oneLine("%s  %s  %s -> %s  %s"
+                                        .formatted(
+                                                key.labId(),
+                                                key.studentId(),
+                                                old.value(),
+                                                now.value(),
+                                                after.containsKey(key)
+                                                        ? cause(old, now)
+                                                        : after.keySet().stream()
+                                                                        .anyMatch(other -> other.labId()
+                                                                                .equals(key.labId()))
+                                                                ? "dropped, joined with another id, or no longer in any file"
+                                                                : "the lab has no submissions or was removed")));
+                    }
+                });
+        return lines;
+    }
+
+    private static String cause(ReportedGrade old, ReportedGrade now) {
+        boolean isFirst = old.value().equals(NONE.value()) && !old.inputs().containsKey(Step.DEADLINE);
+        List<String> causes = new ArrayList<>();
+        now.inputs().forEach((topic, input) -> {
+            Optional<String> before = Optional.ofNullable(old.inputs().get(topic))
+                    .map(Input::value)
+                    .filter(_ -> !isFirst);
+            String source = input.source().isEmpty() ? "" : " (" + input.source() + ")";
+            if (isFirst && topic.equals(Step.ATTEMPT) && !source.isEmpty()) {
+                causes.add("new attempt" + source);
+            } else if (!before.equals(Optional.of(input.value()))
+                    && !(isFirst && List.of(Step.DEADLINE, "maxPoints").contains(topic))) {
+                causes.add(topic + ": " + before.map(value -> value + " -> ").orElse("") + input.value() + source);
+            }
+        });
+        old.inputs().forEach((topic, input) -> {
+            if (!now.inputs().containsKey(topic)
+                    && !now.value().equals("excused")
+                    && (now.inputs().containsKey(Step.SCORE)
+                            || !List.of(Step.DEADLINE, Step.SCORE, Step.SCALE).contains(topic))) {
+                causes.add(topic + ": " + input.value() + " -> none"
+                        + (input.source().isEmpty() ? "" : " (was " + input.source() + ")"));
+            }
+        });
+        return String.join("; ", causes);
+    }
+}

@@ -1,0 +1,361 @@
+package dev.assay.grader.course.calculate;
+
+import dev.assay.grader.course.calculate.Evidence.Released;
+import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.CanvasName;
+import dev.assay.grader.course.model.Correction;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.Entry;
+import dev.assay.grader.course.model.Fact;
+import dev.assay.grader.course.model.Identifier;
+import dev.assay.grader.course.model.PlatformStatus;
+import dev.assay.grader.course.model.Policy;
+import dev.assay.grader.course.model.Provenance;
+import dev.assay.grader.course.model.Revision;
+import dev.assay.grader.course.model.Run;
+import dev.assay.grader.course.model.Setting;
+import dev.assay.grader.course.model.Source;
+import dev.assay.grader.course.model.StoredScore;
+import dev.assay.grader.course.model.Submission;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Finds the doubts about the files, attempts and corrections behind the grades of one lab. */
+record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) {
+    private static final int MIN_SUSPICIOUS_FAILURES = 3;
+    private static final int MAX_PLAUSIBLE_DAYS = 183;
+
+    /** Also for a lab without grades, and with an empty id for the files of the whole course. */
+    void checkFiles(boolean hasGrades) {
+        for (ProblemType type : hasGrades ? List.of(ProblemType.values()) : List.of(ProblemType.UNREAD_SUBMISSIONS)) {
+            ledger.setting(labId, type.setting())
+                    .ifPresent(detail -> problems.add(type, labId, "", detail, Released.VALUE.of(detail)));
+        }
+        for (Source.Role role : Source.Role.values()) {
+            ledger.revision(labId, role)
+                    .filter(Revision::isOldCopy)
+                    .ifPresent(revision -> problems.add(
+                            ProblemType.OLD_COPY,
+                            labId,
+                            "",
+                            "the " + role.name().toLowerCase(Locale.ROOT).replace('_', ' ') + " file",
+                            Released.VALUE.of(revision.number())));
+        }
+    }
+
+    /** @param marks the grades that are calculated, and so are neither set nor excused */
+    void checkGrades(List<Mark> marks) {
+        List<Run> runs = ledger.runs(labId);
+        if (!runs.isEmpty() && !runs.getLast().isFinished()) {
+            long run = runs.getLast().number();
+            problems.add(ProblemType.UNFINISHED_RUN, labId, "", "run " + run, Released.RUN.of(run));
+        }
+        List<Attempt> read = ledger.submissions(labId).values().stream()
+                .flatMap(List::stream)
+                .filter(one -> one.stored().wasRead())
+                .toList();
+        List<String> versions = read.stream()
+                .map(one -> one.grade().key().identity().labDigest())
+                .distinct()
+                .sorted()
+                .toList();
+        if (read.stream().anyMatch(one -> ledger.isOutdated(labId, one))) {
+            problems.add(ProblemType.OTHER_SETTINGS, labId, "", "", Released.VALUE.of(""));
+        } else if (versions.size() > 1) {
+            problems.add(
+                    ProblemType.MIXED_VERSIONS, labId, "", versions.size() + " versions", Released.VALUE.of(versions));
+        } else if (versions.size() == 1) {
+            ledger.setting(labId, Setting.LAB_DIGEST)
+                    .filter(latest -> !versions.contains(latest))
+                    .ifPresent(latest -> problems.add(
+                            ProblemType.CHANGED_LAB,
+                            labId,
+                            "",
+                            "assay class regrade --lab " + labId,
+                            Released.VALUE.of(latest)));
+        }
+        if (!policy.due().containsKey(labId) && policy.lossPerDay() > 0 && !read.isEmpty()) {
+            problems.note(ProblemType.NO_DEADLINE, labId, "");
+        }
+
+        List<Attempt> all = ledger.attempts(labId);
+        if (all.size() >= MIN_SUSPICIOUS_FAILURES && all.stream().noneMatch(Attempt::hasPoints)) {
+            problems.add(
+                    ProblemType.NOTHING_GRADABLE,
+                    labId,
+                    "",
+                    all.size() + " submissions",
+                    Released.SUBMISSIONS.of(all.size()));
+        }
+        boolean hasRoster = runs.stream().anyMatch(run -> run.is(Source.Role.ROSTER));
+        PushChecks pushes = new PushChecks(ledger, policy, labId, problems);
+        for (Mark mark : marks) {
+            checkCompleteness(mark);
+            checkActions(mark);
+            checkCorrections(mark, ledger.corrections(labId, mark.student().id()));
+            pushes.check(mark);
+            mark.attempt().ifPresent(one -> checkOrigin(mark, one, hasRoster));
+            if (mark.basis().deadline().isPresent()) {
+                checkZones(mark);
+                checkRosterRows(mark);
+                mark.attempt()
+                        .filter(_ -> policy.lossPerDay() > 0 || policy.mostDays() < Integer.MAX_VALUE)
+                        .ifPresent(one -> checkTime(mark, one));
+            }
+        }
+    }
+
+    void checkMaximum(Mark mark) {
+        int credit = Math.max(0, policy.of(mark.student().id()).extraCredit().getOrDefault(labId, 0));
+        int max = mark.lab().maxPoints();
+        int reserved = max - mark.lab().testPoints();
+        int manual = mark.basis().standing().manualPoints().stream()
+                .mapToInt(Standing.Item::points)
+                .sum();
+        if (mark.points().filter(points -> points > max + credit).isPresent()) {
+            String points = StoredScore.points(mark.points().get());
+            add(
+                    ProblemType.ABOVE_MAXIMUM,
+                    mark,
+                    points + " of " + StoredScore.points(max),
+                    Released.MAXIMUM.of(points, StoredScore.points(max)));
+        } else if (mark.points().isPresent() && !mark.isSet() && reserved > 0 && manual > reserved) {
+            add(
+                    ProblemType.ABOVE_MAXIMUM,
+                    mark,
+                    "%s of %s manual points".formatted(StoredScore.points(manual), StoredScore.points(reserved)),
+                    Released.MANUAL_MAXIMUM.of(StoredScore.points(manual), StoredScore.points(reserved)));
+        }
+    }
+
+    private void checkCompleteness(Mark mark) {
+        for (Submission row : ledger.ungraded(labId, mark.student().id())) {
+            String path = row.isReceived() ? "" : row.origin();
+            add(
+                    path.isEmpty() ? ProblemType.UNGRADED : ProblemType.UPLOAD_MISSING,
+                    mark,
+                    path,
+                    Released.STUDENT_VALUE.of(path));
+        }
+        ledger.fact(labId, ledger.classList().withId(mark.student().id()).orElseThrow(), Fact.Kind.STATUS)
+                .map(PlatformStatus::valueOf)
+                .filter(status -> mark.attempt().isEmpty() || status == PlatformStatus.ABSENT)
+                .ifPresent(status -> add(
+                        switch (status) {
+                            case ABSENT -> ProblemType.NOT_IN_DOWNLOAD;
+                            case DRAFT -> ProblemType.DRAFT;
+                            case REOPENED -> ProblemType.REOPENED;
+                        },
+                        mark));
+        mark.attempt()
+                .filter(one -> one.score().dependsOnMachine())
+                .ifPresent(one -> add(ProblemType.CPU_TIME, mark, "", Evidence.of(one.digest())));
+        mark.attempt().filter(one -> !one.hasPoints()).ifPresent(_ -> add(ProblemType.UNGRADABLE, mark));
+        if (mark.basis().hasTooLateWork()) {
+            add(ProblemType.TOO_LATE, mark);
+        }
+        mark.basis().standing().attempts().stream()
+                .filter(one -> one.provenance().isWorksheetMismatched()
+                        && one.retiming().isEmpty())
+                .forEach(one ->
+                        add(ProblemType.WORKSHEET_MISMATCH, mark, "", Evidence.of(one.digest(), one.storedAt())));
+    }
+
+    private void checkOrigin(Mark mark, Attempt counted, boolean hasRoster) {
+        Provenance from = counted.provenance();
+        if (hasRoster && from.run().is(Source.Role.COMMAND) && from.run().number() > 0) {
+            adviseWithdrawal(ProblemType.LEFTOVER_ATTEMPT, mark, counted);
+        } else if (from.run().number() == 0 && !ledger.runs(labId).isEmpty()) {
+            adviseWithdrawal(ProblemType.ERASED_UPLOADER, mark, counted);
+        } else if (from.isLeftOver()) {
+            adviseWithdrawal(ProblemType.EARLIER_DOWNLOAD, mark, counted);
+        }
+    }
+
+    private void adviseWithdrawal(ProblemType type, Mark mark, Attempt submission) {
+        String command = "assay class withdraw '%s' --lab %s --submission %s%s --reason Outdated"
+                .formatted(
+                        mark.student().id().replace("'", "'\\''"),
+                        labId,
+                        Submission.abbreviate(submission.digest()),
+                        submission
+                                .submittedAt()
+                                .map(time -> " --submitted-at " + time)
+                                .orElse(""));
+        add(type, mark, command, Evidence.attempt(labId, submission));
+    }
+
+    private void checkRosterRows(Mark mark) {
+        List<Attempt> rows = mark.basis().standing().attempts().stream()
+                .filter(one -> one.stored().line() > 0 && one.retiming().isEmpty() && !isCommit(one))
+                .toList();
+        for (Attempt one : rows) {
+            String file = one.provenance().run().source().name();
+            if (one.provenance().isOverwritten()) {
+                boolean isPathReused = rows.stream()
+                                .filter(other -> other.origin().equals(one.origin()))
+                                .count()
+                        > 1;
+                add(
+                        isPathReused ? ProblemType.OVERWRITTEN_ATTEMPT : ProblemType.CHANGED_UPLOAD,
+                        mark,
+                        one.source(),
+                        Released.VALUE_AND_FACT.of(file, one.digest()));
+            }
+            one.submittedAt()
+                    .filter(time ->
+                            Duration.between(time, mark.basis().deadline().orElseThrow())
+                                            .abs()
+                                            .toDays()
+                                    > MAX_PLAUSIBLE_DAYS)
+                    .ifPresent(time ->
+                            add(ProblemType.DISTANT_TIME, mark, one.source(), Released.VALUE_AND_FACT.of(file, time)));
+        }
+    }
+
+    private void checkTime(Mark mark, Attempt counted) {
+        if (counted.submittedAt().isEmpty()) {
+            List<CanvasName> names = CanvasName.readings(
+                    counted.origin().substring(counted.origin().lastIndexOf('/') + 1));
+            if (names.isEmpty() || names.getFirst().isLate()) {
+                add(
+                        names.isEmpty() ? ProblemType.NO_TIME : ProblemType.LATE_IN_CANVAS,
+                        mark,
+                        "",
+                        Evidence.of(counted.digest()));
+            }
+        } else if (isCommit(counted)
+                && counted.retiming().isEmpty()
+                && !counted.provenance().run().is(Source.Role.PUSHES)) {
+            counted.provenance()
+                    .absentAt()
+                    .filter(counted.submittedAt().get()::isBefore)
+                    .filter(mark.basis().deadline().orElseThrow().plus(policy.grace())::isBefore)
+                    .ifPresent(_ -> add(
+                            ProblemType.BACKDATED_COMMIT,
+                            mark,
+                            "dated " + counted.submittedAt().get(),
+                            Released.COMMIT_DATE.of(counted.submittedAt().get(), counted.digest())));
+        }
+    }
+
+    private static boolean isCommit(Attempt submission) {
+        return submission.origin().startsWith("git:")
+                || (submission.stored().line() == 0
+                        && Identifier.parse(submission.stored().account()).kind() == Identifier.Kind.GITHUB);
+    }
+
+    private void checkZones(Mark mark) {
+        Standing standing = mark.basis().standing();
+        ledger.course()
+                .flatMap(CourseFile::zone)
+                .ifPresent(zone -> standing.attempts().stream()
+                        .filter(one ->
+                                one.storedAt().isPresent() && one.retiming().isEmpty() && !isCommit(one))
+                        .map(one -> one.provenance().run())
+                        .filter(run -> run.source().zone().isEmpty()
+                                ? run.is(Source.Role.DOWNLOAD)
+                                : !run.source().zone().equals(zone.getId()))
+                        .forEach(run -> add(
+                                ProblemType.OTHER_TIME_ZONE,
+                                mark,
+                                run.source().name(),
+                                Released.ZONES.of(
+                                        run.source().name(), run.source().zone(), zone))));
+        Optional.ofNullable(policy.due().get(labId)).ifPresent(due -> {
+            if (standing.isLocalClock()) {
+                problems.note(
+                        ProblemType.ASSUMED_TIME_ZONE, labId, due.getZone().getId());
+            }
+            standing.deadline()
+                    .filter(
+                            (standing.isLocalClock() ? due.withZoneSameLocal(ZoneOffset.UTC) : due).toInstant()
+                                    ::isBefore)
+                    .ifPresent(_ -> add(ProblemType.LATER_DEADLINE, mark));
+        });
+    }
+
+    private void checkActions(Mark mark) {
+        for (Entry entry : ledger.decisions(labId).getOrDefault(mark.student().id(), List.of())) {
+            if (entry.decision() instanceof Decision.AboutSubmission about && !(about instanceof Decision.Correct)) {
+                List<Attempt> same = ledger
+                        .submissions(labId)
+                        .getOrDefault(mark.student().id(), List.of())
+                        .stream()
+                        .filter(one -> one.digest().equals(about.submission().digest()))
+                        .toList();
+                if (same.stream()
+                        .noneMatch(
+                                one -> one.storedAt().equals(about.submission().storedAt()))) {
+                    same.stream()
+                            .filter(one -> one.withdrawal().isEmpty()
+                                    && one.retiming()
+                                            .filter(later -> later.number() > entry.number())
+                                            .isEmpty())
+                            .filter(one -> !(about instanceof Decision.Retime retime
+                                    && one.storedAt().equals(Optional.of(retime.time()))))
+                            .forEach(one -> add(
+                                    ProblemType.CONTRADICTED_ACTION,
+                                    mark,
+                                    entry.label(),
+                                    Released.ACTION.of(entry.number(), one.storedAt())));
+                }
+            }
+        }
+    }
+
+    private void checkCorrections(Mark mark, List<Correction> all) {
+        // Correcting the total of the attempt that counts settles the corrections before it.
+        long settled = mark.corrections().stream()
+                .filter(one -> one.testId().isEmpty())
+                .mapToLong(Correction::number)
+                .max()
+                .orElse(0);
+        all.stream()
+                .collect(Collectors.groupingBy(Correction::submission, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .flatMap(same -> Correction.inForce(same).stream())
+                .filter(one -> one.number() >= settled)
+                .forEach(one -> {
+                    Optional<Integer> computed = mark.attempt()
+                            .filter(attempt -> attempt.digest().equals(one.submission()))
+                            .flatMap(attempt -> Correction.computedIn(attempt.score(), one.testId()));
+                    boolean agrees = one.testId().isEmpty()
+                            && mark.attempt().map(Attempt::points).equals(one.points());
+                    if (computed.isEmpty() && !agrees) {
+                        add(
+                                ProblemType.UNUSED_CORRECTION,
+                                mark,
+                                "action " + one.number(),
+                                Released.ACTION.of(one.number(), mark.attempt().map(Attempt::digest)));
+                    } else if (computed.isPresent()
+                            && one.computed().isPresent()
+                            && !computed.equals(one.computed())
+                            && !computed.equals(one.points())) {
+                        String then = StoredScore.points(one.computed().get());
+                        String now = StoredScore.points(computed.get());
+                        add(
+                                ProblemType.OUTDATED_CORRECTION,
+                                mark,
+                                "action %d, computed %s then and %s now".formatted(one.number(), then, now),
+                                Released.RECOMPUTED.of(one.number(), then, now));
+                    }
+                });
+    }
+
+    private void add(ProblemType type, Mark mark) {
+        problems.add(type, labId, mark.student());
+    }
+
+    private void add(ProblemType type, Mark mark, String detail, Evidence evidence) {
+        problems.add(type, labId, mark.student(), detail, evidence);
+    }
+}

@@ -1,0 +1,148 @@
+package dev.assay.grader.course.calculate;
+
+import dev.assay.grader.course.calculate.Evidence.Released;
+import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.model.Membership;
+import dev.assay.grader.course.model.Run;
+import dev.assay.grader.course.model.Source;
+import dev.assay.grader.course.people.Person;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the doubts about who is who, and who works with whom. */
+record PeopleChecks(Ledger ledger, Problems problems) {
+    void checkAccounts(List<String> labs) {
+        ledger.classList().notices().stream()
+                .filter(notice -> notice.people().stream().noneMatch(person -> ledger.isDropped(person.id())))
+                .forEach(notice -> notice.people()
+                        .forEach(person -> problems.add(
+                                notice.isJoined() ? ProblemType.WEAK_MATCH : ProblemType.AMBIGUOUS_ACCOUNTS,
+                                "",
+                                person.id(),
+                                notice.subject(),
+                                Evidence.namesakes(notice.people(), notice.shared()))));
+        List<Person> people = ledger.people();
+        boolean hasList = people.stream().anyMatch(Person::isListed);
+        for (Person person : people) {
+            ledger.disputedAccount(person)
+                    .ifPresent(account -> problems.add(
+                            ProblemType.DISPUTED_ACCOUNT,
+                            "",
+                            person.student(),
+                            account,
+                            Released.STUDENT_VALUE.of(account)));
+            if (ledger.hasLeftList(person)) {
+                problems.add(ProblemType.LEFT_CLASS_LIST, "", person.student());
+            } else if (hasList && !person.isListed()) {
+                List<String> active = labs.stream()
+                        .filter(lab -> !ledger.counted(lab, person.id()).isEmpty()
+                                || ledger.group(lab, person).isPresent())
+                        .toList();
+                active.forEach(lab -> problems.add(ProblemType.UNLISTED, lab, person.student()));
+                if (active.isEmpty()) {
+                    problems.add(ProblemType.UNLISTED_WITHOUT_WORK, "", person.student());
+                }
+            }
+        }
+    }
+
+    void checkGroups(String labId) {
+        Map<String, List<Person>> groups = new TreeMap<>(ledger.groups(labId));
+        List<Run> runs = ledger.runs(labId);
+        for (Person person : ledger.people()) {
+            List<Membership> rows = ledger.memberships(labId, person);
+            if (rows.isEmpty()) {
+                continue;
+            }
+            Membership last = rows.getLast();
+            // A later import from the command line replaces an earlier one.
+            List<Membership> current = rows.stream()
+                    .filter(row -> row.run().equals(last.run()) || !row.run().is(Source.Role.COMMAND))
+                    .toList();
+            Set<String> teams = current.stream().map(Membership::team).collect(Collectors.toCollection(TreeSet::new));
+            if (teams.size() > 1) {
+                String text = "%s [%s]"
+                        .formatted(
+                                person.student().label(),
+                                current.stream()
+                                        .map(row -> (row.team().isEmpty() ? "none" : row.team()) + " in "
+                                                + row.place().file())
+                                        .sorted()
+                                        .collect(Collectors.joining(" and ")));
+                // The teammates' grades are in doubt only if this student's uploads could count for them.
+                boolean hasUploaded = ledger.counted(labId, person.id()).stream()
+                        .anyMatch(one ->
+                                ledger.classList().owner(one.stored().account()).equals(Optional.of(person)));
+                Stream.concat(
+                                Stream.of(person),
+                                teams.stream()
+                                        .filter(_ -> hasUploaded)
+                                        .flatMap(team -> groups.getOrDefault(team, List.of()).stream()))
+                        .forEach(member -> problems.add(
+                                ProblemType.TWO_GROUPS,
+                                labId,
+                                member.id(),
+                                text,
+                                Evidence.groups(person, current, last.team())));
+            }
+            if (!last.team().isEmpty()
+                    && current.stream().allMatch(row -> row.run().is(Source.Role.COMMAND))
+                    && runs.stream()
+                            .anyMatch(run -> run.number() > last.run().number()
+                                    && (run.is(Source.Role.GROUPS)
+                                            || run.source()
+                                                    .name()
+                                                    .equals(last.run().source().name())))) {
+                problems.add(
+                        ProblemType.LEFTOVER_MEMBER,
+                        labId,
+                        person.student(),
+                        last.team() + " in " + last.place(),
+                        Released.MEMBER.of(last.team(), last.place().file()));
+            }
+        }
+        Map<String, Long> spellings =
+                groups.keySet().stream().collect(Collectors.groupingBy(PeopleChecks::folded, Collectors.counting()));
+        groups.forEach((team, members) -> {
+            if (List.of("Default group", "Standard-Gruppe").contains(team)) {
+                members.stream()
+                        .filter(member -> !ledger.counted(labId, member.id()).isEmpty())
+                        .forEach(member -> problems.add(ProblemType.DEFAULT_GROUP, labId, member.student()));
+            }
+            List<Set<Run>> sources = members.stream()
+                    .map(member -> ledger.memberships(labId, member).stream()
+                            .filter(row -> row.team().equals(team))
+                            .map(Membership::run)
+                            .collect(Collectors.toSet()))
+                    .filter(own -> !own.isEmpty())
+                    .toList();
+            if (sources.isEmpty()) {
+                return;
+            }
+            if (runs.stream().noneMatch(run -> sources.stream().allMatch(own -> own.contains(run)))) {
+                String ids = members.stream().map(Person::id).collect(Collectors.joining(", "));
+                members.forEach(member -> problems.add(
+                        ProblemType.SPLIT_GROUP,
+                        labId,
+                        member.id(),
+                        team + " [" + ids + "]",
+                        Released.MEMBERS.of(team, ids, "")));
+            }
+            if (spellings.get(folded(team)) > 1) {
+                members.forEach(member -> problems.add(
+                        ProblemType.SIMILAR_GROUPS, labId, member.student(), team, Released.STUDENT_VALUE.of(team)));
+            }
+        });
+    }
+
+    private static String folded(String team) {
+        return team.toLowerCase(Locale.ROOT).replace(" ", "");
+    }
+}

@@ -1,0 +1,73 @@
+package dev.assay.grader.course.calculate;
+
+import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.Wording;
+import dev.assay.grader.io.Sha256;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * All open cases of one type in one lab.
+ *
+ * @param labId empty if it concerns every lab
+ */
+public record Problem(ProblemType type, String labId, List<Case> cases) {
+    private static final int ID_DIGITS = 6;
+
+    /**
+     * One occurrence.
+     *
+     * @param studentId empty if it is not about one student
+     * @param evidence a digest of the facts; an acceptance lasts until it changes
+     */
+    public record Case(String studentId, String description, String evidence) {}
+
+    /** What {@code update --accept} takes. It changes with the cases, so nothing unseen is accepted. */
+    public String id() {
+        return Sha256.hex(String.join(" ", evidence()).getBytes(StandardCharsets.UTF_8))
+                .substring(0, ID_DIGITS);
+    }
+
+    private List<String> evidence() {
+        return cases.stream().map(Case::evidence).sorted().toList();
+    }
+
+    /** Whether it is more than a note. */
+    public boolean isBlocking() {
+        return type.kind != ProblemType.Kind.NOTE;
+    }
+
+    /** The decision that accepts these cases. */
+    public Decision acceptance() {
+        return new Decision.Accept(
+                "%s (%s%s)".formatted(id(), prefix(), type.text.replaceFirst(";.*", "")), evidence());
+    }
+
+    /** The kind and id, the lab, the doubt with its remedy, and the cases. */
+    public String describe() {
+        return describe(_ -> true);
+    }
+
+    /** The same with only some cases. */
+    public String describe(Predicate<Case> isShown) {
+        String all = cases.stream()
+                .filter(isShown)
+                .map(Case::description)
+                .filter(text -> !text.isEmpty())
+                .distinct()
+                .collect(Collectors.joining(", "));
+        return Wording.oneLine((isBlocking()
+                        ? "[%s %s] ".formatted(type.kind.name().toLowerCase(Locale.ROOT), id())
+                        : "")
+                + prefix()
+                + type.text
+                + (all.isEmpty() ? "" : ": " + all));
+    }
+
+    private String prefix() {
+        return labId.isEmpty() ? "" : labId + ": ";
+    }
+}

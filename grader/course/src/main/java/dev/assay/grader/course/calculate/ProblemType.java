@@ -1,0 +1,256 @@
+package dev.assay.grader.course.calculate;
+
+import dev.assay.grader.course.model.PlatformStatus;
+
+/** Every reason to doubt a final grade, with its remedy. The names are part of stored acceptances, and the texts are not. */
+public enum ProblemType {
+    UNGRADED(Kind.INCOMPLETE, Reach.ATTEMPTS, "not graded yet; run `assay class update` or `assay class grade` again"),
+    UPLOAD_MISSING(
+            Kind.INCOMPLETE,
+            Reach.ATTEMPTS,
+            "the submitted files do not exist or could not be read; fix the path, or delete the roster's" + " row"),
+    UNFINISHED_RUN(
+            Kind.INCOMPLETE,
+            Reach.LAB_ATTEMPTS,
+            "the last grading run did not finish, so newer submissions may be missing; run it again"),
+    UNREAD_SUBMISSIONS(
+            Kind.STALE,
+            Reach.LAB_ATTEMPTS,
+            "the latest submissions have not been read; run `assay class update`, after fixing any error in the file"),
+    UNLISTED_REPOSITORIES(
+            Kind.STALE,
+            Reach.LAB_ATTEMPTS,
+            "GitHub did not list all repositories, so pushes may be missing; run `assay class update --github` again"),
+    UNREAD_PUSHES(
+            Kind.INCOMPLETE,
+            Reach.ATTEMPTS,
+            "a push has not been read; run `assay class update --github` again, or accept the problem if the commit or"
+                    + " its repository was deleted or no longer belongs to the lab"),
+    RENAMED_REPOSITORY(
+            Kind.CONFLICTING,
+            Reach.ATTEMPTS,
+            "a repository was renamed, so its earlier pushes count for one account and its later ones for another; if"
+                    + " both are one student's, run `assay class link`, or else accept the problem"),
+    UNRECORDED_PUSH(
+            Kind.IMPLAUSIBLE,
+            Reach.ATTEMPTS,
+            "the counted attempt looks late, but GitHub had no record of its push; check the repository's Activity page,"
+                    + " and run `assay class retime` or accept the problem"),
+    SEVERAL_REPOSITORIES(
+            Kind.CONFLICTING,
+            Reach.ATTEMPTS,
+            "the student has attempts in several repositories, and the last one counts; if it is the wrong one, have the"
+                    + " student push again or set the grade in the course file, or else accept the problem"),
+    UNREAD_GROUPS(
+            Kind.STALE, Reach.LAB_ATTEMPTS, "the groups cannot be read; fix the file, or its path in the course file"),
+    UNREAD_RUBRIC(
+            Kind.STALE, Reach.LAB_POINTS, "the rubric cannot be read; fix the file, or its path in the course file"),
+    OTHER_SETTINGS(
+            Kind.STALE,
+            Reach.LAB_ATTEMPTS,
+            "the lab, the overrides or the course key have changed since grading; run `assay class update`"),
+    MIXED_VERSIONS(
+            Kind.STALE,
+            Reach.LAB_ATTEMPTS,
+            "submissions were graded with different versions or settings of the lab; run `assay class" + " regrade`"),
+    CHANGED_LAB(Kind.STALE, Reach.LAB_ATTEMPTS, "the lab has changed since grading; regrade it"),
+    OLD_COPY(
+            Kind.STALE, Reach.LAB_ATTEMPTS, "an older copy of a file has replaced a newer one; restore the newer file"),
+    OTHER_TIME_ZONE(
+            Kind.STALE,
+            Reach.ATTEMPTS,
+            "submission times were read in another time zone than the course's; grade that file again, or"
+                    + " use `assay class retime`"),
+    WORKSHEET_MISMATCH(
+            Kind.STALE, Reach.ATTEMPTS, "the worksheet and the download are from different times; download both again"),
+    NOT_IN_DOWNLOAD(Kind.INCOMPLETE, Reach.ATTEMPTS, PlatformStatus.ABSENT.forInstructor()),
+    NO_TIME(
+            Kind.INCOMPLETE,
+            Reach.ATTEMPTS,
+            "no submission time, so no late penalty applies; set the time with a worksheet, a roster with"
+                    + " a submitted_at column, or `assay class retime`"),
+    LATE_IN_CANVAS(
+            Kind.INCOMPLETE,
+            Reach.ATTEMPTS,
+            "marked LATE by Canvas, but there is no submission time, so no late penalty applies; set the"
+                    + " time with a roster or `assay class retime`"),
+    CPU_TIME(
+            Kind.INCOMPLETE,
+            Reach.ATTEMPTS,
+            "a test exceeded the CPU time limit, which depends on the machine; run `assay class regrade`"
+                    + " on an idle machine, or accept the problem if the code never finishes"),
+    NO_RUBRIC_POINTS(
+            Kind.INCOMPLETE,
+            Reach.POINTS,
+            "testPoints leaves room for manual points, but there are none; add rubric rows, or set"
+                    + " maxPoints to what the lab is worth"),
+    ONLY_MANUAL_POINTS(
+            Kind.INCOMPLETE,
+            Reach.POINTS,
+            "no submission counts in this lab, so these grades are only manual points; add the submissions, or undo their withdrawal"),
+    EMPTY_RUBRIC_CELL(Kind.INCOMPLETE, Reach.POINTS, "a rubric item has no points; enter them, or 0"),
+    UNLISTED(
+            Kind.CONFLICTING,
+            Reach.OWNER,
+            "not on the class list; add each id to a student's accounts in the course file, or use `assay"
+                    + " class link FROM TO` or `assay class drop`"),
+    AMBIGUOUS_ACCOUNTS(
+            Kind.CONFLICTING,
+            Reach.ATTEMPTS,
+            "counted as different students; join them with `assay class link FROM TO`, or confirm that"
+                    + " they differ with `assay class separate`"),
+    DISPUTED_ACCOUNT(
+            Kind.CONFLICTING,
+            Reach.ATTEMPTS,
+            "an account in the course file belongs to another student, or was separated; fix accounts, or"
+                    + " use `assay class separate` or `assay class undo`"),
+    TWO_GROUPS(Kind.CONFLICTING, Reach.ATTEMPTS, "a student is in several groups; keep one row"),
+    SPLIT_GROUP(
+            Kind.CONFLICTING,
+            Reach.ATTEMPTS,
+            "a group's members come from different files or imports; rename one group, or list all"
+                    + " members in one file"),
+    SIMILAR_GROUPS(
+            Kind.CONFLICTING,
+            Reach.ATTEMPTS,
+            "the names of two groups differ only in case or spacing; use one spelling, or rename one" + " group"),
+    GROUP_OR_STUDENT(
+            Kind.CONFLICTING,
+            Reach.LAB_POINTS,
+            "a name in the rubric is both a group and a student, and counts as the group; rename the" + " group"),
+    POINTS_TWICE(
+            Kind.CONFLICTING, Reach.POINTS, "an item has points twice, and only the last row counts; keep one row"),
+    CONTRADICTORY_RULES(
+            Kind.CONFLICTING, Reach.ATTEMPTS, "the exceptions for a student contradict each other; keep one"),
+    CONTRADICTED_ACTION(
+            Kind.CONFLICTING,
+            Reach.ATTEMPTS,
+            "the file has given the submission another time since it was withdrawn or retimed; use `assay"
+                    + " class undo`, and repeat the command if it still applies"),
+    ABOVE_MAXIMUM(
+            Kind.IMPLAUSIBLE,
+            Reach.POINTS,
+            "above the lab's maximum; check the rubric, testPoints and maxPoints, or give a bonus as" + " extraCredit"),
+    BACKDATED_COMMIT(
+            Kind.IMPLAUSIBLE,
+            Reach.ATTEMPTS,
+            "the commit was not there when the repository was read after its date and after the deadline;"
+                    + " check when it was pushed, and use `assay class retime`"),
+    OVERWRITTEN_ATTEMPT(
+            Kind.IMPLAUSIBLE,
+            Reach.ATTEMPTS,
+            "a later upload has overwritten an earlier attempt and got its time; give each attempt its own path, or"
+                    + " delete the earlier row"),
+    DISTANT_TIME(Kind.IMPLAUSIBLE, Reach.ATTEMPTS, "submitted more than half a year from the deadline; check the year"),
+    NOTHING_GRADABLE(
+            Kind.IMPLAUSIBLE,
+            Reach.LAB_ATTEMPTS,
+            "no submission can be graded; check that they belong to this lab, and see `assay class status --lab`"),
+    UNUSED_CORRECTION(
+            Kind.INEFFECTIVE,
+            Reach.ATTEMPTS,
+            "a correction has no effect on the final grade, because its submission or test does not"
+                    + " count; set grade in the course file, or use `assay class undo`"),
+    OUTDATED_CORRECTION(
+            Kind.STALE,
+            Reach.ATTEMPTS,
+            "the computed points have changed since they were corrected; correct them again, or use"
+                    + " `assay class undo`"),
+    LEFTOVER_POINTS(
+            Kind.INEFFECTIVE,
+            Reach.POINTS,
+            "imported points still count, but are not in the rubric file; add the row, or use `assay" + " class undo`"),
+    LEFTOVER_ATTEMPT(
+            Kind.INEFFECTIVE,
+            Reach.ATTEMPTS,
+            "the attempt that counts is from an earlier import, and is not in the roster; add its row, or"
+                    + " use `assay class withdraw`"),
+    LEFTOVER_MEMBER(
+            Kind.INEFFECTIVE,
+            Reach.ATTEMPTS,
+            "a membership from an earlier import still counts, but is not in the groups file; add a row"
+                    + " with the right group or an empty one"),
+    UNKNOWN_RECIPIENT(
+            Kind.INEFFECTIVE,
+            Reach.LAB_POINTS,
+            "manual points match no group and no single student; use an id that `assay class status`" + " lists"),
+    UNKNOWN_STUDENT(
+            Kind.INEFFECTIVE,
+            Reach.LAB_ATTEMPTS,
+            "an exception has no effect; use an id that `assay class status` lists"),
+    UNKNOWN_LAB(Kind.INEFFECTIVE, Reach.ATTEMPTS, "a rule has no effect; fix the lab's id"),
+    CHANGED_UPLOAD("the code has changed, but its row has kept its time; fix the time if this is a resubmission"),
+    SIMILAR_ITEMS("two rubric items with similar names both count; check the spelling"),
+    IGNORED_COLUMNS(
+            "rubric columns with numbers do not count; list the lab's items in the course file, and give each a column, or rows if there is a column named item"),
+    LAB_NOT_FOUND("the lab's folder is gone, so Assay cannot tell whether it has changed; set ASSAY_LABS to its pack"),
+    CONSTANT_ITEM("a rubric item gives everyone the same points; delete it if it is only a maximum"),
+    POINTS_WITHOUT_WORK("manual points, but no submission"),
+    ERASED_UPLOADER(
+            "has the upload of an erased teammate, whatever the groups say now; `assay class withdraw` removes it"),
+    DEFAULT_GROUP("in Moodle's default group, where all students without a group share one submission"),
+    WEAK_MATCH("counted as one student; confirm the match with `assay class link`, or undo it with `assay"
+            + " class separate`"),
+    UNLISTED_WITHOUT_WORK("not on the class list; use `assay class link FROM TO` to match each to a listed student"),
+    LEFT_CLASS_LIST(
+            "no longer on the class list, but still graded; set dropped in the course file if they have" + " left"),
+    REMOVED_LAB("no longer in the course file, so its grades are left out; add it again to restore them"),
+    EARLIER_DOWNLOAD("the attempt that counts is no longer in its file; `assay class withdraw` removes it"),
+    USUAL_ITEM_MISSING("no row for a rubric item that other students have; add one if it was forgotten"),
+    DRAFT(PlatformStatus.DRAFT.forInstructor()),
+    REOPENED(PlatformStatus.REOPENED.forInstructor()),
+    LATER_DEADLINE("a later deadline from Moodle applies"),
+    ASSUMED_TIME_ZONE("Moodle's timestamps are assumed to be in the deadline's time zone; if they are not, set"
+            + " timeZone or --time-zone and grade again"),
+    NO_DEADLINE("there is a late penalty, but this lab has no deadline"),
+    UNGRADABLE("cannot be graded"),
+    TOO_LATE("too late to count");
+
+    /** Every kind except a note blocks the grades that it reaches. */
+    public enum Kind {
+        INCOMPLETE,
+        STALE,
+        CONFLICTING,
+        IMPLAUSIBLE,
+        INEFFECTIVE,
+        NOTE
+    }
+
+    /** What a problem puts in doubt. Doubtful attempts also put free late days in doubt, and so later labs. */
+    enum Reach {
+        POINTS,
+        ATTEMPTS,
+        /** The attempts of the named students, and of everyone without an attempt, whose work it may be. */
+        OWNER,
+        LAB_POINTS,
+        LAB_ATTEMPTS
+    }
+
+    final Kind kind;
+    final Reach reach;
+    final String text;
+
+    /** A note, which withholds nothing. */
+    ProblemType(String text) {
+        this(Kind.NOTE, Reach.POINTS, text);
+    }
+
+    ProblemType(Kind kind, Reach reach, String text) {
+        this.kind = kind;
+        this.reach = reach;
+        this.text = text;
+    }
+
+    /** Whether an instructor can accept it. Work that was not read or graded cannot be accepted. */
+    public boolean isAcceptable() {
+        return switch (this) {
+            case UNGRADED, UPLOAD_MISSING, UNREAD_SUBMISSIONS, UNREAD_GROUPS, UNREAD_RUBRIC, OTHER_SETTINGS -> false;
+            default -> kind != Kind.NOTE;
+        };
+    }
+
+    /** The setting under which a problem with the course folder is recorded, so that every command sees it. */
+    public String setting() {
+        return "problem " + name();
+    }
+}

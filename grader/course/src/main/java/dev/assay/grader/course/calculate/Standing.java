@@ -1,0 +1,38 @@
+package dev.assay.grader.course.calculate;
+
+import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.CourseFile;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What decides a student's final grade in a lab, besides the policy.
+ *
+ * @param deadline the platform's deadline for this student; it applies if it is later than the policy's
+ * @param isLocalClock whether this student's times are wall-clock times stored as UTC
+ * @param manualPoints added after the late penalty
+ * @param setGrade replaces the calculated grade
+ * @param facts steps that come before the calculation, such as the student's group
+ * @param attempts those that are not withdrawn, the latest last
+ * @param isWaiting whether an attempt has no score yet
+ * @param whyNothing the remark if the student has no attempt; empty for the usual one
+ */
+public record Standing(
+        Optional<Instant> deadline,
+        boolean isLocalClock,
+        CourseFile.LabSettings lab,
+        List<Item> manualPoints,
+        Optional<CourseFile.SetGrade> setGrade,
+        List<Step> facts,
+        List<Attempt> attempts,
+        boolean isWaiting,
+        Optional<String> whyNothing) {
+    /**
+     * Points for one rubric item.
+     *
+     * @param points hundredths of a point; negative for a deduction
+     * @param reason the student reads it; may be empty
+     */
+    public record Item(String name, int points, String reason, String source) {}
+}

@@ -1,0 +1,150 @@
+package dev.assay.grader.course.calculate;
+
+import dev.assay.grader.course.calculate.Evidence.Released;
+import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Policy;
+import dev.assay.grader.course.people.ClassList;
+import dev.assay.grader.course.people.Person;
+import dev.assay.grader.lab.NearName;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The exceptions and set grades of a course, under the ids of the students whom their texts name. */
+final class StudentRules {
+    private final ClassList people;
+    private final Collection<String> labs;
+    private final Problems problems;
+    private final Map<String, Map<String, CourseFile.SetGrade>> grades = new HashMap<>();
+    private final Policy policy;
+
+    /** @param labs the ids that a rule may name */
+    StudentRules(Ledger ledger, Policy stated, Collection<String> labs, Problems problems) {
+        people = ledger.classList();
+        this.labs = labs;
+        this.problems = problems;
+        stated.due().keySet().stream()
+                .filter(lab -> !labs.contains(lab))
+                .forEach(lab -> problems.add(
+                        ProblemType.UNKNOWN_LAB,
+                        "",
+                        "",
+                        unknownLab("due", lab),
+                        Released.UNKNOWN_DUE.of(lab, Evidence.nearest(lab, labs))));
+        Map<String, Map<String, Integer>> days = new HashMap<>();
+        Map<String, Map<String, Boolean>> excused = new HashMap<>();
+        Map<String, Map<String, Integer>> credit = new HashMap<>();
+        stated.students().forEach((text, rule) -> {
+            rule.extraDays().forEach((lab, count) -> put(days, text, lab, count, Math::max));
+            rule.excused().forEach(lab -> put(excused, text, lab, true, Boolean::logicalOr));
+            rule.extraCredit().forEach((lab, points) -> put(credit, text, lab, points, Math::max));
+        });
+        ledger.course().map(CourseFile::students).orElse(Map.of()).forEach((text, student) -> {
+            student.grades().forEach((lab, grade) -> put(grades, text, lab, grade, (_, last) -> last));
+            if ((student.dropped().isPresent() || !student.accounts().isEmpty())
+                    && people.findOne(text, "").isEmpty()) {
+                addUnknownStudent(text, "");
+            }
+        });
+        Map<String, Policy.Exceptions> students = new HashMap<>();
+        for (Person person : people.people()) {
+            String id = person.id();
+            Set<String> excusedFrom = excused.getOrDefault(id, Map.of()).keySet();
+            students.put(
+                    id,
+                    new Policy.Exceptions(
+                            days.getOrDefault(id, Map.of()), excusedFrom, credit.getOrDefault(id, Map.of())));
+            excusedFrom.stream()
+                    .filter(lab -> setGrade(lab, id).isPresent())
+                    .forEach(lab -> problems.add(
+                            ProblemType.CONTRADICTORY_RULES,
+                            lab,
+                            person.student(),
+                            "excused and grade",
+                            Released.EXCUSED_AND_SET.of()));
+        }
+        policy = new Policy(
+                stated.attempts(),
+                stated.grace(),
+                stated.freeDays(),
+                stated.mostFreeDays(),
+                stated.lossPerDay(),
+                stated.mostDays(),
+                stated.due(),
+                students);
+    }
+
+    private <T> void put(
+            Map<String, Map<String, T>> values, String text, String labId, T value, BinaryOperator<T> choice) {
+        Optional<Person> person = people.findOne(text, labId);
+        if (!labs.contains(labId)) {
+            problems.add(
+                    ProblemType.UNKNOWN_LAB,
+                    "",
+                    person.map(Person::id).orElse(""),
+                    unknownLab("students." + text, labId),
+                    Released.VALUE.of(labId));
+        }
+        if (person.isEmpty()) {
+            addUnknownStudent(text, labId);
+            return;
+        }
+        values.computeIfAbsent(person.get().id(), _ -> new HashMap<>()).merge(labId, value, (one, other) -> {
+            if (!one.equals(other)) {
+                problems.add(
+                        ProblemType.CONTRADICTORY_RULES,
+                        labId,
+                        person.get().student(),
+                        "listed again as " + text,
+                        Released.LISTED_AGAIN.of(text, Evidence.rule(one), Evidence.rule(other)));
+            }
+            return choice.apply(one, other);
+        });
+    }
+
+    private String unknownLab(String field, String labId) {
+        return "%s lists the unknown lab \"%s\"%s".formatted(field, labId, NearName.question(labId, labs));
+    }
+
+    private void addUnknownStudent(String text, String labId) {
+        String lab = labs.contains(labId) ? labId : "";
+        String found = people.find(text, labId).stream().map(Person::id).collect(Collectors.joining(", "));
+        if (found.isEmpty()) {
+            List<String> ids = people.people().stream().map(Person::id).toList();
+            problems.add(
+                    ProblemType.UNKNOWN_STUDENT,
+                    lab,
+                    "",
+                    "students lists the unknown student \"%s\"%s".formatted(text, NearName.question(text, ids)),
+                    Released.UNKNOWN_STUDENT.of(text, Evidence.nearest(text, ids)));
+        } else {
+            problems.add(
+                    ProblemType.UNKNOWN_STUDENT,
+                    lab,
+                    "",
+                    "\"%s\" matches several students (%s)".formatted(text, found),
+                    Released.SEVERAL_STUDENTS.of(text, found));
+        }
+    }
+
+    Policy policy() {
+        return policy;
+    }
+
+    Optional<CourseFile.SetGrade> setGrade(String labId, String studentId) {
+        return Optional.ofNullable(grades.getOrDefault(studentId, Map.of()).get(labId));
+    }
+
+    Stream<String> labsWithSetGrades() {
+        return grades.values().stream()
+                .flatMap(byLab -> byLab.keySet().stream())
+                .filter(labs::contains);
+    }
+}

@@ -1,0 +1,276 @@
+package dev.assay.grader.course.calculate;
+
+import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.Entry;
+import dev.assay.grader.course.model.Fact;
+import dev.assay.grader.course.model.Membership;
+import dev.assay.grader.course.model.PlatformStatus;
+import dev.assay.grader.course.model.Policy;
+import dev.assay.grader.course.model.Run;
+import dev.assay.grader.course.model.StoredScore;
+import dev.assay.grader.course.model.Student;
+import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.course.people.Person;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** The final grades of all students in all labs, and their problems. They depend only on a snapshot and a policy. */
+public final class Term {
+    private final Ledger ledger;
+    private final Policy policy;
+    private final List<Problem> problems;
+    private final Map<String, List<Problem>> problemsByStudent = new HashMap<>();
+    private final Map<String, List<Mark>> byLab = new LinkedHashMap<>();
+    private final Map<String, List<Mark>> byStudent = new LinkedHashMap<>();
+
+    /** The term under the recorded course file, or without deadlines if there is none. */
+    public static Term of(Ledger ledger, Collection<String> installedLabs) {
+        return new Term(
+                ledger, ledger.course().map(CourseFile::policy).orElse(Policy.LENIENT), CourseFile.NAME, installedLabs);
+    }
+
+    /**
+     * Applies a policy to a snapshot.
+     *
+     * @param stated its exceptions may name a student by any id, address or unique name
+     * @param policyFile what explanations call the policy
+     * @param installedLabs labs that a rule may name although they have no submissions
+     */
+    public Term(Ledger ledger, Policy stated, String policyFile, Collection<String> installedLabs) {
+        this.ledger = ledger;
+        Problems found = new Problems(ledger.entries());
+        Map<String, CourseFile.LabSettings> listed =
+                ledger.course().map(CourseFile::labs).orElse(Map.of());
+        Set<String> known = new TreeSet<>(installedLabs);
+        known.addAll(ledger.labs());
+        listed.keySet().stream()
+                .filter(lab -> listed.get(lab).withholdsDoubtful())
+                .forEach(known::add);
+        StudentRules rules = new StudentRules(ledger, stated, known, found);
+        policy = rules.policy();
+
+        Map<String, ManualPoints> manual = new HashMap<>();
+        for (String lab : labsWithPoints(rules)) {
+            if (!listed.containsKey(lab) && ledger.runs(lab).stream().anyMatch(Run::hasCourseSubmissions)) {
+                found.note(ProblemType.REMOVED_LAB, "", lab);
+            } else {
+
+                manual.put(lab, new ManualPoints(ledger, lab, found));
+            }
+        }
+        for (Mark mark : Calculation.marks(
+                policy,
+                policyFile,
+                manual.keySet(),
+                ledger.students(),
+                (lab, student) -> standing(lab, student, manual.get(lab), rules))) {
+            byLab.computeIfAbsent(mark.labId(), _ -> new ArrayList<>()).add(mark);
+            byStudent
+                    .computeIfAbsent(mark.student().id(), _ -> new ArrayList<>())
+                    .add(mark);
+        }
+
+        PeopleChecks people = new PeopleChecks(ledger, found);
+        people.checkAccounts(labs());
+        Stream.concat(Stream.of(""), listed.keySet().stream())
+                .forEach(lab -> new LabChecks(ledger, policy, lab, found).checkFiles(byLab.containsKey(lab)));
+        byLab.forEach((lab, marks) -> {
+            List<Mark> calculated = marks.stream()
+                    .filter(mark -> !mark.isExcused() && !mark.isSet())
+                    .toList();
+            LabChecks checks = new LabChecks(ledger, policy, lab, found);
+            checks.checkGrades(calculated);
+            marks.forEach(checks::checkMaximum);
+            manual.get(lab).check(calculated, settings(lab));
+            people.checkGroups(lab);
+        });
+        problems = found.all();
+        for (Problem problem : problems) {
+            problem.cases().stream()
+                    .map(Problem.Case::studentId)
+                    .distinct()
+                    .forEach(id -> problemsByStudent
+                            .computeIfAbsent(id, _ -> new ArrayList<>())
+                            .add(problem));
+        }
+    }
+
+    private Set<String> labsWithPoints(StudentRules rules) {
+        Set<String> labs = new TreeSet<>(ledger.labs());
+        rules.labsWithSetGrades().forEach(labs::add);
+        ledger.rubrics().values().forEach(rubric -> rubric.rows().forEach(row -> labs.add(row.labId())));
+        for (Entry entry : ledger.entries()) {
+            if (entry.decision() instanceof Decision.Award award) {
+                labs.add(award.labId());
+            }
+        }
+        return labs;
+    }
+
+    /** The settings under which a lab's grades were calculated. */
+    public CourseFile.LabSettings settings(String labId) {
+        return ledger.course().flatMap(course -> course.lab(labId)).orElse(CourseFile.LabSettings.DEFAULT);
+    }
+
+    private Standing standing(String labId, Student student, ManualPoints manual, StudentRules rules) {
+        Person person = ledger.classList().withId(student.id()).orElseThrow();
+        List<Step> facts = new ArrayList<>();
+        List<Membership> rows = ledger.memberships(labId, person);
+        ledger.group(labId, person)
+                .ifPresent(group -> facts.add(Step.fact(
+                        "group",
+                        group,
+                        rows.isEmpty() ? "" : rows.getLast().place().toString())));
+        List<Attempt> all = ledger.submissions(labId).getOrDefault(student.id(), List.of());
+        all.forEach(one -> one.withdrawal()
+                .ifPresent(entry -> facts.add(
+                        Step.fact("attempt " + Submission.abbreviate(one.digest()), "withdrawn", entry.label()))));
+        return new Standing(
+                ledger.fact(labId, person, Fact.Kind.DEADLINE).map(Instant::parse),
+                ledger.fact(labId, person, Fact.Kind.LOCAL_CLOCK).isPresent(),
+                settings(labId),
+                manual.of(student),
+                rules.setGrade(labId, student.id()),
+                facts,
+                ledger.counted(labId, student.id()),
+                !ledger.ungraded(labId, student.id()).isEmpty(),
+                all.stream()
+                        .flatMap(one -> one.withdrawal().stream())
+                        .map(entry -> "The submission was withdrawn: " + entry.reason())
+                        .findFirst()
+                        .or(() -> ledger.fact(labId, person, Fact.Kind.STATUS)
+                                .map(status -> PlatformStatus.valueOf(status).forStudent())));
+    }
+
+    /** The ids of the labs with submissions or manual points, in the order in which they are due. */
+    public List<String> labs() {
+        return List.copyOf(byLab.keySet());
+    }
+
+    /** All final grades, by lab and then by student. */
+    public List<Mark> marks() {
+        return byLab.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** The final grades in one lab; empty if it has no submissions. */
+    public List<Mark> marks(String labId) {
+        return List.copyOf(byLab.getOrDefault(labId, List.of()));
+    }
+
+    /**
+     * One student's term.
+     *
+     * @param marks one for each of {@link #labs}
+     * @param total hundredths of a point
+     * @param possible hundredths of a point in the labs from which the student is not excused
+     */
+    public record Row(Student student, List<Mark> marks, int total, int possible, int daysLate, int freeDaysLeft) {}
+
+    /** A row for each student, sorted by id. */
+    public List<Row> rows() {
+        return ledger.students().stream()
+                .map(student -> {
+                    List<Mark> marks = byStudent.getOrDefault(student.id(), List.of());
+                    return new Row(
+                            student,
+                            marks,
+                            marks.stream()
+                                    .mapToInt(mark -> mark.points().orElse(0))
+                                    .sum(),
+                            marks.stream()
+                                    .filter(mark -> !mark.isExcused())
+                                    .mapToInt(mark -> mark.lab().maxPoints())
+                                    .sum(),
+                            marks.stream().mapToInt(Mark::daysLate).sum(),
+                            policy.freeDays()
+                                    - marks.stream().mapToInt(Mark::freeDays).sum());
+                })
+                .toList();
+    }
+
+    /** A final grade in a few characters, for a table: "75.2 (2d late)", "excused", "-". */
+    public static String cell(Mark mark) {
+        if (mark.isExcused()) {
+            return "excused";
+        }
+        if (mark.points().isEmpty()) {
+            return mark.isWaiting() ? "pending" : mark.isTooLate() ? "too late" : "-";
+        }
+        return StoredScore.points(mark.points().get())
+                + (mark.daysLate() > 0 ? " (%dd late)".formatted(mark.daysLate()) : "");
+    }
+
+    /** The same, and whether exports withhold it. */
+    public String cellWithState(Mark mark) {
+        return cell(mark) + (isWithheld(mark) && mark.points().isPresent() ? " (withheld)" : "");
+    }
+
+    /** All open problems, the blocking ones first. */
+    public List<Problem> problems() {
+        return problems;
+    }
+
+    /** The problems that concern a grade, including those in earlier labs that could change its free late days. */
+    public List<Problem> problemsOf(Mark mark) {
+        boolean needsFreeDays =
+                mark.daysLate() > 0 && policy.freeDays() > 0 && policy.lossPerDay() > 0 && !mark.isSet();
+        List<Mark> earlier = byStudent.get(mark.student().id()).stream()
+                .takeWhile(other -> !other.labId().equals(mark.labId()))
+                .toList();
+        return problems.stream()
+                .filter(problem -> reaches(problem, mark)
+                        || (needsFreeDays
+                                && problem.type().reach != ProblemType.Reach.POINTS
+                                && problem.type().reach != ProblemType.Reach.LAB_POINTS
+                                && earlier.stream().anyMatch(other -> reaches(problem, other))))
+                .toList();
+    }
+
+    private boolean reaches(Problem problem, Mark mark) {
+        boolean isNamed =
+                problemsByStudent.getOrDefault(mark.student().id(), List.of()).contains(problem);
+        return (problem.labId().isEmpty() || problem.labId().equals(mark.labId()))
+                && switch (problem.type().reach) {
+                    case POINTS, ATTEMPTS -> isNamed;
+                    case OWNER -> isNamed || (mark.attempt().isEmpty() && !mark.isSet() && !mark.isExcused());
+                    case LAB_POINTS, LAB_ATTEMPTS -> true;
+                };
+    }
+
+    /** Whether exports and feedback leave a grade out. */
+    public boolean isWithheld(Mark mark) {
+        return mark.lab().withholdsDoubtful() && problemsOf(mark).stream().anyMatch(Problem::isBlocking);
+    }
+
+    /** The grades of a lab as exports and feedback show them. */
+    public List<Mark> releasedMarks(String labId) {
+        return marks(labId).stream()
+                .map(mark -> isWithheld(mark) ? mark.withheld() : mark)
+                .toList();
+    }
+
+    /** The problems of these labs and of the whole course, except for what the grades' remarks already say. */
+    public List<String> warnings(List<String> labIds) {
+        return problems.stream()
+                .filter(problem -> problem.labId().isEmpty() || labIds.contains(problem.labId()))
+                .filter(problem -> problem.type() != ProblemType.UNGRADABLE && problem.type() != ProblemType.TOO_LATE)
+                .map(Problem::describe)
+                .toList();
+    }
+
+    /** A line for each problem. */
+    public List<String> attention() {
+        return problems.stream().map(Problem::describe).toList();
+    }
+}

@@ -1,0 +1,215 @@
+package dev.assay.grader.course.calculate.ledger;
+
+import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.Delivery;
+import dev.assay.grader.course.model.Provenance;
+import dev.assay.grader.course.model.Run;
+import dev.assay.grader.course.model.Snapshot;
+import dev.assay.grader.course.model.Source;
+import dev.assay.grader.course.model.Submission;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Decides which of the submissions that the runs of one lab have delivered still count, and which lack a score. */
+final class Deliveries {
+    private static final Run NO_RUN =
+            new Run(0, Source.of("", Source.Role.COMMAND, "", Optional.empty()), 0, Optional.empty(), true, 0);
+
+    private final Set<Long> withdrawn;
+    private final Set<Long> replaced;
+    private final Set<Long> reread = new HashSet<>();
+    private final Set<Submission.Key> reassigned = new HashSet<>();
+    private final Map<String, List<Delivery>> byAccount = new HashMap<>();
+    private final Map<RosterRow, String> firstCodeOfRow = new HashMap<>();
+    private final Map<Code, String> successors = new HashMap<>();
+    private final List<Delivery> graded = new ArrayList<>();
+    private final List<Submission> ungraded = new ArrayList<>();
+
+    private record RosterRow(String account, String origin, Optional<Instant> time) {
+        static RosterRow of(Submission row) {
+            return new RosterRow(row.account(), row.origin(), row.submittedAt());
+        }
+    }
+
+    private record Code(String account, String digest) {}
+
+    /** @param runs all runs of the lab; the sets have the numbers of those that no longer count */
+    Deliveries(Snapshot.Lab lab, List<Run> runs, Set<Long> withdrawn, Set<Long> replaced) {
+        this.withdrawn = withdrawn;
+        this.replaced = replaced;
+        runs.stream()
+                .filter(run -> counts(run) && !run.is(Source.Role.PUSHES))
+                .forEach(run -> run.source().ofSameFile(runs).stream()
+                        .map(Run::number)
+                        .filter(number -> number < run.number())
+                        .forEach(reread::add));
+        Map<Submission.Key, Delivery> latest = new LinkedHashMap<>();
+        for (Delivery one : lab.deliveries()) {
+            Submission row = one.submission();
+            boolean isRoster = one.run().is(Source.Role.ROSTER);
+            latest.merge(row.key(), one, (old, next) -> counts(next) ? next : old);
+            if (isRoster && row.isReceived()) {
+                firstCodeOfRow.putIfAbsent(RosterRow.of(row), row.digest());
+            }
+            if (!withdrawn.contains(one.run().number()) && (counts(one.run()) || !isRoster)) {
+                byAccount.computeIfAbsent(row.account(), _ -> new ArrayList<>()).add(one);
+            }
+        }
+        findReassigned(latest.values());
+        record Moment(String account, Optional<Instant> time) {}
+        Map<Moment, List<Delivery>> scored = new LinkedHashMap<>();
+        for (Submission.Key key : lab.grades().keySet()) {
+            Delivery one = latest.getOrDefault(
+                    key,
+                    new Delivery(
+                            NO_RUN, new Submission(key.account(), key.digest(), key.submittedAt(), "", 0, 0), 0, 0));
+            scored.computeIfAbsent(new Moment(key.account(), key.submittedAt()), _ -> new ArrayList<>())
+                    .add(one);
+            if (one.submission().isReceived()) {
+                latest.remove(key);
+            }
+        }
+        scored.values().forEach(this::addUpload);
+        latest.values().stream()
+                .filter(one -> isCurrent(one) && one.ordinal() > 0)
+                .filter(one -> one.submission().isReceived()
+                        || !reread.contains(one.run().number()))
+                .forEach(one -> ungraded.add(one.submission()));
+    }
+
+    private boolean counts(Run run) {
+        return !withdrawn.contains(run.number()) && !replaced.contains(run.number());
+    }
+
+    private boolean counts(Delivery delivery) {
+        return counts(delivery.run()) && !delivery.isReplaced(withdrawn);
+    }
+
+    private boolean isCurrent(Delivery latest) {
+        return counts(latest) && !reassigned.contains(latest.submission().key());
+    }
+
+    /** The latest download that has an upload says whose it is. Gradescope lists a group's members in this way. */
+    private void findReassigned(Collection<Delivery> latest) {
+        record File(String origin, String digest, Optional<Instant> time) {}
+        Function<Submission, File> file = row -> new File(row.origin(), row.digest(), row.submittedAt());
+        List<Delivery> downloaded = latest.stream()
+                .filter(one -> counts(one)
+                        && one.run().is(Source.Role.DOWNLOAD)
+                        && one.submission().submittedAt().isPresent())
+                .toList();
+        Map<File, Long> lastRun = new HashMap<>();
+        downloaded.forEach(
+                one -> lastRun.merge(file.apply(one.submission()), one.run().number(), Math::max));
+        downloaded.stream()
+                .filter(one ->
+                        lastRun.get(file.apply(one.submission())) > one.run().number())
+                .forEach(one -> reassigned.add(one.submission().key()));
+    }
+
+    /**
+     * Adds the scores of one account at one time. An unreadable upload gets a new digest from every version of Assay,
+     * so only its latest reading is an attempt.
+     */
+    private void addUpload(List<Delivery> readings) {
+        Optional<Submission> last = readings.stream()
+                .filter(one -> isCurrent(one) && one.submission().isReceived())
+                .max(Comparator.comparingLong((Delivery one) -> one.run().number())
+                        .thenComparingInt(Delivery::ordinal)
+                        .thenComparing(one -> one.submission().wasRead()))
+                .map(Delivery::submission);
+        for (Delivery one : readings) {
+            Submission row = one.submission();
+            if (!row.isReceived()) {
+                // Before schema 5, such a row marked an attempt that an interrupted run had not reached.
+                if (isCurrent(one) && of(row.account()).stream().allMatch(other -> other.ordinal() == 0)) {
+                    ungraded.add(row);
+                }
+            } else if (!row.wasRead() && !last.equals(Optional.of(row))) {
+                last.filter(next -> !next.wasRead())
+                        .ifPresent(next -> successors.put(new Code(row.account(), row.digest()), next.digest()));
+            } else if (isCurrent(one)) {
+                graded.add(one);
+            }
+        }
+    }
+
+    private List<Delivery> of(String account) {
+        return byAccount.getOrDefault(account, List.of());
+    }
+
+    /** The digest under which a submission is known now. */
+    String currentDigest(Decision.SubmissionRef submission) {
+        return successors.getOrDefault(new Code(submission.account(), submission.digest()), submission.digest());
+    }
+
+    Provenance provenance(Delivery delivery) {
+        Submission row = delivery.submission();
+        List<Delivery> all = of(row.account());
+        long first = all.stream()
+                .filter(other -> other.submission().digest().equals(row.digest()))
+                .mapToLong(other -> other.run().number())
+                .min()
+                .orElse(0);
+        Optional<Instant> absentAt = all.stream()
+                .filter(other -> other.run().number() < first)
+                .flatMap(other -> other.run().startedAt().stream())
+                .max(Comparator.naturalOrder());
+        boolean isMismatched = row.submittedAt().isPresent()
+                && !delivery.run().source().digests().worksheet().isEmpty()
+                && all.stream().anyMatch(other -> mismatches(delivery, other, first));
+        boolean isOverwritten = row.submittedAt().isPresent()
+                && !firstCodeOfRow.getOrDefault(RosterRow.of(row), row.digest()).equals(row.digest());
+        return new Provenance(
+                delivery.run(), reread.contains(delivery.run().number()), absentAt, isMismatched, isOverwritten);
+    }
+
+    /**
+     * Whether the time has changed since an earlier delivery while the download has not, or the reverse.
+     *
+     * @param first the first run that had the code of the later delivery
+     */
+    private boolean mismatches(Delivery later, Delivery earlier, long first) {
+        Source now = later.run().source();
+        Source then = earlier.run().source();
+        Instant time = later.submission().submittedAt().orElseThrow();
+        Optional<Instant> oldTime = earlier.submission().submittedAt();
+        if (earlier.run().number() >= later.run().number() || !then.zone().equals(now.zone())) {
+            return false;
+        }
+        return earlier.submission().digest().equals(later.submission().digest())
+                ? then.digests().files().equals(now.digests().files())
+                        && oldTime.filter(time::isAfter).isPresent()
+                        && !sharesTime(earlier)
+                : counts(earlier) && earlier.run().number() < first && oldTime.equals(Optional.of(time));
+    }
+
+    /** Whether an earlier download had other code at the same time, so that this time came from an old worksheet. */
+    private boolean sharesTime(Delivery one) {
+        Submission row = one.submission();
+        return of(row.account()).stream()
+                .anyMatch(other -> counts(other)
+                        && other.run().number() < one.run().number()
+                        && other.submission().submittedAt().equals(row.submittedAt())
+                        && !other.submission().digest().equals(row.digest()));
+    }
+
+    /** The latest delivery of each submission that counts and has a score. */
+    List<Delivery> graded() {
+        return graded;
+    }
+
+    List<Submission> ungraded() {
+        return ungraded;
+    }
+}

@@ -1,0 +1,213 @@
+package dev.assay.grader.course.calculate.ledger;
+
+import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.Correction;
+import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.Delivery;
+import dev.assay.grader.course.model.Entry;
+import dev.assay.grader.course.model.Fact;
+import dev.assay.grader.course.model.Identifier;
+import dev.assay.grader.course.model.Names;
+import dev.assay.grader.course.model.PlatformStatus;
+import dev.assay.grader.course.model.Snapshot;
+import dev.assay.grader.course.model.Student;
+import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.course.people.ClassList;
+import dev.assay.grader.course.people.Person;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The submissions for one lab, assigned to people after runs, groups and the instructor's actions are applied. */
+final class LabLedger {
+    private final String labId;
+    private final Facts facts;
+    private final ClassList classList;
+    private final Map<String, List<Person>> byGroupAccount = new HashMap<>();
+    private final Map<String, List<Person>> teams = new HashMap<>();
+    private final Map<String, List<Attempt>> submissions = new TreeMap<>();
+    private final Map<String, List<Submission>> waiting = new TreeMap<>();
+    private final Set<String> teamNames = new HashSet<>();
+
+    private final Snapshot.Lab lab;
+    private final Deliveries deliveries;
+    private final Map<String, List<Entry>> decisions;
+
+    /** @param decisions the decisions about submissions in this lab, by student id */
+    LabLedger(
+            String labId,
+            Snapshot.Lab lab,
+            Deliveries deliveries,
+            Facts facts,
+            ClassList classList,
+            Map<String, List<Entry>> decisions) {
+        this.lab = lab;
+        this.deliveries = deliveries;
+        this.decisions = decisions;
+        this.labId = labId;
+        this.facts = facts;
+        this.classList = classList;
+        if (facts.labs().contains(labId)) {
+            for (Person person : classList.people()) {
+                facts.latest(labId, person, Fact.Kind.GROUP_ACCOUNT).ifPresent(key -> add(byGroupAccount, key, person));
+                facts.latest(labId, person, Fact.Kind.TEAM).ifPresent(name -> add(teams, name, person));
+            }
+        }
+        deliveries
+                .ungraded()
+                .forEach(row -> recipients(row.account()).forEach(person -> add(waiting, person.id(), row)));
+        Map<String, List<Delivery>> owned = new HashMap<>();
+        for (Delivery stored : deliveries.graded()) {
+            recipients(stored.submission().account()).stream()
+                    .filter(person -> !isDraft(stored.submission(), person))
+                    .forEach(person -> add(owned, person.id(), stored));
+        }
+        owned.forEach((id, rows) -> submissions.put(
+                id, decide(classList.withId(id).orElseThrow().student(), rows, decisions.getOrDefault(id, List.of()))));
+    }
+
+    private static <T> void add(Map<String, List<T>> map, String key, T value) {
+        map.computeIfAbsent(key, _ -> new ArrayList<>()).add(value);
+    }
+
+    List<Submission> ungraded() {
+        return deliveries.ungraded();
+    }
+
+    Snapshot.Lab stored() {
+        return lab;
+    }
+
+    /** The people for whom the submissions of an account count. */
+    List<Person> recipients(String account) {
+        if (byGroupAccount.containsKey(account)) {
+            return byGroupAccount.get(account);
+        }
+        Optional<Person> owner = classList.owner(account);
+        if (owner.isEmpty() || teams.isEmpty()) {
+            return owner.stream().toList();
+        }
+        Person person = owner.get();
+        return facts.latest(labId, person, Fact.Kind.TEAM)
+                .map(teams::get)
+                .or(() -> teamNamedLike(person))
+                .orElse(List.of(person));
+    }
+
+    /** A folder, repository or Canvas file that is named after a team belongs to the members of that team. */
+    private Optional<List<Person>> teamNamedLike(Person person) {
+        if (person.isListed()) {
+            return Optional.empty();
+        }
+        List<String> names = List.of(person.id(), person.student().name());
+        List<String> found =
+                names.stream().filter(teams::containsKey).distinct().toList();
+        if (found.isEmpty()) {
+            List<String> letters = names.stream().map(Names::letters).toList();
+            found = teams.keySet().stream()
+                    .filter(team -> letters.contains(Names.letters(team)))
+                    .toList();
+        }
+        if (found.size() != 1) {
+            return Optional.empty();
+        }
+        teamNames.add(person.id());
+        return Optional.of(teams.get(found.getFirst()));
+    }
+
+    /** A download without its worksheet contains drafts, and gives them no time. */
+    private boolean isDraft(Submission stored, Person person) {
+        return stored.submittedAt().isEmpty()
+                && Identifier.parse(stored.account()).kind() == Identifier.Kind.MOODLE
+                && facts.latest(labId, person, Fact.Kind.STATUS).equals(Optional.of(PlatformStatus.DRAFT.name()));
+    }
+
+    /** One person's attempts, latest last, each once however many accounts have it. */
+    private List<Attempt> decide(Student student, List<Delivery> rows, List<Entry> actions) {
+        record Version(String digest, Optional<Instant> time) {}
+        Set<String> timed = rows.stream()
+                .map(Delivery::submission)
+                .filter(row -> row.submittedAt().isPresent())
+                .map(Submission::digest)
+                .collect(Collectors.toSet());
+        rows.sort(Comparator.comparingLong((Delivery one) -> one.submission().sequence())
+                .thenComparingLong(one -> one.run().number())
+                .thenComparingInt(Delivery::ordinal)
+                .thenComparing(
+                        one -> lab.markedLatest().contains(one.submission().key()))
+                .thenComparing(one -> one.submission().digest())
+                .thenComparing(one -> one.submission().account()));
+        LinkedHashMap<Version, Attempt> distinct = new LinkedHashMap<>();
+        for (Delivery one : rows) {
+            Submission row = one.submission();
+            if (row.submittedAt().isEmpty() && timed.contains(row.digest())) {
+                continue; // The same submission, before its time was known.
+            }
+            distinct.putLast(
+                    new Version(row.digest(), row.submittedAt()),
+                    new Attempt(
+                            student,
+                            row,
+                            lab.grades().get(row.key()),
+                            deliveries.provenance(one),
+                            latest(actions, Decision.Retime.class, row),
+                            latest(actions, Decision.Withdraw.class, row),
+                            Correction.inForce(corrections(student.id()).stream()
+                                    .filter(correction ->
+                                            correction.submission().equals(row.digest()))
+                                    .toList())));
+        }
+        return distinct.values().stream()
+                .sorted(Comparator.comparing(one -> one.submittedAt().orElse(Instant.MIN)))
+                .toList();
+    }
+
+    /** All corrections of a student's submissions, latest last. */
+    List<Correction> corrections(String studentId) {
+        List<Correction> all = new ArrayList<>();
+        for (Entry entry : decisions.getOrDefault(studentId, List.of())) {
+            if (entry.decision() instanceof Decision.Correct one) {
+                all.add(new Correction(
+                        deliveries.currentDigest(one.submission()),
+                        one.testId(),
+                        one.points(),
+                        entry.reason(),
+                        one.computed(),
+                        entry.number()));
+            }
+        }
+        return all;
+    }
+
+    private static Optional<Entry> latest(
+            List<Entry> entries, Class<? extends Decision.AboutSubmission> kind, Submission row) {
+        return entries.reversed().stream()
+                .filter(entry -> kind.isInstance(entry.decision())
+                        && kind.cast(entry.decision()).submission().matches(row.digest(), row.submittedAt()))
+                .findFirst();
+    }
+
+    /** Submissions by student id, including those that were withdrawn one by one. */
+    Map<String, List<Attempt>> submissions() {
+        return submissions;
+    }
+
+    /** The attempts without a score, by student id. */
+    Map<String, List<Submission>> waiting() {
+        return waiting;
+    }
+
+    /** Whether an apparent student is only the name of a team. */
+    boolean isTeamName(String id) {
+        return teamNames.contains(id);
+    }
+}

@@ -1,0 +1,319 @@
+package dev.assay.grader.course.calculate.ledger;
+
+import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.Correction;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.Entry;
+import dev.assay.grader.course.model.Fact;
+import dev.assay.grader.course.model.Membership;
+import dev.assay.grader.course.model.Push;
+import dev.assay.grader.course.model.Revision;
+import dev.assay.grader.course.model.Rubric;
+import dev.assay.grader.course.model.Run;
+import dev.assay.grader.course.model.Setting;
+import dev.assay.grader.course.model.Snapshot;
+import dev.assay.grader.course.model.Source;
+import dev.assay.grader.course.model.Student;
+import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.course.people.ClassList;
+import dev.assay.grader.course.people.Person;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Collectors;
+
+/**
+ * A {@link Snapshot} in terms of people: who is in the course, and which submissions count for them. This is the one
+ * place where accounts are resolved to people and where the history is applied.
+ */
+public final class Ledger {
+    private static final Snapshot.Lab NO_SUBMISSIONS =
+            new Snapshot.Lab(List.of(), Map.of(), Set.of(), List.of(), List.of());
+
+    private final Snapshot snapshot;
+    private final Set<Long> withdrawn;
+    private final Set<Long> replaced;
+    private final Facts facts;
+    private final List<Entry> entries;
+    private final List<Run> countingRuns;
+    private final Enrollment enrollment;
+    private final ClassList classList;
+    private final Set<String> dropped = new HashSet<>();
+    private final Map<String, Map<String, List<Entry>>> decisions = new HashMap<>();
+    private final SortedMap<String, LabLedger> labs = new ConcurrentSkipListMap<>();
+    private ClassList ofAllRuns;
+
+    /** Applies the history and the course file to what is stored. */
+    public Ledger(Snapshot snapshot) {
+        this.snapshot = snapshot;
+        entries = Entry.inForce(snapshot.history());
+        withdrawn = Entry.withdrawnRuns(snapshot.history());
+        List<Run> kept = snapshot.runs().stream()
+                .filter(run -> !withdrawn.contains(run.number()))
+                .toList();
+        replaced = ReplacedRuns.among(
+                kept, snapshot.revisions().stream().map(Revision::number).collect(Collectors.toSet()));
+        countingRuns =
+                kept.stream().filter(run -> !replaced.contains(run.number())).toList();
+        facts = new Facts(snapshot.students(), snapshot.facts(), countingRuns, revision("", Source.Role.CLASS_LIST));
+        Map<String, CourseFile.StudentSettings> students =
+                course().map(CourseFile::students).orElse(Map.of());
+        enrollment = new Enrollment(facts.accounts(), entries, students);
+        classList = enrollment.classList();
+
+        students.forEach((text, student) -> student.dropped()
+                .flatMap(_ -> classList.findOne(text, ""))
+                .ifPresent(person -> dropped.add(person.id())));
+        for (Entry entry : entries) {
+            if (entry.decision() instanceof Decision.Drop(String account)) {
+                owner(account).ifPresent(person -> dropped.add(person.id()));
+            } else if (entry.decision() instanceof Decision.AboutSubmission about) {
+                String account = about.submission().account();
+                decisions
+                        .computeIfAbsent(about.submission().labId(), _ -> new TreeMap<>())
+                        .computeIfAbsent(owner(account).map(Person::id).orElse(account), _ -> new ArrayList<>())
+                        .add(entry);
+            }
+        }
+        snapshot.labs().keySet().forEach(this::lab);
+    }
+
+    private LabLedger lab(String labId) {
+        return labs.computeIfAbsent(labId, _ -> {
+            Snapshot.Lab lab = snapshot.labs().getOrDefault(labId, NO_SUBMISSIONS);
+            List<Run> runs = snapshot.runs().stream()
+                    .filter(run -> run.labId().equals(labId))
+                    .toList();
+            return new LabLedger(
+                    labId, lab, new Deliveries(lab, runs, withdrawn, replaced), facts, classList, decisions(labId));
+        });
+    }
+
+    /** The person whom a decision is about. A decision must outlive the run that gave the student's id. */
+    public Optional<Person> owner(String account) {
+        return classList
+                .owner(account)
+                .or(() -> ofAllRuns().owner(account).stream()
+                        .flatMap(person -> person.accounts().stream())
+                        .flatMap(other -> classList.owner(other.key()).stream())
+                        .findFirst());
+    }
+
+    /** The people as they would be if no run were withdrawn or replaced. */
+    public synchronized ClassList ofAllRuns() {
+        if (ofAllRuns == null) {
+            ofAllRuns = new Enrollment(
+                            new Facts(snapshot.students(), snapshot.facts(), snapshot.runs(), Optional.empty())
+                                    .accounts(),
+                            entries,
+                            Map.of())
+                    .classList();
+        }
+        return ofAllRuns;
+    }
+
+    /** The course file as it was last recorded; empty if there never was one. */
+    public Optional<CourseFile> course() {
+        return snapshot.course();
+    }
+
+    /** The revision that counts for a field of the course file. */
+    public Optional<Revision> revision(String labId, Source.Role role) {
+        return snapshot.revisions().stream()
+                .filter(one -> one.labId().equals(labId) && one.role() == role)
+                .findFirst();
+    }
+
+    /** The rubrics that the course file names, by lab. */
+    public Map<String, Rubric> rubrics() {
+        return Collections.unmodifiableMap(snapshot.rubrics());
+    }
+
+    /** A recorded setting; empty if there is none, or if it was cleared. */
+    public Optional<String> setting(String labId, String name) {
+        return Optional.ofNullable(snapshot.settings().get(new Setting(labId, name)))
+                .filter(value -> !value.isEmpty());
+    }
+
+    /** Whether an attempt's score is from before the last change of settings. An upgrade alone is no such change. */
+    public boolean isOutdated(String labId, Attempt attempt) {
+        return attempt.stored().wasRead()
+                && setting(
+                                labId,
+                                Setting.outdated(
+                                        attempt.grade().key().identity().labDigest()))
+                        .isPresent();
+    }
+
+    /** Whether the file of an action's manual points was imported again without its row. */
+    public boolean isLeftOver(Entry award) {
+        return setting("", Setting.leftOver(award)).isPresent();
+    }
+
+    /** The runs of a lab that are neither withdrawn nor replaced, oldest first. */
+    public List<Run> runs(String labId) {
+        return countingRuns.stream().filter(run -> run.labId().equals(labId)).toList();
+    }
+
+    /** The decisions about submissions in a lab, by student id, oldest first. */
+    public Map<String, List<Entry>> decisions(String labId) {
+        return decisions.getOrDefault(labId, Map.of());
+    }
+
+    /** An account that the course file gives to a person, but that contradicts another statement. */
+    public Optional<String> disputedAccount(Person person) {
+        return Optional.ofNullable(enrollment.conflicts().get(person.key()));
+    }
+
+    /** Whether only an earlier version of the class list has a person. */
+    public boolean hasLeftList(Person person) {
+        return facts.hasLeftList(person);
+    }
+
+    /** Every row that states a person's team in a lab, oldest first. The last one counts. */
+    public List<Membership> memberships(String labId, Person person) {
+        return facts.memberships(labId, person);
+    }
+
+    /** The attempts in a lab that have no score yet. */
+    public List<Submission> ungraded(String labId) {
+        return List.copyOf(lab(labId).ungraded());
+    }
+
+    /** Those of them that count for a student. */
+    public List<Submission> ungraded(String labId, String studentId) {
+        return lab(labId).waiting().getOrDefault(studentId, List.of());
+    }
+
+    /** Everyone in the store, including dropped students. */
+    public ClassList classList() {
+        return classList;
+    }
+
+    /** The people who get grades, sorted by id. */
+    public List<Person> people() {
+        return classList.people().stream()
+                .filter(person -> !isDropped(person.id()))
+                .filter(person -> labs.values().stream().noneMatch(lab -> lab.isTeamName(person.id()))
+                        || labs.values().stream()
+                                .anyMatch(lab -> lab.submissions().containsKey(person.id())))
+                .toList();
+    }
+
+    /** The students who get grades, sorted by id. */
+    public List<Student> students() {
+        return people().stream().map(Person::student).toList();
+    }
+
+    /** Whether a student has left the course. */
+    public boolean isDropped(String studentId) {
+        return dropped.contains(studentId);
+    }
+
+    /** The ids of the labs that have submissions, sorted. */
+    public List<String> labs() {
+        return labs.entrySet().stream()
+                .filter(lab -> !lab.getValue().submissions().isEmpty()
+                        || !lab.getValue().waiting().isEmpty())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** The actions that have not been undone, oldest first. */
+    public List<Entry> entries() {
+        return entries;
+    }
+
+    /** All submissions for a lab by student id, latest last, including withdrawn ones and those of dropped students. */
+    public Map<String, List<Attempt>> submissions(String labId) {
+        return Collections.unmodifiableMap(lab(labId).submissions());
+    }
+
+    /** A student's submissions for a lab that are not withdrawn, latest last. */
+    public List<Attempt> counted(String labId, String studentId) {
+        return submissions(labId).getOrDefault(studentId, List.of()).stream()
+                .filter(submission -> submission.withdrawal().isEmpty())
+                .toList();
+    }
+
+    /** The ids of students with a submission that is not graded yet. */
+    public Set<String> waiting(String labId) {
+        return lab(labId).waiting().keySet().stream()
+                .filter(id -> !isDropped(id))
+                .collect(Collectors.toSet());
+    }
+
+    /** The people for whom the submissions of an account count in a lab. */
+    public List<Person> recipients(String labId, String account) {
+        return lab(labId).recipients(account);
+    }
+
+    /** What the platform last said about a person in a lab; empty if nothing. */
+    public Optional<String> fact(String labId, Person person, Fact.Kind kind) {
+        return facts.latest(labId, person, kind);
+    }
+
+    /** The name of a person's group in a lab; empty if they work alone. */
+    public Optional<String> group(String labId, Person person) {
+        return fact(labId, person, Fact.Kind.TEAM).or(() -> fact(labId, person, Fact.Kind.GROUP));
+    }
+
+    /** The members of each group in a lab, by the group's name. */
+    public Map<String, List<Person>> groups(String labId) {
+        return people().stream()
+                .filter(person -> group(labId, person).isPresent())
+                .collect(Collectors.groupingBy(person -> group(labId, person).orElseThrow()));
+    }
+
+    /** The attempts that count in a lab, by student and time. Attempts without a time come first. */
+    public List<Attempt> attempts(String labId) {
+        return people().stream()
+                .flatMap(person -> counted(labId, person.id()).stream())
+                .toList();
+    }
+
+    /**
+     * The attempts to compare for copying: each student's latest readable one, sorted by student id. Of the members of
+     * a group who share a submission, only the first is included.
+     */
+    public List<Attempt> latestByGroup(String labId) {
+        SortedMap<String, Attempt> latest = new TreeMap<>();
+        attempts(labId).stream()
+                .filter(attempt -> attempt.stored().wasRead())
+                .forEach(attempt -> latest.put(attempt.student().id(), attempt));
+        record GroupCode(String group, String digest) {}
+        Set<GroupCode> seen = new HashSet<>();
+        List<Attempt> distinct = new ArrayList<>();
+        latest.forEach((id, attempt) -> {
+            Optional<String> group = group(labId, classList.withId(id).orElseThrow());
+            if (group.isEmpty() || seen.add(new GroupCode(group.get(), attempt.digest()))) {
+                distinct.add(attempt);
+            }
+        });
+        return distinct;
+    }
+
+    /** All corrections of a student's submissions in a lab, latest last. */
+    public List<Correction> corrections(String labId, String studentId) {
+        return lab(labId).corrections(studentId);
+    }
+
+    /** A lab's repositories on GitHub. */
+    public List<Push.Repository> repositories(String labId) {
+        return lab(labId).stored().repositories();
+    }
+
+    /** A lab's pushes on GitHub, oldest first. */
+    public List<Push> pushes(String labId) {
+        return lab(labId).stored().pushes();
+    }
+}

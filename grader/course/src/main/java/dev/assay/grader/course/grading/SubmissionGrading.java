@@ -1,0 +1,187 @@
+package dev.assay.grader.course.grading;
+
+import dev.assay.grader.Grader;
+import dev.assay.grader.Grader.Graded;
+import dev.assay.grader.UserFacingException;
+import dev.assay.grader.course.ProcessEnd;
+import dev.assay.grader.course.grading.ClassGrading.Result;
+import dev.assay.grader.course.grading.ClassGrading.Status;
+import dev.assay.grader.course.model.GradeKey;
+import dev.assay.grader.course.model.StoredGrade;
+import dev.assay.grader.course.model.StoredScore;
+import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.course.model.Upload;
+import dev.assay.grader.course.store.ClassStore;
+import dev.assay.grader.examine.ExaminationResult;
+import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.intake.Intake;
+import dev.assay.grader.intake.Rejected;
+import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.io.Sha256;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.report.RunReport;
+import dev.assay.grader.report.ScoreJson;
+import dev.assay.grader.score.Audience;
+import dev.assay.grader.score.GradeInputs;
+import dev.assay.grader.score.Points;
+import dev.assay.grader.score.Scorecard;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Grades one submission and puts the grade into the store: for runs over a class, for workers, and for regrades. */
+final class SubmissionGrading {
+    private final Lab lab;
+    private final Grader grader;
+    private final ClassStore store;
+    private final GradeInputs identity;
+    private final Intake intake;
+
+    SubmissionGrading(Lab lab, Grader grader, ClassStore store) {
+        this.lab = lab;
+        this.grader = grader;
+        this.store = store;
+        this.identity = grader.identity(lab);
+        this.intake = new Intake().forLab(lab.manifest());
+    }
+
+    /** What a grade that is made now depends on beside the submission. */
+    GradeInputs identity() {
+        return identity;
+    }
+
+    /** What the intake has left out of a submission, for the instructor; empty if nothing. */
+    private static String notes(SubmittedSources submission) {
+        return submission.notes().stream()
+                .map(note -> (note.file().isEmpty() ? "" : note.file() + ": ") + note.message())
+                .collect(Collectors.joining("; "));
+    }
+
+    /** Stores a submission's sources. One that cannot be read gets its score at once, because nothing of it is kept. */
+    Result receive(Upload upload) {
+        try {
+            SubmittedSources submission = intake.read(upload.path());
+            store.keep(submission);
+            return new Result(upload.student(), upload.stored(submission.digest()), Status.RECEIVED, notes(submission));
+        } catch (Rejected rejected) {
+            ProcessEnd.stopIfNear();
+            return rejected.kind() == Rejected.Kind.USAGE
+                    ? Result.unreceived(upload, Status.MISSING, rejected.getMessage())
+                    : receiveUnreadable(upload);
+        }
+    }
+
+    private Result receiveUnreadable(Upload upload) {
+        try {
+            Graded.Verdict verdict = verdict(grader.grade(lab, upload.path(), Grader.Watcher.NOBODY));
+            byte[] json = ScoreJson.bytes(verdict.card());
+            GradeKey key = new GradeKey(Submission.UNREAD + Sha256.hex(json), identity);
+            storeVerdict(key, verdict, json);
+            return new Result(upload.student(), upload.stored(key.submission()), Status.RECEIVED, "");
+        } catch (Rejected gone) {
+            return Result.unreceived(upload, Status.MISSING, gone.getMessage());
+        }
+    }
+
+    /** Whether a submission has sources, and no score that could be reused. */
+    boolean needsGrading(Result received) {
+        return received.submission().wasRead()
+                && store.reusableScore(new GradeKey(received.submission().digest(), identity))
+                        .isEmpty();
+    }
+
+    /**
+     * Grades a submission unless the store has its score, and makes that score count.
+     *
+     * @param isAnew whether it is graded although the store has its score, and compared with that
+     */
+    Result grade(Result received, boolean isAnew) {
+        if (received.status() != Status.RECEIVED) {
+            return received;
+        }
+        String digest = received.submission().digest();
+        if (!received.submission().wasRead()) {
+            return file(received, store.keyOfUnreadable(digest).orElseThrow());
+        }
+        GradeKey key = new GradeKey(digest, identity);
+        if (!isAnew && !needsGrading(received)) {
+            file(received, key);
+            return received.with(Status.KNOWN, received.message());
+        }
+        Graded.Verdict verdict = verdictOn(digest);
+        byte[] json = ScoreJson.bytes(verdict.card());
+        Optional<byte[]> first = store.score(key)
+                .filter(stored -> verdict.card().lab().canVary() && !StoredScore.read(stored).dependsOnMachine());
+        if (first.isPresent()) {
+            Result kept = file(received, key);
+            return StoredScore.read(first.get()).score() == verdict.card().score()
+                    ? kept
+                    : received.with(Status.DIFFERENT,
+                            "scored %s this time; results can vary in the standard runtime, and the first one counts"
+                                    .formatted(Points.words(verdict.card().score())));
+        }
+        boolean isAsBefore = storeVerdict(key, verdict, json);
+        store.note(lab.manifest().id(), received.submission(), key, json);
+        return isAsBefore
+                ? received.graded(json)
+                : received.with(Status.DIFFERENT,
+                        "the same submission, lab and grader gave two different scores");
+    }
+
+    /** Makes a stored score count for a submission. */
+    Result file(Result received, GradeKey key) {
+        Optional<byte[]> json = store.score(key);
+        if (json.isEmpty()) {
+            return received.with(Status.TROUBLE,
+                    "no worker could grade it; see the workers' output for the reason");
+        }
+        store.note(lab.manifest().id(), received.submission(), key, json.get());
+        return received.graded(json.get());
+    }
+
+    /**
+     * Grades a submission that is in the store, unless its grade is there, too.
+     *
+     * @throws UserFacingException if Assay fails and there is no grade
+     */
+    void gradeStored(GradingQueue.Job job) {
+        if (store.reusableScore(job.key()).isEmpty()) {
+            Graded.Verdict verdict = verdictOn(job.submission());
+            storeVerdict(job.key(), verdict, ScoreJson.bytes(verdict.card()));
+        }
+    }
+
+    private Graded.Verdict verdictOn(String digest) {
+        SubmittedSources submission = store.submission(digest).orElseThrow(
+                () -> new UserFacingException("submission " + digest + " is not in the grade database", null));
+        return verdict(grader.grade(lab, submission, Grader.Watcher.NOBODY));
+    }
+
+    private static Graded.Verdict verdict(Graded graded) {
+        return switch (graded) {
+            case Graded.Trouble trouble -> throw new UserFacingException(trouble.message(), null);
+            case Graded.Verdict verdict -> verdict;
+        };
+    }
+
+    /** @return whether the store had no other grade for the same key */
+    private boolean storeVerdict(GradeKey key, Graded.Verdict verdict, byte[] scoreJson) {
+        Map<String, String> chains = new TreeMap<>();
+        verdict.traces().forEach((test, trace) -> chains.put(test, CausalChain.of(trace.run())));
+        // The recordings go first: who finds the grade finds them, too.
+        Scorecard told = Audience.STUDENT_FULL.of(verdict.card(), lab.manifest());
+        store.recordings().keep(key, Audience.STUDENT_FULL.of(told, verdict.traces()));
+        return store.keep(key, scoreJson, cost(verdict.run()), chains);
+    }
+
+    private static StoredGrade.Cost cost(RunReport run) {
+        long millis = run.steps().stream().mapToLong(RunReport.Step::wallMillis).sum();
+        long fuel = run.examined()
+                .filter(ExaminationResult.Outcomes.class::isInstance)
+                .map(ExaminationResult.Outcomes.class::cast)
+                .map(outcomes -> outcomes.outcomes().stream().mapToLong(Outcome::fuelSpent).sum())
+                .orElse(0L);
+        return new StoredGrade.Cost(millis, fuel);
+    }
+}

@@ -1,0 +1,87 @@
+package dev.assay.grader.course.model;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A graded submission as it counts for one student, with the instructor's decisions about it.
+ *
+ * @param stored its account is the student's, a teammate's or a group's, and its time is the one that the source gave
+ * @param retiming the action that changed its time; empty if none did
+ * @param withdrawal the action that withdrew it; empty if it counts
+ * @param corrections those that count, the latest last: at most one for each test, and one for the sum
+ */
+public record Attempt(
+        Student student,
+        Submission stored,
+        StoredGrade grade,
+        Provenance provenance,
+        Optional<Entry> retiming,
+        Optional<Entry> withdrawal,
+        List<Correction> corrections) {
+
+    /** The digest of its sources. */
+    public String digest() {
+        return stored.digest();
+    }
+
+    /** The file or path as the source named it; empty if unknown. */
+    public String origin() {
+        return stored.origin();
+    }
+
+    /** Its time as the source gave it. */
+    public Optional<Instant> storedAt() {
+        return stored.submittedAt();
+    }
+
+    /** What was computed, whatever was corrected. */
+    public StoredScore score() {
+        return grade.score();
+    }
+
+    /** Its time after the instructor's corrections; empty if it has none. */
+    public Optional<Instant> submittedAt() {
+        return retiming.map(entry -> ((Decision.Retime) entry.decision()).time())
+                .or(stored::submittedAt);
+    }
+
+    /** The roster and its row, or the download and its entry. */
+    public String source() {
+        String file = provenance.run().source().name();
+        return stored.line() > 0 || stored.origin().isEmpty()
+                ? new Place(file, stored.line()).toString()
+                : file + ", " + stored.origin();
+    }
+    /**
+     * The hundredths of a point that count: what was computed, or what it was corrected to. Who has corrected the sum
+     * has decided about all tests.
+     */
+    public int points() {
+        return correctedSum()
+                .orElseGet(() -> score().score()
+                        + corrections.stream().mapToInt(this::difference).sum());
+    }
+
+    /** Whether it has points that say something: it was graded, or somebody has decided what it is worth. */
+    public boolean hasPoints() {
+        return score().isGraded() || correctedSum().isPresent();
+    }
+
+    private Optional<Integer> correctedSum() {
+        return corrections.stream()
+                .filter(one -> one.testId().isEmpty())
+                .findFirst()
+                .flatMap(Correction::points);
+    }
+
+    /** What the correction of a test changes; the lab may have got other tests and other points since then. */
+    private int difference(Correction correction) {
+        return correction
+                .testId()
+                .flatMap(score()::test)
+                .map(test -> Math.min(correction.points().orElse(test.score()), test.max()) - test.score())
+                .orElse(0);
+    }
+}

@@ -1,0 +1,65 @@
+package dev.assay.grader.course.model;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What an instructor has decided about the points of a submission, with the reason. It belongs to the sources that a
+ * student has handed in: it stays when they are graded again, and says nothing about what the student hands in later.
+ * The computed grade stays beside it.
+ *
+ * @param submission digest of the sources, as in {@link Attempt#digest}
+ * @param testId the test whose points it is about; empty if it is about the sum
+ * @param points hundredths of a point, at least 0; empty if the computed points count again
+ * @param reason a sentence, for the student too
+ * @param computed the points that were corrected; empty if they were not recorded
+ * @param number its number in the history
+ */
+public record Correction(
+        String submission,
+        Optional<String> testId,
+        Optional<Integer> points,
+        String reason,
+        Optional<Integer> computed,
+        long number) {
+
+    /** The computed points of a test, or of all tests; empty if a score has no such test. */
+    public static Optional<Integer> computedIn(StoredScore score, Optional<String> testId) {
+        return testId.isEmpty() ? Optional.of(score.score()) : testId.flatMap(score::test).map(StoredScore.Test::score);
+    }
+
+    /**
+     * Those that count.
+     *
+     * @param all corrections of one submission, the latest last
+     * @return the last one about each test and the last one about the sum, without those that take others back
+     */
+    public static List<Correction> inForce(List<Correction> all) {
+        Map<Optional<String>, Correction> last = new LinkedHashMap<>();
+        for (Correction one : all) {
+            last.remove(one.testId());
+            if (one.points().isPresent()) {
+                last.put(one.testId(), one);
+            }
+        }
+        return List.copyOf(last.values());
+    }
+
+    /**
+     * What it does, for people: "D2 corrected from 0 to 6 points: ...".
+     *
+     * @param computed the grade without it
+     */
+    public String sentence(StoredScore computed) {
+        String from = testId.isPresent()
+                ? testId.flatMap(computed::test).map(test -> StoredScore.points(test.score())).orElse("")
+                : computed.isGraded() ? StoredScore.points(computed.score()) : "";
+        return "%s%s %s: %s".formatted(
+                testId.map(id -> id + " corrected").orElse("Corrected"),
+                from.isEmpty() ? "" : " from " + from,
+                points.map(to -> "to %s points".formatted(StoredScore.points(to))).orElse("to the computed score"),
+                reason);
+    }
+}

@@ -1,0 +1,118 @@
+package dev.assay.grader.course.model;
+
+import dev.assay.grader.lab.LabManifest;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The settings of a course (schema {@code assay/course/v1}). Paths in the file are relative to its folder; here they
+ * are
+ * resolved.
+ *
+ * @param store a file or a PostgreSQL URL
+ * @param zone the time zone of times without an offset
+ * @param isFullFeedback whether students see the values of hidden failures
+ * @param classLists exports of the class list, which are imported when they change
+ * @param labs by id, in the order of the file
+ * @param students by the text that names each of them in the file
+ * @param publications what the course site shows, for each lab in {@code labs}; no grade depends on it
+ */
+public record CourseFile(
+        Path file,
+        Optional<String> title,
+        Optional<String> store,
+        Optional<ZoneId> zone,
+        Optional<Path> courseKey,
+        boolean isFullFeedback,
+        List<Path> classLists,
+        Policy policy,
+        Map<String, LabSettings> labs,
+        Map<String, StudentSettings> students,
+        Map<String, Publication> publications) {
+
+    /** The name under which commands look for it in the working directory. */
+    public static final String NAME = "course.json";
+
+    /** The name of its JSON Schema. */
+    public static final String SCHEMA_FILE = "course-v1.schema.json";
+
+    /** The value of its field {@code schema}. */
+    public static final String SCHEMA = "assay/course/v1";
+
+    /** Copies the collections. */
+    public CourseFile {
+        classLists = List.copyOf(classLists);
+        labs = Collections.unmodifiableMap(new LinkedHashMap<>(labs));
+        publications = Map.copyOf(publications);
+    }
+
+    /**
+     * The settings of one lab. Its deadline is part of the policy.
+     *
+     * @param groups lists of the lab's groups
+     * @param testPoints what a full score is worth, in hundredths of a point
+     * @param maxPoints what the lab is worth, in hundredths of a point
+     * @param column the title of the assignment in Canvas
+     * @param repositoryPrefix what precedes the account in the names of git repositories
+     * @param submissions downloads and rosters
+     * @param items the rubric's columns that hold points; empty if their titles decide
+     * @param github where on GitHub its submissions are; empty if they are not there
+     * @param withholdsDoubtful whether the lab uses a field that version 0.1.0 did not have, so that exports may
+     *     withhold its doubtful grades without breaking a released workflow
+     */
+    public record LabSettings(
+            Optional<Path> overrides,
+            List<Path> groups,
+            int testPoints,
+            int maxPoints,
+            Optional<String> column,
+            Optional<String> repositoryPrefix,
+            List<Path> submissions,
+            Optional<Path> worksheet,
+            List<Path> rubric,
+            List<String> items,
+            Optional<GitHubSettings> github,
+            boolean withholdsDoubtful) {
+        /** For a lab that no course file lists. */
+        public static final LabSettings DEFAULT = new LabSettings(
+                Optional.empty(),
+                List.of(),
+                LabManifest.MAX_POINTS,
+                LabManifest.MAX_POINTS,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                false);
+
+        /** Whether {@code class update} has a place to read submissions from. */
+        public boolean namesSubmissions() {
+            return !submissions.isEmpty() || github.isPresent();
+        }
+    }
+
+    /**
+     * What the course file says about a student, apart from the policy.
+     *
+     * @param grades by lab id
+     * @param accounts further ids of the student
+     * @param dropped why the student has left the course; empty if they have not
+     */
+    public record StudentSettings(Map<String, SetGrade> grades, List<String> accounts, Optional<String> dropped) {}
+
+    /** A final grade that the instructor has set, in hundredths of a point. */
+    public record SetGrade(int points, String reason) {}
+
+    /** The settings of a lab; empty if the course does not list it. */
+    public Optional<LabSettings> lab(String labId) {
+        return Optional.ofNullable(labs.get(labId));
+    }
+}

@@ -1,0 +1,80 @@
+package dev.assay.grader.course.model;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Something that an instructor has decided. Decisions never change stored submissions or scores. They are applied when
+ * the database is read, so all except {@link Erased} can be undone. Accounts are keys, and points are hundredths.
+ */
+public sealed interface Decision {
+    /**
+     * A student's submission.
+     *
+     * @param storedAt its time as the source gave it; empty to mean these sources at any time
+     */
+    record SubmissionRef(String labId, String account, String digest, Optional<Instant> storedAt) {
+        /** Whether it refers to sources with this digest and time. */
+        public boolean matches(String otherDigest, Optional<Instant> otherTime) {
+            return digest.equals(otherDigest) && (storedAt.isEmpty() || storedAt.equals(otherTime));
+        }
+    }
+
+    /** A decision about one submission. */
+    sealed interface AboutSubmission extends Decision {
+        /** The submission that it is about. */
+        SubmissionRef submission();
+    }
+
+    /** A submission no longer counts for a student. */
+    record Withdraw(SubmissionRef submission) implements AboutSubmission {}
+
+    /** A submission has another time. */
+    record Retime(SubmissionRef submission, Instant time) implements AboutSubmission {}
+
+    /**
+     * A submission has another score.
+     *
+     * @param testId empty for the total
+     * @param points empty if the computed points count again
+     * @param computed the points that were corrected; empty if they were not recorded
+     */
+    record Correct(
+            SubmissionRef submission, Optional<String> testId, Optional<Integer> points, Optional<Integer> computed)
+            implements AboutSubmission {}
+
+    /** Nothing that a run has read counts any longer. */
+    record WithdrawRun(long run) implements Decision {}
+
+    /** Two accounts belong to one student. If no source has the first, it is an alias for as long as the link counts. */
+    record Link(String from, String to) implements Decision {}
+
+    /** Two accounts belong to different students. */
+    record Separate(String one, String other) implements Decision {}
+
+    /** A student has left the course. */
+    record Drop(String account) implements Decision {}
+
+    /**
+     * Manual points from {@code class points}.
+     *
+     * @param recipient an account, or the name of a group
+     */
+    record Award(String labId, String recipient, boolean isGroup, String item, int points, Place place)
+            implements Decision {}
+
+    /**
+     * A problem no longer blocks.
+     *
+     * @param problem its id and name, for the history
+     * @param evidence a digest for each accepted case
+     */
+    record Accept(String problem, List<String> evidence) implements Decision {}
+
+    /** An earlier entry no longer applies. */
+    record Undo(long entry) implements Decision {}
+
+    /** A student's data was deleted. The entry does not say whose. */
+    record Erased() implements Decision {}
+}

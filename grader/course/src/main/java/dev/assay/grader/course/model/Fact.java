@@ -1,0 +1,46 @@
+package dev.assay.grader.course.model;
+
+import java.util.List;
+
+/**
+ * Something that a download, roster or class list says about an account. Facts belong to the run that read them. The
+ * latest run that has not been withdrawn decides, except for aliases, which accumulate.
+ *
+ * @param account the account's key
+ * @param value empty if the source says that there is none
+ */
+public record Fact(String account, Kind kind, String value) {
+
+    /** What a fact is about. The names are stored. */
+    public enum Kind {
+        /** The student's name. Every account in a run has this fact. */
+        NAME,
+        EMAIL,
+        /** Another identifier of the same student. */
+        ALIAS,
+        /** The account is a row of a class list. */
+        LISTED,
+        /** The student's group in this lab. The platform has already given its submission to each member. */
+        GROUP,
+        /** The key of a group's account whose submissions count for this student. */
+        GROUP_ACCOUNT,
+        /** The name of a group in which every member's submissions count for all members. */
+        TEAM,
+        /** The number of the row that states the team. */
+        TEAM_PLACE,
+        /** The platform's deadline for this student, as an ISO instant. */
+        DEADLINE,
+        /** A {@link PlatformStatus}. */
+        STATUS,
+        /** "true" if this student's times have no known time zone and are stored as if they were UTC. */
+        LOCAL_CLOCK
+    }
+
+    /** The facts that introduce a student whose id is the key of an account. */
+    public static List<Fact> of(Student student) {
+        Fact name = new Fact(student.id(), Kind.NAME, student.name().equals(student.id()) ? "" : student.name());
+        return student.email().isEmpty()
+                ? List.of(name)
+                : List.of(name, new Fact(student.id(), Kind.EMAIL, student.email()));
+    }
+}

@@ -1,0 +1,77 @@
+package dev.assay.grader.course.model;
+
+import java.time.Duration;
+import java.time.ZonedDateTime;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * A course's rules about attempts and lateness (schema {@code assay/policy/v1}).
+ *
+ * @param attempts which of several attempts counts
+ * @param grace so much later is not late
+ * @param freeDays late days that a student may spend over the whole course, without a loss
+ * @param mostFreeDays how many of them on one lab
+ * @param lossPerDay what each other late day costs, in percent of what was reached, 0 to 100
+ * @param mostDays attempts that are later than this do not count; free days are days, too
+ * @param due when labs are due, by id; a lab that is not here is never late. Days are those of the time's zone: where
+ *     clocks change, one has 23 or 25 hours
+ * @param students exceptions, by the student's id
+ */
+public record Policy(
+        Attempts attempts,
+        Duration grace,
+        int freeDays,
+        int mostFreeDays,
+        int lossPerDay,
+        int mostDays,
+        Map<String, ZonedDateTime> due,
+        Map<String, Exceptions> students) {
+
+    /** The {@code schema} of every policy that this grader reads. */
+    public static final String SCHEMA = "assay/policy/v1";
+
+    /** The best attempt counts, and nothing is ever late. */
+    public static final Policy LENIENT =
+            new Policy(Attempts.BEST, Duration.ZERO, 0, 0, 0, Integer.MAX_VALUE, Map.of(), Map.of());
+
+    /** Copies the maps. */
+    public Policy {
+        due = Collections.unmodifiableMap(new TreeMap<>(due));
+        students = Collections.unmodifiableMap(new TreeMap<>(students));
+    }
+
+    /** Which of several attempts counts. */
+    public enum Attempts {
+        /** The one with the highest mark, lateness considered; of equal ones that with fewer late days. */
+        BEST,
+        /** The last one that is not too late. */
+        LAST
+    }
+
+    /**
+     * What is otherwise for one student.
+     *
+     * @param extraDays how many days later a lab is due, by its id
+     * @param excused labs that do not count
+     * @param extraCredit hundredths of a point to be added, by lab; more than 100 points in all are possible
+     */
+    public record Exceptions(Map<String, Integer> extraDays, Set<String> excused, Map<String, Integer> extraCredit) {
+        /** Nothing is otherwise. */
+        public static final Exceptions NONE = new Exceptions(Map.of(), Set.of(), Map.of());
+
+        /** Copies the collections. */
+        public Exceptions {
+            extraDays = Map.copyOf(extraDays);
+            excused = Set.copyOf(excused);
+            extraCredit = Map.copyOf(extraCredit);
+        }
+    }
+
+    /** What is otherwise for a student. */
+    public Exceptions of(String studentId) {
+        return students.getOrDefault(studentId, Exceptions.NONE);
+    }
+}

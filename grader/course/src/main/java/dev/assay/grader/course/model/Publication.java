@@ -1,0 +1,20 @@
+package dev.assay.grader.course.model;
+
+import java.time.ZonedDateTime;
+import java.util.Optional;
+
+/**
+ * How a course publishes one lab on its site. Grading ignores these settings.
+ *
+ * @param release when the handout and the project appear; empty if they are there from the start
+ * @param howToSubmit the instructor's plain text for this lab, or else the one for the whole course
+ * @param hasOpenTests whether the project includes the graded tests
+ * @param hasStressTests whether the project includes the stress tests
+ * @param allowsOwn whether students may run the public tests on their own solution to an earlier lab
+ */
+public record Publication(
+        Optional<ZonedDateTime> release,
+        Optional<String> howToSubmit,
+        boolean hasOpenTests,
+        boolean hasStressTests,
+        boolean allowsOwn) {}

@@ -1,0 +1,27 @@
+package dev.assay.grader.course.model;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/**
+ * What is remembered of a final grade. The names of the components are stored.
+ *
+ * @param value the points, "excused", or "-" if there are none
+ * @param inputs by the topic of each step
+ */
+public record ReportedGrade(String value, Map<String, Input> inputs) {
+    /** Identifies a final grade. */
+    public record Key(String labId, String studentId) {}
+
+    /** A step's value and source. The names of the components are stored. */
+    public record Input(String value, String source) {}
+
+    /** The same grade with other texts. */
+    public ReportedGrade redacted(UnaryOperator<String> redact) {
+        Map<String, Input> redacted = new LinkedHashMap<>();
+        inputs.forEach((topic, input) -> redacted.put(
+                redact.apply(topic), new Input(redact.apply(input.value()), redact.apply(input.source()))));
+        return new ReportedGrade(value, redacted);
+    }
+}

@@ -1,0 +1,30 @@
+package dev.assay.grader.course.model;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * One stored reading of a source.
+ *
+ * @param revision the number of the revision that it is part of; 0 if none
+ * @param startedAt empty for what a build before 0.1.0 stored
+ * @param isFinished false only for an interrupted run of version 0.1.0
+ * @param submissions how many submissions it delivered
+ */
+public record Run(
+        long number, Source source, long revision, Optional<Instant> startedAt, boolean isFinished, int submissions) {
+    /** Its lab; empty for a class list. */
+    public String labId() {
+        return source.labId();
+    }
+
+    /** Whether it read submissions from a place that the course file names. */
+    public boolean hasCourseSubmissions() {
+        return is(Source.Role.ROSTER) || is(Source.Role.DOWNLOAD) || is(Source.Role.PUSHES);
+    }
+
+    /** Whether its source has a role. */
+    public boolean is(Source.Role role) {
+        return source.role() == role;
+    }
+}

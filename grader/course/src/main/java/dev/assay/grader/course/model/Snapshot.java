@@ -1,0 +1,40 @@
+package dev.assay.grader.course.model;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Everything that final grades are calculated from, as the store has it. No rule has been applied to it. Lists are oldest first, and include what was undone, withdrawn or replaced.
+ *
+ * @param revisions the latest of each field of the course file
+ * @param course empty if no course file was ever recorded
+ * @param rubrics by lab id
+ * @param students those that were stored before there were runs
+ * @param facts by the number of the run that stated them
+ * @param labs by id
+ */
+public record Snapshot(
+        List<Entry> history,
+        List<Revision> revisions,
+        Optional<CourseFile> course,
+        Map<String, Rubric> rubrics,
+        Map<Setting, String> settings,
+        List<Student> students,
+        List<Run> runs,
+        Map<Long, List<Fact>> facts,
+        Map<String, Lab> labs) {
+    /**
+     * What was submitted for one lab.
+     *
+     * @param grades the one that counts for each graded submission
+     * @param markedLatest how databases before schema 5 marked the last of a student's submissions without a time
+     */
+    public record Lab(
+            List<Delivery> deliveries,
+            Map<Submission.Key, StoredGrade> grades,
+            Set<Submission.Key> markedLatest,
+            List<Push.Repository> repositories,
+            List<Push> pushes) {}
+}

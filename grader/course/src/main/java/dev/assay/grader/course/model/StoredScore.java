@@ -1,0 +1,100 @@
+package dev.assay.grader.course.model;
+
+import dev.assay.grader.lab.Capability;
+import dev.assay.grader.report.ScoreJson;
+import dev.assay.grader.score.Scorecard;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What a score.json says, as far as a class is concerned with it. Points are hundredths, as there.
+ *
+ * @param labTitle the lab's name for people
+ * @param isGraded whether the tests have run; without that the score is 0 and says nothing about them
+ * @param score what was reached, from 0 to {@code max}
+ * @param tests all tests of the lab, public ones too
+ * @param problem the first thing that kept it from being graded; empty if nothing did
+ * @param isMetered whether its lab counts instructions
+ */
+public record StoredScore(
+        String labTitle, boolean isGraded, int score, int max, List<Test> tests, Optional<String> problem,
+        boolean isMetered) {
+    /** Copies the list. */
+    public StoredScore {
+        tests = List.copyOf(tests);
+    }
+
+    /** What came of a test; empty if there was no such test. */
+    public Optional<Test> test(String id) {
+        return tests.stream().filter(test -> test.id().equals(id)).findFirst();
+    }
+
+    /** Whether a test ran out of processor time, so that another machine could give another score. */
+    public boolean dependsOnMachine() {
+        return tests.stream().anyMatch(test -> test.status().equals("spent")
+                && test.rule().equals(Optional.of(Scorecard.CPU_TIME)));
+    }
+
+    /**
+     * What came of a test.
+     *
+     * @param status the word of score.json: {@code passed}, {@code failed}, {@code skipped}, {@code spent}, {@code
+     *     ungraded}
+     * @param rule which rule was broken; empty if none was
+     * @param message the sentence about it
+     */
+    public record Test(
+            String id,
+            String title,
+            String status,
+            int score,
+            int max,
+            Optional<String> rule,
+            Optional<String> message) {
+        /** Whether it cost points, or would have, if it had any. */
+        public boolean hasFailed() {
+            return status.equals("failed") || status.equals("spent");
+        }
+    }
+
+    /**
+     * Reads a score.json.
+     *
+     * @throws IllegalArgumentException if it is none
+     */
+    public static StoredScore read(byte[] scoreJson) {
+        Scorecard card = ScoreJson.read(scoreJson);
+        List<Test> tests = card.tests().stream()
+                .map(test -> new Test(
+                        test.id(), test.title(), test.status().word(), test.score(), test.max(), test.rule(), test.message()))
+                .toList();
+        return new StoredScore(
+                card.lab().title(),
+                card.status() == Scorecard.Status.GRADED,
+                card.score(),
+                card.max(),
+                tests,
+                problem(card),
+                card.lab().has(Capability.METERING));
+    }
+
+    /** Hundredths of a point as people read them: 94, 93.5. */
+    public static String points(int hundredths) {
+        return BigDecimal.valueOf(hundredths, 2).stripTrailingZeros().toPlainString();
+    }
+
+    private static Optional<String> problem(Scorecard card) {
+        return Stream.concat(
+                        card.refusals().stream().map(one -> place(one.file(), one.line()) + one.message()),
+                        card.diagnostics().stream()
+                                .filter(one -> one.severity().equals("error"))
+                                .map(one -> place(one.file(), one.line()) + one.message()))
+                .findFirst();
+    }
+
+    private static String place(String file, int line) {
+        return file.isEmpty() ? "" : file + ":" + line + ": ";
+    }
+}

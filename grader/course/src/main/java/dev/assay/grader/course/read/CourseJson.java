@@ -1,0 +1,279 @@
+package dev.assay.grader.course.read;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.GitHubSettings;
+import dev.assay.grader.course.model.Publication;
+import dev.assay.grader.course.model.StoredScore;
+import dev.assay.grader.course.read.table.DelimitedTable;
+import dev.assay.grader.io.JsonValue;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.TextFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+/** Reads and checks a course file. Its JSON Schema, beside this class, lists the same fields. */
+public final class CourseJson {
+    private static final int MAX_DAILY_LIMIT = 1000;
+    private static final Pattern ORGANIZATION = Pattern.compile("[A-Za-z0-9][\\w-]*");
+    private static final Pattern REPOSITORY = Pattern.compile("[\\w.*-]+");
+    private static final Pattern NOT_BLANK = Pattern.compile("(?s).*\\S.*");
+    private static final int MAX_HUNDREDTHS = 100_000;
+
+    private CourseJson() {}
+
+    /**
+     * Reads a course file.
+     *
+     * @throws UnusableDataException if it is not there, is not JSON, or has an unknown field or an invalid value
+     */
+    public static CourseFile read(Path file) throws UnusableDataException {
+        try {
+            return parse(file, TextFile.read(file).text());
+        } catch (IOException e) {
+            throw new UnusableDataException(
+                    "%s cannot be read as text; `assay class init` creates a course file".formatted(file));
+        }
+    }
+
+    /**
+     * Parses the text of a course file that is, or will be, at a path.
+     *
+     * @throws UnusableDataException as {@link #read} does
+     */
+    public static CourseFile parse(Path file, String text) throws UnusableDataException {
+        return PolicyJson.read(file, text, all -> course(file, all));
+    }
+
+    /** The JSON Schema, with which editors check and complete a course file. */
+    public static byte[] schema() throws IOException {
+        try (InputStream in = CourseJson.class.getResourceAsStream(CourseFile.SCHEMA_FILE)) {
+            return in.readAllBytes();
+        }
+    }
+
+    /** The text of a valid course file as the database stores it: without {@code store}, which may hold a password. */
+    public static String forStorage(String text) {
+        JsonObject json = JsonParser.parseString(text).getAsJsonObject();
+        json.remove("store");
+        return json.toString();
+    }
+
+    /** Parses what {@link #forStorage} returned. */
+    public static CourseFile stored(String text) {
+        try {
+            return parse(Path.of(CourseFile.NAME), text);
+        } catch (UnusableDataException e) {
+            throw new IllegalStateException("the course file in the grade database is damaged", e);
+        }
+    }
+
+    /** A stored text without some students, and with the other students' reasons redacted. */
+    public static String without(String text, Predicate<String> isErased, UnaryOperator<String> redact) {
+        JsonObject json = JsonParser.parseString(text).getAsJsonObject();
+        stored(text).students().forEach((name, settings) -> {
+            JsonObject student = json.getAsJsonObject("students").getAsJsonObject(name);
+            settings.dropped().ifPresent(reason -> student.addProperty("dropped", redact.apply(reason)));
+            settings.grades()
+                    .forEach((lab, grade) -> student.getAsJsonObject("grade")
+                            .getAsJsonObject(lab)
+                            .addProperty("reason", redact.apply(grade.reason())));
+            if (isErased.test(name)) {
+                json.getAsJsonObject("students").remove(name);
+            }
+        });
+        return json.toString();
+    }
+
+    private static CourseFile course(Path file, JsonValue all) {
+        all.get("schema").oneOf(CourseFile.SCHEMA);
+        all.only(
+                "$schema",
+                "schema",
+                "title",
+                "store",
+                "timeZone",
+                "courseKey",
+                "feedback",
+                "classList",
+                "howToSubmit",
+                "attempts",
+                "late",
+                "labs",
+                "students");
+        Optional<ZoneId> zone = all.get("timeZone").optional().map(CourseJson::zone);
+        Map<String, CourseFile.LabSettings> labs = PolicyJson.map(all.get("labs"), lab -> settings(file, lab));
+        Map<String, ZonedDateTime> due = new TreeMap<>();
+        for (String id : labs.keySet()) {
+            Optional<JsonValue> time = all.get("labs").get(id).get("due").optional();
+            time.ifPresent(json -> due.put(id, PolicyJson.deadline(json, zone)));
+        }
+        Optional<String> howToSubmit = text(all, "howToSubmit");
+        return new CourseFile(
+                file,
+                text(all, "title"),
+                text(all, "store")
+                        .map(store -> store.matches("(jdbc|postgres|postgresql):.*")
+                                ? store
+                                : file.resolveSibling(store).toString()),
+                zone,
+                text(all, "courseKey").map(file::resolveSibling),
+                all.get("feedback")
+                        .optional()
+                        .map(level -> level.oneOf("standard", "full").equals("full"))
+                        .orElse(false),
+                paths(file, all, "classList"),
+                PolicyJson.rules(all, due, "grade", "accounts", "dropped"),
+                labs,
+                PolicyJson.map(all.get("students"), CourseJson::student),
+                PolicyJson.map(all.get("labs"), lab -> publication(lab, zone, howToSubmit)));
+    }
+
+    private static CourseFile.LabSettings settings(Path file, JsonValue lab) {
+        lab.only(
+                "due",
+                "release",
+                "howToSubmit",
+                "openTests",
+                "stressTests",
+                "allowOwn",
+                "overrides",
+                "groups",
+                "testPoints",
+                "maxPoints",
+                "column",
+                "repositoryPrefix",
+                "submissions",
+                "github",
+                "worksheet",
+                "rubric",
+                "items");
+        Optional<Integer> maxPoints = lab.get("maxPoints").optional().map(json -> points(json, 1));
+        int testPoints = lab.get("testPoints")
+                .ifPresent()
+                .map(json -> points(json, 0))
+                .or(() -> maxPoints)
+                .orElse(LabManifest.MAX_POINTS);
+        if (maxPoints.isPresent() && testPoints > maxPoints.get()) {
+            lab.get("testPoints").expected("at most maxPoints");
+        }
+        List<Path> submissions = paths(file, lab, "submissions");
+        List<Path> rubric = paths(file, lab, "rubric");
+        Optional<Path> worksheet = text(lab, "worksheet").map(file::resolveSibling);
+        if (worksheet.isPresent()
+                && submissions.stream()
+                                .filter(path -> !DelimitedTable.isNamedLikeOne(path))
+                                .count()
+                        != 1) {
+            lab.get("worksheet").reject("needs exactly one Moodle download in submissions");
+        }
+        Optional<GitHubSettings> github = lab.get("github").optional().map(CourseJson::github);
+        return new CourseFile.LabSettings(
+                text(lab, "overrides").map(file::resolveSibling),
+                paths(file, lab, "groups"),
+                testPoints,
+                maxPoints.orElse(LabManifest.MAX_POINTS),
+                text(lab, "column"),
+                text(lab, "repositoryPrefix"),
+                submissions,
+                worksheet,
+                rubric,
+                texts(lab, "items"),
+                github,
+                maxPoints.isPresent() || !submissions.isEmpty() || !rubric.isEmpty() || github.isPresent());
+    }
+
+    private static CourseFile.StudentSettings student(JsonValue student) {
+        return new CourseFile.StudentSettings(
+                PolicyJson.map(
+                        student.get("grade"),
+                        grade -> new CourseFile.SetGrade(
+                                points(grade.only("points", "reason").get("points"), 0), reason(grade.get("reason")))),
+                texts(student, "accounts"),
+                student.get("dropped").optional().map(CourseJson::reason));
+    }
+
+    private static String reason(JsonValue json) {
+        return json.string(NOT_BLANK, "a reason");
+    }
+
+    private static int points(JsonValue json, int minHundredths) {
+        int hundredths = PolicyJson.hundredths(json);
+        if (hundredths < minHundredths || hundredths > MAX_HUNDREDTHS) {
+            json.expected("from %s to %s points"
+                    .formatted(StoredScore.points(minHundredths), StoredScore.points(MAX_HUNDREDTHS)));
+        }
+        return hundredths;
+    }
+
+    private static List<Path> paths(Path file, JsonValue object, String name) {
+        return texts(object, name).stream().map(file::resolveSibling).distinct().toList();
+    }
+
+    /** One text or a list of them. */
+    private static List<String> texts(JsonValue object, String name) {
+        Function<JsonValue, String> text = json -> json.string(NOT_BLANK, "a text that is not empty");
+        return object.get(name).isList()
+                ? object.get(name).list(text)
+                : object.get(name).optional().map(text).stream().toList();
+    }
+
+    private static Optional<String> text(JsonValue object, String name) {
+        return object.get(name).optional().map(JsonValue::string);
+    }
+
+    private static ZoneId zone(JsonValue name) {
+        try {
+            return ZoneId.of(name.string());
+        } catch (DateTimeException e) {
+            name.expected("the name of a time zone, such as Europe/Berlin");
+            return ZoneId.of("UTC");
+        }
+    }
+
+    private static GitHubSettings github(JsonValue json) {
+        json.only("organization", "dailyLimit", "ignore");
+        return new GitHubSettings(
+                json.get("organization").optional().map(name -> name.string(ORGANIZATION, "an organization's name")),
+                json.get("dailyLimit").optional().map(limit -> limit.intValue(1, MAX_DAILY_LIMIT)),
+                json.get("ignore")
+                        .optional()
+                        .map(all -> all.list(name -> name.string(REPOSITORY, "a repository's name without its owner")))
+                        .orElse(List.of()));
+    }
+
+    private static Publication publication(JsonValue lab, Optional<ZoneId> zone, Optional<String> courseHowToSubmit) {
+        return new Publication(
+                lab.get("release").optional().map(json -> release(json, zone)),
+                lab.get("howToSubmit").optional().map(JsonValue::string).or(() -> courseHowToSubmit),
+                lab.get("openTests").optional().map(JsonValue::bool).orElse(false),
+                lab.get("stressTests").optional().map(JsonValue::bool).orElse(true),
+                lab.get("allowOwn").optional().map(JsonValue::bool).orElse(false));
+    }
+
+    /** Unlike a deadline, a release may be a date alone, which means the start of that day in the course's zone. */
+    private static ZonedDateTime release(JsonValue json, Optional<ZoneId> zone) {
+        try {
+            return zone.map(LocalDate.parse(json.string())::atStartOfDay)
+                    .orElseGet(() -> PolicyJson.deadline(json, zone));
+        } catch (DateTimeParseException notADateAlone) {
+            return PolicyJson.deadline(json, zone);
+        }
+    }
+}

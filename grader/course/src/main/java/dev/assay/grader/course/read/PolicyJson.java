@@ -1,0 +1,123 @@
+package dev.assay.grader.course.read;
+
+import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.model.Policy;
+import dev.assay.grader.course.read.table.TimeText;
+import dev.assay.grader.io.InvalidJson;
+import dev.assay.grader.io.JsonSyntax;
+import dev.assay.grader.io.JsonValue;
+import dev.assay.grader.lab.TextFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Reads what a policy file and a course file have in common. A misspelled field is an error, not a lost rule. */
+public final class PolicyJson {
+    private static final int MAX_DAYS = 1_000;
+
+    private PolicyJson() {}
+
+    /**
+     * Reads a policy file.
+     *
+     * @param zone the course's time zone; empty if it has none
+     * @throws UnusableDataException if it does not exist, is not JSON, or has an invalid field
+     */
+    public static Policy policy(Path file, Optional<ZoneId> zone) throws UnusableDataException {
+        try {
+            return read(file, TextFile.read(file).text(), all -> {
+                all.get("schema").oneOf(Policy.SCHEMA);
+                all.only("schema", "attempts", "late", "due", "students");
+                return rules(all, map(all.get("due"), due -> deadline(due, zone)));
+            });
+        } catch (IOException e) {
+            throw new UnusableDataException("%s cannot be read as text; check that the file exists".formatted(file));
+        }
+    }
+
+    /** Parses a file that an instructor has typed; the exception has one line for each problem. */
+    static <T> T read(Path file, String text, Function<JsonValue, T> reader) throws UnusableDataException {
+        try {
+            return JsonValue.read(text, JsonSyntax.LENIENT, reader);
+        } catch (InvalidJson e) {
+            throw new UnusableDataException(String.join("\n", e.problemsIn(file.toString())));
+        }
+    }
+
+    /** Reads the fields {@code attempts}, {@code late} and {@code students}. */
+    static Policy rules(JsonValue all, Map<String, ZonedDateTime> due, String... otherStudentFields) {
+        Optional<JsonValue> late = all.get("late")
+                .ifPresent()
+                .map(json -> json.only("graceMinutes", "freeDays", "mostFreeDaysPerLab", "percentPerDay", "mostDays"));
+        int freeDays = number(late, "freeDays", MAX_DAYS).orElse(0);
+        return new Policy(
+                all.get("attempts")
+                        .ifPresent()
+                        .map(json -> json.oneOf(
+                                Policy.Attempts.values(), one -> one.name().toLowerCase(Locale.ROOT)))
+                        .orElse(Policy.Attempts.BEST),
+                Duration.ofMinutes(number(late, "graceMinutes", 1_440).orElse(0)),
+                freeDays,
+                number(late, "mostFreeDaysPerLab", MAX_DAYS).orElse(freeDays),
+                number(late, "percentPerDay", 100).orElse(0),
+                number(late, "mostDays", Integer.MAX_VALUE).orElse(Integer.MAX_VALUE),
+                due,
+                map(all.get("students"), student -> exceptions(student, otherStudentFields)));
+    }
+
+    private static Optional<Integer> number(Optional<JsonValue> object, String name, int max) {
+        return object.flatMap(json -> json.get(name).ifPresent()).map(json -> json.intValue(0, max));
+    }
+
+    private static Policy.Exceptions exceptions(JsonValue student, String... otherFields) {
+student.only(Stream.concat(Stream.of("extraDays", "excused", "extraCredit"), Stream.of(otherFields)).toArray(String[]::new));
+        return new Policy.Exceptions(
+                map(student.get("extraDays"), days -> days.intValue(0, MAX_DAYS)),
+                Set.copyOf(student.get("excused")
+                        .ifPresent()
+                        .map(labs -> labs.list(JsonValue::string))
+                        .orElse(List.of())),
+                map(student.get("extraCredit"), PolicyJson::hundredths));
+    }
+
+    static int hundredths(JsonValue points) {
+        try {
+            return points.decimal().movePointRight(2).intValueExact();
+        } catch (ArithmeticException e) {
+            points.expected("a number of points with at most two decimal places");
+            return 0;
+        }
+    }
+
+    /** Converts the fields of an object in file order; a missing object has none. */
+    static <T> Map<String, T> map(JsonValue object, Function<JsonValue, T> reader) {
+        Map<String, T> values = new LinkedHashMap<>();
+        object.ifPresent().ifPresent(json -> json.fields().forEach((key, one) -> values.put(key, reader.apply(one))));
+        return values;
+    }
+
+    /** Reads a deadline. In the course's time zone, late days follow the calendar when the clocks change. */
+    static ZonedDateTime deadline(JsonValue json, Optional<ZoneId> zone) {
+        try {
+            ZonedDateTime time = TimeText.read(json.string(), zone);
+            return zone.filter(_ -> time.getZone() instanceof ZoneOffset)
+                    .map(time::withZoneSameInstant)
+                    .orElse(time);
+        } catch (TimeText.Unclear e) {
+            json.expected("a date and time, but " + e.getMessage());
+            return Instant.EPOCH.atZone(ZoneOffset.UTC);
+        }
+    }
+}

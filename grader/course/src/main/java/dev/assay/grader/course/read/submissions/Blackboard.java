@@ -1,0 +1,93 @@
+package dev.assay.grader.course.read.submissions;
+
+import dev.assay.grader.course.model.Student;
+import dev.assay.grader.course.read.table.TimeText;
+import dev.assay.grader.lab.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Blackboard writes {@code Raft Election_aberg_attempt_2026-10-09-20-15-33_raft.zip}: assignment, user, time of the
+ * attempt by the clock of the university, and what the student has called the file. Beside each attempt lies a .txt of
+ * its own, with the name and, by its time zone, the time.
+ */
+final class Blackboard implements Platform {
+    private static final Pattern FILE =
+            Pattern.compile("(.+?)_attempt_(\\d{4}(?:-\\d{2}){5})(?:_(.+)|\\.txt)", Pattern.CASE_INSENSITIVE);
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd-HH-mm-ss", Locale.ROOT);
+    private static final Pattern NAME = Pattern.compile("(?m)^\\s*Name:\\s*(.*?)\\s*\\(([^()]+)\\)\\s*$");
+    private static final Pattern DATE = Pattern.compile("(?m)^\\s*Date Submitted:\\s*(.+?)\\s*$");
+    private static final long MOST_BYTES = 1 << 20;
+
+    private final Optional<ZoneId> zone;
+
+    /** @param zone of the university's clock; empty if nobody has said */
+    Blackboard(Optional<ZoneId> zone) {
+        this.zone = zone;
+    }
+
+    @Override
+    public void read(DownloadFolder folder) throws IOException {
+        Map<String, Student> students = new HashMap<>();
+        Map<String, Instant> times = new HashMap<>();
+        for (Path entry : folder.rest()) {
+            Matcher file = FILE.matcher(entry.getFileName().toString());
+            if (file.matches() && file.group(3) == null && Files.isRegularFile(entry) && Files.size(entry) < MOST_BYTES) {
+                String summary = TextFile.read(entry).text();
+                Matcher name = NAME.matcher(summary);
+                if (name.find() && file.group(1).endsWith("_" + name.group(2))) {
+                    students.put(file.group(1), new Student(name.group(2), name.group(1), ""));
+                }
+                Matcher date = DATE.matcher(summary);
+                if (date.find()) {
+                    zoned(date.group(1)).ifPresent(time -> times.put(file.group(1) + file.group(2), time));
+                }
+            }
+        }
+        for (Path entry : folder.rest()) {
+            Matcher file = FILE.matcher(entry.getFileName().toString());
+            if (file.matches()) {
+                String user = file.group(1).substring(file.group(1).lastIndexOf('_') + 1);
+                Student student = students.getOrDefault(file.group(1), Student.of(user));
+                Optional<Instant> time = Optional.ofNullable(times.get(file.group(1) + file.group(2)))
+                        .or(() -> local(file.group(2), folder.remarks()));
+                String name = file.group(3) == null ? DownloadFile.BY_PLATFORM : file.group(3);
+                folder.take(entry, new DownloadFile(student, entry, name, time, 0));
+            }
+        }
+    }
+
+    private Optional<Instant> zoned(String text) {
+        try {
+            return Optional.of(TimeText.read(text, zone).toInstant());
+        } catch (TimeText.Unclear e) {
+            return Optional.empty(); // The name of the file says it too, without a zone.
+        }
+    }
+
+    private Optional<Instant> local(String text, Remarks remarks) {
+        try {
+            LocalDateTime time = LocalDateTime.parse(text, TIME);
+            if (zone.isEmpty()) {
+                remarks.say("Blackboard's timestamps have no time zone, so they were read as UTC. If late penalties"
+                        + " apply, run this again with --time-zone, for example --time-zone Europe/Berlin");
+            }
+            return Optional.of(time.atZone(zone.orElse(ZoneOffset.UTC)).toInstant());
+        } catch (DateTimeParseException e) {
+            return Optional.empty();
+        }
+    }
+}

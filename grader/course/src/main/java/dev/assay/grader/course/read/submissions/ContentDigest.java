@@ -1,0 +1,157 @@
+package dev.assay.grader.course.read.submissions;
+
+import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.read.MoodleWorksheet;
+import dev.assay.grader.course.read.table.DelimitedTable;
+import dev.assay.grader.io.Sha256;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
+
+/**
+ * Tells whether submissions have changed, much faster than reading them. It depends on contents and relative names, not
+ * on modification times or on where the files are.
+ */
+public final class ContentDigest {
+    /** Other files count by name and size, because no grade depends on what is in them. */
+    private static final Pattern READ = Pattern.compile("(?i).*\\.(?:java|txt|csv|tsv|yml)");
+
+    private static final int MAX_DEPTH = 64;
+
+    private final MessageDigest digest = Sha256.newDigest();
+    private final byte[] buffer = new byte[1 << 16];
+
+    private ContentDigest() {}
+
+    /**
+     * The digest of a download, or of a roster with all its uploads.
+     *
+     * @throws UnusableDataException if it is named like a roster but is none
+     */
+    public static String of(Path place) throws IOException, UnusableDataException {
+        List<Path> paths = new ArrayList<>(List.of(place));
+        Matcher part = ClassArchive.PART.matcher(String.valueOf(place.getFileName()));
+        if (DelimitedTable.isNamedLikeOne(place)) {
+            paths.addAll(Roster.uploads(place));
+        } else if (part.matches()) {
+            DownloadFolder.entries(place.toAbsolutePath().getParent()).stream()
+                    .filter(other -> other.getFileName().toString().startsWith(part.group(1)))
+                    .forEach(paths::add);
+        }
+        ContentDigest content = new ContentDigest();
+        paths.forEach(path -> content.add(path, 0, false));
+        return HexFormat.of().formatHex(content.digest.digest());
+    }
+
+    private void add(Path path, int depth, boolean isGitData) {
+        try {
+            // The instructor may link to a student's folder, but links inside a submission are never followed.
+            BasicFileAttributes file = depth <= 1
+                    ? Files.readAttributes(path, BasicFileAttributes.class)
+                    : Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+            String name = String.valueOf(path.getFileName());
+            if (file.isDirectory() && depth < MAX_DEPTH) {
+                addFolder(path, depth, isGitData);
+            } else if (file.isRegularFile()
+                    && (isGitData
+                            || depth == 0
+                            || FileNames.isArchive(name)
+                            || READ.matcher(name).matches())) {
+                addFile(path);
+            } else {
+                add(Long.toString(file.size()));
+            }
+        } catch (IOException e) {
+            // Grading reports what is wrong with this one submission.
+            add(e.getClass().getName());
+        }
+    }
+
+    private void addFolder(Path folder, int depth, boolean isGitData) throws IOException {
+        List<Path> entries;
+        try (Stream<Path> listed = Files.list(folder)) {
+            entries = listed.sorted().toList();
+        }
+        boolean isRepository =
+                Stream.of("HEAD", "objects", "refs").map(folder::resolve).allMatch(entries::contains);
+        for (Path entry : entries) {
+            String name = entry.getFileName().toString();
+            if (isRepository
+                    ? List.of("HEAD", "refs", "packed-refs", "reftable", "shallow")
+                            .contains(name)
+                    : !name.startsWith(".") || name.equals(".git")) {
+                add(depth + " " + name);
+                add(entry, depth + 1, isGitData || isRepository);
+            }
+        }
+    }
+
+    private void addFile(Path file) throws IOException {
+        if (file.toString().endsWith(".zip")) {
+            try (ZipFile zip = new ZipFile(file.toFile(), StandardCharsets.ISO_8859_1)) {
+                zip.stream().forEach(entry -> add(entry.getName() + " " + entry.getSize() + " " + entry.getCrc()));
+                return;
+            } catch (ZipException | IllegalArgumentException damaged) {
+                add("not a zip");
+            }
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+                digest.update(buffer, 0, count);
+            }
+        }
+    }
+
+    private void add(String text) {
+        digest.update(("\0" + text + "\0").getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Whether a path is gone, or only empty folders and hidden files are left of it. */
+    public static boolean isEmpty(Path path) throws IOException {
+        if (!Files.isDirectory(path) || !Files.isReadable(path)) {
+            return !Files.exists(path);
+        }
+        try (Stream<Path> entries = Files.list(path)) {
+            for (Path entry : entries.filter(
+                            one -> !one.getFileName().toString().startsWith("."))
+                    .toList()) {
+                if (Files.isSymbolicLink(entry) || !isEmpty(entry)) {
+                    return false;
+                }
+            }
+            return true;
+        }
+    }
+
+    /** The digest of a worksheet. It ignores grades and comments, which an export fills in. */
+    public static String of(MoodleWorksheet worksheet) {
+        return Sha256.hex(worksheet.participants().stream()
+                .map(row -> List.of(
+                                row.number(),
+                                row.name(),
+                                row.email(),
+                                row.state().name(),
+                                row.group(),
+                                row.submittedAt(),
+                                row.due(),
+                                row.extension())
+                        .toString())
+                .sorted()
+                .collect(Collectors.joining())
+                .getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,205 @@
+package dev.assay.grader.course.similarity;
+
+import dev.assay.grader.UserFacingException;
+import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.model.Similarity;
+import dev.assay.grader.course.model.Similarity.Pair;
+import dev.assay.grader.course.read.table.CsvRow;
+import dev.assay.grader.course.read.table.DelimitedTable;
+import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.io.Folders;
+import dev.assay.grader.io.InvalidJson;
+import dev.assay.grader.io.JsonSyntax;
+import dev.assay.grader.io.JsonValue;
+import dev.assay.grader.publish.Bundle;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/**
+ * Compares submissions with <a href="https://github.com/jplag/JPlag">JPlag</a>, a program of its own that instructors
+ * get themselves: its licence is the GPL, so it is neither linked nor shipped. It runs as a process, and is given
+ * numbers in place of names.
+ */
+public final class JPlag {
+    private static final int MOST_PAIRS = 100;
+    private static final int MOST_CHARS = 1_000;
+    /** Without it JPlag asks api.github.com for its latest version, with no timeout. It exists from 6.3.0 on. */
+    private static final String SKIP_VERSION_CHECK = "--skip-version-check";
+
+    private static final String RESULTS = "results";
+    /** What the skeleton is compared as has fewer tokens than a match. */
+    private static final Pattern SMALL_BASE = Pattern.compile("(?i)base ?code.*below the minimum");
+    private static final Pattern TOO_FEW = Pattern.compile("(?i)not enough valid submissions");
+
+    private final Path jar;
+
+    /** @param jar JPlag with all that it needs, as its project releases it; version 6 or newer */
+    public JPlag(Path jar) {
+        this.jar = jar;
+    }
+
+    /**
+     * Compares each with each.
+     *
+     * @param submissions by the ids of their students
+     * @param skeleton a folder with what everybody was given, which does not count
+     * @param report where JPlag's own report goes, for its viewer; its extension is added
+     * @throws UserFacingException if JPlag fails
+     */
+    public Similarity compare(SortedMap<String, SubmittedSources> submissions, Path skeleton, Path report)
+            throws IOException {
+        List<String> students = List.copyOf(submissions.keySet());
+        Path work = Files.createTempDirectory("assay-similar-");
+        try {
+            Bundle sources = new Bundle();
+            for (int i = 0; i < students.size(); i++) {
+                String folder = name(i) + "/";
+                submissions.get(students.get(i)).files()
+                        .forEach(file -> sources.add(folder + file.path(), file.text()));
+            }
+            sources.writeFolder(work.resolve("submissions"));
+            String trouble = run(work, List.of("-bc", skeleton.toAbsolutePath().toString()));
+            if (SMALL_BASE.matcher(trouble).find()) {
+                trouble = run(work, List.of());
+            }
+            if (TOO_FEW.matcher(trouble).find()) {
+                return new Similarity(List.of(), List.of(), students);
+            }
+            if (!trouble.isEmpty()) {
+                throw new UserFacingException("JPlag (%s) failed: %s".formatted(jar, trouble), null);
+            }
+            return read(work, students, report);
+        } finally {
+            Folders.delete(work);
+        }
+    }
+
+    /** Whether a class of JPlag's command line declares the option; older versions would reject it. */
+    static boolean canSkipVersionCheck(Path jar) {
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            for (ZipEntry entry : zip.stream().filter(one -> one.getName().startsWith("de/jplag/cli/")).toList()) {
+                byte[] bytes = zip.getInputStream(entry).readAllBytes();
+                if (new String(bytes, StandardCharsets.ISO_8859_1).contains(SKIP_VERSION_CHECK)) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (IOException e) {
+            throw new UserFacingException(
+                    "JPlag (%s) cannot be read as a jar: %s; download it again".formatted(jar, e.getMessage()), e);
+        }
+    }
+
+    private static String name(int index) {
+        return "%04d".formatted(index + 1);
+    }
+
+    /** What it says if it fails; nothing if it does not. */
+    private String run(Path work, List<String> base) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-jar", jar.toAbsolutePath().toString(), "-l", "java", "-M", "RUN", "--csv-export", "--overwrite",
+                "-n", Integer.toString(MOST_PAIRS), "-r", work.resolve(RESULTS).toString()));
+        if (canSkipVersionCheck(jar)) {
+            command.add(SKIP_VERSION_CHECK);
+        }
+        command.addAll(base);
+        command.add(work.resolve("submissions").toString());
+        Path log = work.resolve("log");
+        Process process = new ProcessBuilder(command)
+                .directory(work.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        try {
+            process.getOutputStream().close();
+            if (process.waitFor() == 0) {
+                return "";
+            }
+            String said = new String(Files.readAllBytes(log), StandardCharsets.UTF_8).strip();
+            return "exit code %d. %s".formatted(
+                    process.exitValue(), said.substring(Math.max(0, said.length() - MOST_CHARS)));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("the comparison was interrupted", e);
+        } finally {
+            process.destroy();
+        }
+    }
+
+    private Similarity read(Path work, List<String> students, Path report) throws IOException {
+        List<Pair> pairs = new ArrayList<>();
+        Set<String> notCompared = new TreeSet<>(students);
+        try {
+            List<CsvRow> rows = DelimitedTable.read(work.resolve(RESULTS).resolve("results.csv")).rows();
+            for (CsvRow row : rows.subList(1, rows.size())) {
+                List<String> two =
+                        Stream.of(row.text(0), row.text(1)).map(name -> student(students, name)).sorted().toList();
+                notCompared.removeAll(two);
+                pairs.add(new Pair(
+                        two.getFirst(), two.getLast(), (int) Math.round(100 * Double.parseDouble(row.text(2)))));
+            }
+            for (String extension : List.of(".jplag", ".zip")) {
+                Path result = work.resolve(RESULTS + extension);
+                if (Files.exists(result)) {
+                    Files.copy(
+                            result, report.resolveSibling(report.getFileName() + extension),
+                            StandardCopyOption.REPLACE_EXISTING);
+                    return new Similarity(
+                            pairs.stream()
+                                    .filter(pair -> pair.percent() > 0)
+                                    .sorted(Comparator.comparingInt((Pair pair) -> -pair.percent())
+                                            .thenComparing(Pair::one).thenComparing(Pair::other))
+                                    .limit(MOST_PAIRS)
+                                    .toList(),
+                            groups(result, students),
+                            List.copyOf(notCompared));
+                }
+            }
+            throw new UnusableDataException("it wrote no report");
+        } catch (UnusableDataException | InvalidJson | IndexOutOfBoundsException | NumberFormatException e) {
+            throw new UserFacingException(
+                    "the output of JPlag (%s) is not in the format of version 6: %s".formatted(jar, e.getMessage()), e);
+        }
+    }
+
+    private static String student(List<String> students, String name) {
+        return students.get(Integer.parseInt(name) - 1);
+    }
+
+    /** JPlag's clusters: in an overview until version 6.1, in a file of their own since. */
+    private static List<List<String>> groups(Path result, List<String> students)
+            throws IOException, UnusableDataException, InvalidJson {
+        try (ZipFile zip = new ZipFile(result.toFile())) {
+            ZipEntry own = zip.getEntry("cluster.json");
+            ZipEntry overview = zip.getEntry("overview.json");
+            if (own == null && overview == null) {
+                throw new UnusableDataException("its report has no clusters");
+            }
+            byte[] bytes = zip.getInputStream(own == null ? overview : own).readAllBytes();
+            List<List<String>> clusters = JsonValue.read(
+                    new String(bytes, StandardCharsets.UTF_8),
+                    JsonSyntax.LENIENT,
+                    json -> (own == null ? json.get("clusters") : json)
+                            .list(cluster -> cluster.get("members").list(JsonValue::string)));
+            return clusters.stream()
+                    .map(members -> members.stream().map(name -> student(students, name)).sorted().toList())
+                    .sorted(Comparator.<List<String>>comparingInt(group -> -group.size())
+                            .thenComparing(List::getFirst))
+                    .toList();
+        }
+    }
+}

@@ -1,0 +1,261 @@
+package dev.assay.grader.course.store;
+
+import com.google.gson.Gson;
+import dev.assay.grader.course.model.GradeKey;
+import dev.assay.grader.course.model.Similarity;
+import dev.assay.grader.course.model.Snapshot;
+import dev.assay.grader.course.model.StoredGrade;
+import dev.assay.grader.course.model.StoredScore;
+import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.io.Sha256;
+import dev.assay.grader.score.GradeInputs;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+
+/**
+ * Where the grades of a class are kept: a file (SQLite), or a PostgreSQL server by its URL; the same statements serve
+ * both. Every grade is written by itself as soon as it is there, so whoever is interrupted goes on where they were.
+ * Safe for use by several threads, and by several processes.
+ */
+public final class ClassStore implements AutoCloseable {
+    private final StoreDatabase database;
+    private final Readings readings;
+    private final History history;
+    private final SnapshotLoader snapshots;
+
+    private ClassStore(StoreDatabase database) {
+        this.database = database;
+        this.history = new History(database);
+        this.readings = new Readings(database);
+        this.snapshots = new SnapshotLoader(database, history, readings);
+    }
+
+    /**
+     * Opens a store; makes it where there is none, and brings one of an older Assay up to date.
+     *
+     * @param place a file, or {@code postgresql://HOST/DATABASE?user=...&password=...}
+     * @throws StoreException if it cannot be opened, or a newer Assay has made it
+     */
+    public static ClassStore open(String place) {
+        return new ClassStore(StoreDatabase.open(place));
+    }
+
+    /**
+     * A grade that was made before.
+     *
+     * @return its score.json, if there is one under this key; always the same one, if there are several
+     */
+    public Optional<byte[]> score(GradeKey key) {
+        List<byte[]> all = scores(key);
+        return all.size() < 2
+                ? all.stream().findFirst()
+                : all.stream().min(Comparator.comparing(json -> StoredScore.read(json).dependsOnMachine()));
+    }
+
+    /** A grade that need not be made again, because every machine would give the same one. */
+    public Optional<byte[]> reusableScore(GradeKey key) {
+        return score(key).filter(json -> !StoredScore.read(json).dependsOnMachine());
+    }
+
+    /** The key of an unreadable submission's score, which cannot be computed again. */
+    public Optional<GradeKey> keyOfUnreadable(String digest) {
+        return database.query("select lab_digest, grader, jdk from grade where submission = ?",
+                        row -> new GradeKey(digest, new GradeInputs(row.getString(1), row.getString(2), row.getString(3))),
+                        digest)
+                .stream()
+                .findFirst();
+    }
+
+    private List<byte[]> scores(GradeKey key) {
+        return database.query(
+                        """
+                        select score_json from grade
+                        where submission = ? and lab_digest = ? and grader = ? and jdk = ?
+                        order by score_digest""",
+                        row -> row.getBytes(1),
+                        key.submission(),
+                        key.identity().labDigest(),
+                        key.identity().graderVersion(),
+                        key.identity().jdk());
+    }
+
+    /**
+     * Keeps a grade.
+     *
+     * @param chains how its failures came about, by the ids of their tests
+     * @return whether it agrees with whatever was kept under this key before. If it does not, a grade was no pure
+     *     function, and somebody has to find out why; both are kept
+     */
+    public boolean keep(GradeKey key, byte[] scoreJson, StoredGrade.Cost cost, Map<String, String> chains) {
+        GradeInputs identity = key.identity();
+        // Before the grade: who finds one finds all of it.
+        chains.forEach((test, chain) -> database.update(
+                "insert into failure values (?, ?, ?, ?, ?, ?) on conflict do nothing",
+                key.submission(), identity.labDigest(), identity.graderVersion(), identity.jdk(), test, chain));
+        database.update(
+                "insert into grade values (?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing",
+                key.submission(), identity.labDigest(), identity.graderVersion(), identity.jdk(), Sha256.hex(scoreJson),
+                scoreJson, cost.millis(), cost.fuel());
+        List<byte[]> all = scores(key);
+        return all.size() == 1 || all.stream().filter(json -> !StoredScore.read(json).dependsOnMachine()).count() < 2;
+    }
+
+    /** Keeps sources, so that they can be graded again. */
+    public void keep(SubmittedSources submission) {
+        if (!hasSources(submission.digest())) {
+            database.update(
+                    "insert into submission values (?, ?) on conflict do nothing",
+                    submission.digest(),
+                    Zips.pack(
+                            submission.files(),
+                            SourceFile::path,
+                            file -> file.text().getBytes(StandardCharsets.UTF_8)));
+        }
+    }
+
+    /** Sources that were kept. */
+    public Optional<SubmittedSources> submission(String digest) {
+        return database
+                .query("select sources from submission where digest = ?", row -> row.getBytes(1), digest)
+                .stream()
+                .findFirst()
+                .map(zip -> SubmittedSources.of(
+                        Zips.unpack(zip).entrySet().stream()
+                                .map(file -> SourceFile.of(
+                                        file.getKey(), new String(file.getValue(), StandardCharsets.UTF_8)))
+                                .toList(),
+                        List.of()));
+    }
+
+    /** Records the score that counts for an attempt. */
+    public void note(String labId, Submission submission, GradeKey key, byte[] scoreJson) {
+        GradeInputs identity = key.identity();
+        String student = submission.account();
+        long time = StoreDatabase.millis(submission.submittedAt());
+        recount(labId, student, key, scoreJson);
+        database.update(
+                "insert into handin values (?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing",
+                labId, student, key.submission(), time,
+                identity.labDigest(), identity.graderVersion(), identity.jdk(), Sha256.hex(scoreJson));
+    }
+
+    /** Notes which grade counts from now on for a submission of a student, whenever it was handed in. */
+    public void recount(String labId, String studentId, GradeKey key, byte[] scoreJson) {
+        GradeInputs identity = key.identity();
+        database.update(
+                """
+                update handin set lab_digest = ?, grader = ?, jdk = ?, score_digest = ?
+                where lab = ? and student = ? and submission = ? and score_digest <> ?""",
+                identity.labDigest(), identity.graderVersion(), identity.jdk(), Sha256.hex(scoreJson),
+                labId, studentId, key.submission(), Sha256.hex(scoreJson));
+    }
+
+    /** The versions of a lab that have scored any attempt, including attempts that no longer count. */
+    public List<String> labDigests(String labId) {
+        return database.query("select distinct lab_digest from handin where lab = ?", row -> row.getString(1), labId);
+    }
+
+    /** All that final grades are calculated from, as of now. */
+    public Snapshot snapshot() {
+        return snapshots.load();
+    }
+
+    /** Counts the writes through this object, so that the holder of a snapshot can tell that it is out of date. */
+    public long writes() {
+        return database.writes();
+    }
+
+    /** The score.json of a stored grade. */
+    public byte[] scoreJson(StoredGrade grade) {
+        return database.query(
+                        "select score_json from grade where submission = ? and score_digest = ?",
+                        row -> row.getBytes(1), grade.key().submission(), grade.digest())
+                .stream()
+                .findFirst()
+                .orElseThrow(() -> SnapshotLoader.missingScore(grade.key()));
+    }
+
+    /** Whether the sources with this digest are stored. */
+    public boolean hasSources(String digest) {
+        return !database.query("select 1 from submission where digest = ?", row -> 1, digest).isEmpty();
+    }
+
+    /** Deletes a student's data and rewrites the database. This cannot be undone. */
+    public void erase(Erasure.Request request, String reason) {
+        new Erasure(database, readings, request).erase(history, reason);
+        database.compact();
+    }
+
+    /** The traces of failures. */
+    public Recordings recordings() {
+        return new Recordings(database);
+    }
+
+    /** The connections, for the library that keeps the grading queue in a table of this database. */
+    public DataSource source() {
+        return database.source();
+    }
+
+    /** Calls that library, and once more if the connection was lost. */
+    public <T> T retrying(Supplier<T> call) {
+        return database.use(call::get);
+    }
+
+    /** The names of the tasks in the grading queue. */
+    public List<String> queuedTasks() {
+        return database.query("select distinct task_name from scheduled_tasks", row -> row.getString(1));
+    }
+
+    /** The runs and revisions. */
+    public Readings readings() {
+        return readings;
+    }
+
+    /** The repositories and pushes on GitHub. */
+    public Pushes pushes() {
+        return new Pushes(database);
+    }
+
+    /** The final grades that the last update printed. */
+    public ReportedGrades reportedGrades() {
+        return new ReportedGrades(database);
+    }
+
+    /** The decisions and recorded settings. */
+    public History history() {
+        return history;
+    }
+
+    /** The type of the network file system that the store's file is on; empty if it is local or on a server. */
+    public Optional<String> networkFileSystem() {
+        return database.networkFileSystem();
+    }
+
+    /** Notes which accounts have similar submissions for a lab, in place of what was known of that. */
+    public void note(String labId, Similarity similarity) {
+        database.update(
+                """
+                insert into similarity values (?, ?)
+                on conflict (lab) do update set result = excluded.result""",
+                labId, new Gson().toJson(similarity));
+    }
+
+    /** Which submissions for a lab look alike; empty if nobody has compared them. */
+    public Optional<Similarity> similarity(String labId) {
+        return database.query("select result from similarity where lab = ?", row -> row.getString(1), labId).stream()
+                .findFirst()
+                .map(json -> new Gson().fromJson(json, Similarity.class));
+    }
+
+    @Override
+    public void close() {
+        database.close();
+    }
+}

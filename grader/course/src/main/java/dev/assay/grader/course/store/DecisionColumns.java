@@ -1,0 +1,94 @@
+package dev.assay.grader.course.store;
+
+import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.Place;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** A decision as the table {@code action} stores it. Released databases contain these kinds and encodings. */
+record DecisionColumns(String kind, String lab, String account, String subject, long submittedAt, String value) {
+    private static final int NONE = -1;
+
+    private static DecisionColumns plain(String kind, String account, Object value) {
+        return new DecisionColumns(kind, "", account, "", NONE, value.toString());
+    }
+
+    private static DecisionColumns about(String kind, Decision.SubmissionRef submission, Object value) {
+        return new DecisionColumns(
+                kind,
+                submission.labId(),
+                submission.account(),
+                submission.digest(),
+                StoreDatabase.millis(submission.storedAt()),
+                value.toString());
+    }
+
+    static DecisionColumns of(Decision decision) {
+        return switch (decision) {
+            case Decision.Withdraw one -> about("WITHDRAW", one.submission(), "");
+            case Decision.Retime one -> about("RETIME", one.submission(), one.time());
+            case Decision.Correct one ->
+                about(
+                        "CORRECT",
+                        one.submission(),
+                        one.points().orElse(NONE) + ":" + one.computed().orElse(NONE) + ":"
+                                + one.testId().orElse(""));
+            case Decision.WithdrawRun one -> plain("WITHDRAW_RUN", "", one.run());
+            case Decision.Link one -> plain("MERGE", one.from(), one.to());
+            case Decision.Separate one -> plain("SEPARATE", one.one(), one.other());
+            case Decision.Drop one -> plain("DROP", one.account(), "");
+            case Decision.Award one ->
+                new DecisionColumns(
+                        one.isGroup() ? "GROUP_POINTS" : "POINTS",
+                        one.labId(),
+                        one.recipient(),
+                        one.item(),
+                        NONE,
+                        one.points() + ":" + one.place());
+            case Decision.Accept one ->
+                new DecisionColumns("ACCEPT", "", "", one.problem(), NONE, String.join(" ", one.evidence()));
+            case Decision.Undo one -> plain("UNDO", "", one.entry());
+            case Decision.Erased _ -> plain("ERASE", "", "");
+        };
+    }
+
+    Decision decision() {
+        Decision.SubmissionRef submission =
+                new Decision.SubmissionRef(lab, account, subject, StoreDatabase.time(submittedAt));
+        return switch (kind) {
+            case "WITHDRAW" -> new Decision.Withdraw(submission);
+            case "RETIME" -> new Decision.Retime(submission, Instant.parse(value));
+            case "CORRECT" -> {
+                String[] parts = value.split(":", 3);
+                yield new Decision.Correct(
+                        submission,
+                        Optional.of(parts[2]).filter(test -> !test.isEmpty()),
+                        points(parts[0]),
+                        points(parts[1]));
+            }
+            case "WITHDRAW_RUN" -> new Decision.WithdrawRun(Long.parseLong(value));
+            case "MERGE" -> new Decision.Link(account, value);
+            case "SEPARATE" -> new Decision.Separate(account, value);
+            case "DROP" -> new Decision.Drop(account);
+            case "POINTS", "GROUP_POINTS" -> {
+                String[] parts = value.split(":", 2);
+                yield new Decision.Award(
+                        lab,
+                        account,
+                        kind.equals("GROUP_POINTS"),
+                        subject,
+                        Integer.parseInt(parts[0]),
+                        parts.length > 1 ? Place.parse(parts[1]) : Place.UNKNOWN);
+            }
+            case "ACCEPT" -> new Decision.Accept(subject, List.of(value.split(" ", -1)));
+            case "UNDO" -> new Decision.Undo(Long.parseLong(value));
+            case "ERASE" -> new Decision.Erased();
+            default -> throw new StoreException("the grade database has an action of the unknown kind " + kind, null);
+        };
+    }
+
+    private static Optional<Integer> points(String text) {
+        return Optional.of(Integer.parseInt(text)).filter(points -> points != NONE);
+    }
+}

@@ -1,0 +1,168 @@
+package dev.assay.grader.course.store;
+
+import com.google.gson.Gson;
+import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.ReportedGrade;
+import dev.assay.grader.course.model.Revision;
+import dev.assay.grader.course.model.Rubric;
+import dev.assay.grader.course.model.Similarity;
+import dev.assay.grader.course.model.Source;
+import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.course.people.Mentions;
+import dev.assay.grader.course.read.CourseJson;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/** Deletes everything that a store has about one person. */
+public final class Erasure {
+    private static final List<String> BY_STUDENT = List.of("handin", "latest", "correction");
+    private static final List<String> BY_ACCOUNT =
+            List.of("fact", "delivery", "delivery_place", "github_repository", "github_push");
+    private static final List<String> BY_SUBMISSION = List.of("grade", "failure", "recordings");
+
+    private final StoreDatabase database;
+    private final Readings readings;
+    private final Request request;
+    private final Mentions mentions;
+
+    /**
+     * What to erase.
+     *
+     * @param accounts the keys of all accounts that the student ever had
+     * @param isStudent whether a text in the course file or a rubric names the student
+     * @param groups the names of a lab's groups
+     */
+    public record Request(
+            String studentId,
+            Set<String> accounts,
+            Mentions mentions,
+            Predicate<String> isStudent,
+            Function<String, Set<String>> groups,
+            List<Handover> handovers) {}
+
+    /** A submission of the erased student that the teammate with this account keeps. */
+    public record Handover(String labId, Submission submission, String teammate) {}
+
+    Erasure(StoreDatabase database, Readings readings, Request request) {
+        this.database = database;
+        this.readings = readings;
+        this.request = request;
+        mentions = request.mentions();
+    }
+
+    void erase(History history, String reason) {
+        // Recorded first, so that the numbers of the deleted actions are never used again.
+        long number = history.add(new Decision.Erased(), mentions.replaceIn(reason, "[student]"));
+        Set<String> accounts = request.accounts();
+        List<List<Object>> keys = accounts.stream().map(List::<Object>of).toList();
+        List<StoreDatabase.Batch> batches = new ArrayList<>(
+                request.handovers().stream().map(Erasure::handOver).toList());
+        batches.add(new StoreDatabase.Batch("delete from student where id = ?", keys));
+        BY_STUDENT.forEach(
+                table -> batches.add(new StoreDatabase.Batch("delete from " + table + " where student = ?", keys)));
+        BY_ACCOUNT.forEach(
+                table -> batches.add(new StoreDatabase.Batch("delete from " + table + " where account = ?", keys)));
+        batches.add(
+                new StoreDatabase.Batch("delete from action where value = ? and kind in ('MERGE', 'SEPARATE')", keys));
+        batches.add(new StoreDatabase.Batch("delete from action where account = ? and kind <> 'GROUP_POINTS'", keys));
+        batches.add(StoreDatabase.Batch.of("delete from reported_grade where student = ?", request.studentId()));
+        // The number keeps two groups apart that were named after different erased students.
+        batches.addAll(withoutMentions(text -> mentions.replaceIn(text, "[student " + number + "]")));
+        // The path of a run for one student is often named after that student.
+        batches.add(StoreDatabase.Batch.of("update run set source = '' where id not in (select run from fact)"));
+        // This also removes sources and grades that no submission refers to any longer, and so may be this student's.
+        String unused =
+                " not in (select submission from handin union select submission from delivery) and %s not in (select task_instance from"
+                        + " scheduled_tasks)";
+        BY_SUBMISSION.forEach(table -> batches.add(
+                StoreDatabase.Batch.of("delete from " + table + " where submission" + unused.formatted("submission"))));
+        batches.add(StoreDatabase.Batch.of("delete from submission where digest" + unused.formatted("digest")));
+        batches.add(withoutSimilarity());
+        database.transaction(batches);
+    }
+
+    private List<StoreDatabase.Batch> withoutMentions(UnaryOperator<String> redact) {
+        Predicate<String> isErased = request.isStudent().or(request.accounts()::contains);
+        List<StoreDatabase.Batch> batches = new ArrayList<>(List.of(
+                rewrite("fact", "value", "kind in ('GROUP', 'TEAM')", redact),
+                rewrite("delivery", "origin", "true", redact),
+                rewrite("run", "source", "true", redact),
+                rewrite("action", "reason", "true", redact),
+                rewrite("action", "account", "kind = 'GROUP_POINTS'", redact),
+                rewrite("action", "subject", "kind like '%POINTS'", redact),
+                rewrite(
+                        "action",
+                        "value",
+                        "kind like '%POINTS'",
+                        value -> value.replaceFirst("(?s):.*", "") + redact.apply(value.replaceFirst("^[^:]*", ""))),
+                rewrite("correction", "reason", "true", redact),
+                rewrite("setting", "value", "name like 'problem %'", redact),
+                rewrite(
+                        "reported_grade",
+                        "grade",
+                        "true",
+                        json -> new Gson()
+                                .toJson(new Gson()
+                                        .fromJson(json, ReportedGrade.class)
+                                        .redacted(redact)))));
+        for (Revision revision : readings.revisions()) {
+            Set<String> groups =
+                    revision.role() == Source.Role.RUBRIC ? request.groups().apply(revision.labId()) : Set.of();
+            String content = switch (revision.role()) {
+                case COURSE -> CourseJson.without(readings.content(revision), isErased, redact);
+                case RUBRIC ->
+                    Rubric.fromJson(readings.content(revision))
+                            .without(isErased.and(text -> !groups.contains(text)), redact)
+                            .toJson();
+                default -> "";
+            };
+            batches.add(
+                    StoreDatabase.Batch.of("update revision set content = ? where id = ?", content, revision.number()));
+        }
+        return batches;
+    }
+
+    private StoreDatabase.Batch rewrite(String table, String column, String condition, UnaryOperator<String> change) {
+        return new StoreDatabase.Batch(
+                "update %s set %s = ? where %s = ? and %s".formatted(table, column, column, condition),
+                database
+                        .query(
+                                "select distinct %s from %s where %s".formatted(column, table, condition),
+                                row -> row.getString(1))
+                        .stream()
+                        .filter(mentions::areIn)
+                        .map(text -> List.<Object>of(change.apply(text), text))
+                        .toList());
+    }
+
+    private static StoreDatabase.Batch handOver(Handover one) {
+        return StoreDatabase.Batch.of(
+                """
+                insert into handin
+                select lab, ?, submission, submitted_at, lab_digest, grader, jdk, score_digest from handin
+                where lab = ? and student = ? and submission = ? and submitted_at = ?
+                on conflict do nothing""",
+                one.teammate(),
+                one.labId(),
+                one.submission().account(),
+                one.submission().digest(),
+                StoreDatabase.millis(one.submission().submittedAt()));
+    }
+
+    private StoreDatabase.Batch withoutSimilarity() {
+        Predicate<String> isErased =
+                id -> id.equals(request.studentId()) || request.accounts().contains(id);
+        return new StoreDatabase.Batch(
+                "update similarity set result = ? where lab = ?",
+                database.query("select result, lab from similarity", row -> {
+                    Similarity before = new Gson().fromJson(row.getString(1), Similarity.class);
+                    Similarity after = before.map(id -> Optional.of(id).filter(isErased.negate()));
+                    return List.of(new Gson().toJson(after), row.getString(2));
+                }));
+    }
+}

@@ -1,0 +1,84 @@
+package dev.assay.grader.course.store;
+
+import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.Entry;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The decisions and recorded settings of a grade database. */
+public final class History {
+    private final StoreDatabase database;
+
+    History(StoreDatabase database) {
+        this.database = database;
+    }
+
+    /** All entries, oldest first, including undone ones. */
+    public List<Entry> entries() {
+        return database.query(
+                "select id, recorded_at, reason, kind, lab, account, subject, submitted_at, value from action order by id",
+                row -> new Entry(
+                        row.getLong(1),
+                        Instant.ofEpochMilli(row.getLong(2)),
+                        row.getString(3),
+                        new DecisionColumns(
+                                        row.getString(4),
+                                        row.getString(5),
+                                        row.getString(6),
+                                        row.getString(7),
+                                        row.getLong(8),
+                                        row.getString(9))
+                                .decision()));
+    }
+
+    /** Appends a decision and returns its number. */
+    public long add(Decision decision, String reason) {
+        return addAll(List.of(Entry.of(decision, reason)));
+    }
+
+    /** Appends all entries or none, and returns the first of their consecutive numbers. */
+    public long addAll(List<Entry> entries) {
+        return database.append("action", first -> {
+            List<List<Object>> rows = new ArrayList<>();
+            for (Entry entry : entries) {
+                DecisionColumns columns = DecisionColumns.of(entry.decision());
+                rows.add(List.of(
+                        first + rows.size(),
+                        entry.time().toEpochMilli(),
+                        columns.kind(),
+                        columns.lab(),
+                        columns.account(),
+                        columns.subject(),
+                        columns.submittedAt(),
+                        columns.value(),
+                        entry.reason()));
+            }
+            return List.of(new StoreDatabase.Batch("insert into action values (?, ?, ?, ?, ?, ?, ?, ?, ?)", rows));
+        });
+    }
+
+    /**
+     * A setting that an earlier command recorded.
+     *
+     * @param labId empty for a setting of the whole course
+     */
+    public Optional<String> setting(String labId, String name) {
+        return database
+                .query("select value from setting where lab = ? and name = ?", row -> row.getString(1), labId, name)
+                .stream()
+                .findFirst();
+    }
+
+    /** Records a setting, unless it has this value already. */
+    public void record(String labId, String name, String value) {
+        if (!setting(labId, name).equals(Optional.of(value))) {
+            database.update(
+                    "insert into setting values (?, ?, ?) on conflict (lab, name) do update set value = excluded.value",
+                    labId,
+                    name,
+                    value);
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package dev.assay.grader.course.store;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Optional;
+
+/** Admits one process at a time to a grade database. The lock ends with its process, so a crash never leaves it behind. */
+public final class StoreLock implements AutoCloseable {
+    private final AutoCloseable holder;
+
+    private StoreLock(AutoCloseable holder) {
+        this.holder = holder;
+    }
+
+    /**
+     * Takes the lock without waiting.
+     *
+     * @param place an existing database; see {@link ClassStore#open}
+     * @return empty if another process has it
+     * @throws StoreException if the database cannot be reached
+     */
+    public static Optional<StoreLock> tryTake(String place) {
+        try {
+            Optional<Path> file = StoreDatabase.fileOf(place);
+            return file.isPresent() ? onFile(file.get().toRealPath()) : onServer(place);
+        } catch (IOException | SQLException e) {
+            throw new StoreException("cannot lock the grade database: " + e.getMessage(), e);
+        }
+    }
+
+    private static Optional<StoreLock> onFile(Path database) throws IOException {
+        FileChannel channel =
+                FileChannel.open(Path.of(database + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        try {
+            return new StoreLock(channel).keepIf(channel.tryLock() != null);
+        } catch (OverlappingFileLockException heldByThisProcess) {
+            return new StoreLock(channel).keepIf(false);
+        }
+    }
+
+    private static Optional<StoreLock> onServer(String place) throws SQLException {
+        Connection session = StoreDatabase.connectUnchanged(place).orElseThrow();
+        boolean isTaken;
+        try (Statement statement = session.createStatement();
+                ResultSet row =
+                        statement.executeQuery("select pg_try_advisory_lock('assay_store'::regclass::oid::bigint)")) {
+            isTaken = row.next() && row.getBoolean(1);
+        }
+        return new StoreLock(session).keepIf(isTaken);
+    }
+
+    private Optional<StoreLock> keepIf(boolean isTaken) {
+        if (!isTaken) {
+            close();
+        }
+        return Optional.of(this).filter(_ -> isTaken);
+    }
+
+    @Override
+    public void close() {
+        try {
+            holder.close();
+        } catch (Exception e) {
+            throw new StoreException("cannot unlock the grade database: " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,289 @@
+package dev.assay.grader.course.update;
+
+import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Fact;
+import dev.assay.grader.course.model.Place;
+import dev.assay.grader.course.model.Reading;
+import dev.assay.grader.course.model.Revision;
+import dev.assay.grader.course.model.Rubric;
+import dev.assay.grader.course.model.Source;
+import dev.assay.grader.course.model.Wording;
+import dev.assay.grader.course.read.ClassListFile;
+import dev.assay.grader.course.read.CourseJson;
+import dev.assay.grader.course.read.RubricFile;
+import dev.assay.grader.io.Sha256;
+import dev.assay.grader.lab.TextFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Records the course file, the class lists, the groups and the rubrics whenever they have changed. A file that cannot
+ * be read never counts as empty: its previous revision stays, and a problem is recorded.
+ */
+public final class CourseFolder {
+    private final CourseFile course;
+    private final Gradebook book;
+    private final Consumer<String> say;
+    private final List<Revision> revisions;
+    private Runnable beforeFirstChange;
+    private boolean hasInvalidFile;
+
+    /** @param say gets a message for each file that is read */
+    public CourseFolder(CourseFile course, Gradebook book, Consumer<String> say) {
+        this.course = course;
+        this.book = book;
+        this.say = say;
+        revisions = new ArrayList<>(book.store().readings().revisions());
+    }
+
+    /**
+     * Records what has changed. May be called once.
+     *
+     * @throws UnusableDataException if a class list cannot be read, or the groups of a lab that withholds no grades
+     */
+    public void recordStatements(Runnable beforeFirstChange) throws IOException, UnusableDataException {
+        this.beforeFirstChange = beforeFirstChange;
+        recordFirstCourseFile();
+        String text = courseText();
+        changed("", Source.Role.COURSE, digest(text), List.of(course.file()))
+                .ifPresent(revision -> add(revision, text, List.of()));
+        recordLists("", Source.Role.CLASS_LIST, course.classLists());
+        for (Map.Entry<String, CourseFile.LabSettings> lab : course.labs().entrySet()) {
+            String id = lab.getKey();
+            List<Path> groups = lab.getValue().groups();
+            if (!lab.getValue().withholdsDoubtful()) {
+                recordLists(id, Source.Role.GROUPS, groups);
+                recordProblem(id, ProblemType.UNREAD_GROUPS, "");
+            } else {
+                recordProblem(
+                        id,
+                        ProblemType.UNREAD_GROUPS,
+                        failure(groups, () -> recordLists(id, Source.Role.GROUPS, groups)));
+            }
+            recordProblem(
+                    id,
+                    ProblemType.UNREAD_RUBRIC,
+                    failure(
+                            lab.getValue().rubric(),
+                            () -> recordRubric(id, lab.getValue().rubric())));
+        }
+    }
+
+    /** A database of an earlier release has no course file, but its grades already followed this one. */
+    public void recordFirstCourseFile() throws IOException {
+        if (revisions("", Source.Role.COURSE).isEmpty()) {
+            String text = courseText();
+            revisions.add(changed("", Source.Role.COURSE, digest(text), List.of(course.file()))
+                    .orElseThrow());
+            book.store().readings().add(revisions.getLast(), text, List.of());
+        }
+    }
+
+    private String courseText() throws IOException {
+        return CourseJson.forStorage(TextFile.read(course.file()).text());
+    }
+
+    /** Whether a file exists, but could not be used. */
+    public boolean hasInvalidFile() {
+        return hasInvalidFile;
+    }
+
+    /** The submissions of a lab that the course lists. */
+    public LabSubmissions submissions(String labId) {
+        return new LabSubmissions(this, course, labId, book, say);
+    }
+
+    /** The overrides, course key and sources of a lab that the course lists. */
+    public SettingFiles settingFiles(String labId) {
+        return new SettingFiles(this, course, labId, book);
+    }
+
+    /**
+     * Records a problem for each lab that {@code class update} has work to do for.
+     *
+     * @param packs where to look for a lab, before the folder that it was last graded from
+     */
+    public void checkIsCurrent(List<Path> packs) throws IOException {
+        for (String labId : course.labs().keySet()) {
+            submissions(labId).check();
+            settingFiles(labId).check(packs);
+        }
+    }
+
+    private void recordLists(String labId, Source.Role role, List<Path> files)
+            throws IOException, UnusableDataException {
+        Optional<Revision> revision = changed(labId, role, digest(files), files);
+        if (revision.isEmpty() || wereImportedByEarlierRelease(labId, role, files)) {
+            return;
+        }
+        List<Reading> readings = new ArrayList<>();
+        for (Path file : files) {
+            readings.add(ClassListFile.read(file, Source.of(labId, role, name(file), Optional.empty()), say));
+        }
+        add(revision.get(), "", readings);
+        for (Reading reading : readings) {
+            long count = reading.facts().stream().map(Fact::account).distinct().count();
+            say.accept("imported %s from %s"
+                    .formatted(Wording.count(count, "student"), reading.source().name()));
+        }
+    }
+
+    /** The imports of version 0.1.0 keep their meaning until a file changes or the lab uses a newer field. */
+    private boolean wereImportedByEarlierRelease(String labId, Source.Role role, List<Path> files) throws IOException {
+        if (!revisions(labId, role).isEmpty()
+                || course.lab(labId)
+                        .filter(CourseFile.LabSettings::withholdsDoubtful)
+                        .isPresent()) {
+            return false;
+        }
+        for (Path file : files) {
+            if (!book.history()
+                    .setting(labId, "imported " + file.getFileName())
+                    .equals(Optional.of(Sha256.hex(Files.readAllBytes(file))))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void recordRubric(String labId, List<Path> files) throws IOException, UnusableDataException {
+        List<String> items = course.labs().get(labId).items();
+        Optional<Revision> revision = changed(
+                labId, Source.Role.RUBRIC, items.isEmpty() ? digest(files) : digest(digest(files) + items), files);
+        if (revision.isPresent()) {
+            List<Rubric.Row> rows = new ArrayList<>();
+            List<String> ignored = new ArrayList<>();
+            for (Path file : files) {
+                List<Rubric.Row> all = RubricFile.read(
+                        file,
+                        name(file),
+                        labId,
+                        course.labs().keySet(),
+                        items,
+                        title -> ignored.add(title + " in " + name(file)));
+                say.accept("%s: read %s, with the items %s"
+                        .formatted(
+                                labId,
+                                name(file),
+                                all.stream().map(Rubric.Row::item).distinct().toList()));
+                all.stream().filter(row -> row.labId().equals(labId)).forEach(rows::add);
+                all.stream()
+                        .map(Rubric.Row::labId)
+                        .distinct()
+                        .filter(other -> !course.labs().get(other).rubric().contains(file))
+                        .forEach(other ->
+                                say.accept("%s: the rows for %s do not count until that lab's rubric names this file"
+                                        .formatted(name(file), other)));
+            }
+            for (String item : items) {
+                if (!rows.isEmpty() && rows.stream().map(Rubric.Row::item).noneMatch(item::equalsIgnoreCase)) {
+                    throw UnusableDataException.withoutSubject(
+                            "has no column \"%s\", which the lab's items list".formatted(item));
+                }
+            }
+            recordProblem(labId, ProblemType.IGNORED_COLUMNS, String.join(", ", ignored));
+            add(revision.get(), new Rubric(files.stream().map(this::name).toList(), rows).toJson(), List.of());
+        }
+    }
+
+    private void add(Revision revision, String content, List<Reading> readings) {
+        beforeFirstChange.run();
+        beforeFirstChange = () -> {};
+        book.store().readings().add(revision, content, readings);
+    }
+
+    private List<Revision> revisions(String labId, Source.Role role) {
+        return revisions.stream()
+                .filter(one -> one.labId().equals(labId) && one.role() == role)
+                .toList();
+    }
+
+    /** The revision to store for a field; empty if the field has not changed. */
+    Optional<Revision> changed(String labId, Source.Role role, String digest, List<Path> files) throws IOException {
+        List<Revision> earlier = revisions(labId, role);
+        if (earlier.isEmpty() ? files.isEmpty() : earlier.getLast().digest().equals(digest)) {
+            return Optional.empty();
+        }
+        // Undoing an edit saves the file again. A colleague's outdated copy was saved before the edit.
+        Optional<Revision> newest =
+                earlier.reversed().stream().filter(one -> !one.isOldCopy()).findFirst();
+        boolean isOldCopy = newest.filter(one -> !one.digest().equals(digest)).isPresent()
+                && earlier.stream().anyMatch(one -> one.digest().equals(digest));
+        for (Path file : Stream.concat(files.stream(), Stream.of(course.file())).toList()) {
+            isOldCopy = isOldCopy
+                    && Files.getLastModifiedTime(file)
+                            .toInstant()
+                            .isBefore(newest.orElseThrow().recordedAt());
+        }
+        // A roster's digest also returns to an earlier value when its uploads do.
+        isOldCopy = isOldCopy
+                && !ownPart(digest).equals(ownPart(newest.orElseThrow().digest()));
+        return Optional.of(new Revision(0, labId, role, digest, Instant.now(), isOldCopy));
+    }
+
+    private static String ownPart(String digest) {
+        return digest.replaceFirst(" .*", "");
+    }
+
+    /** Something that reads files. */
+    interface Read {
+        void run() throws IOException, UnusableDataException;
+    }
+
+    /** Reads files, and returns why that failed; empty if it did not. */
+    String failure(List<Path> files, Read read) {
+        Optional<Path> missing =
+                files.stream().filter(file -> !Files.exists(file)).findFirst();
+        if (missing.isPresent()) {
+            return name(missing.get()) + " does not exist";
+        }
+        try {
+            read.run();
+            return "";
+        } catch (UnusableDataException | IOException | InvalidPathException e) {
+            hasInvalidFile = true;
+            String file = name(files.getFirst());
+            return e instanceof UnusableDataException unusable
+                    ? unusable.about(file)
+                    : file + " " + (e instanceof IOException ? "cannot be read (" + e + ")" : e.getMessage());
+        }
+    }
+
+    /** @param detail empty if the problem is gone */
+    void recordProblem(String labId, ProblemType type, String detail) {
+        if (!book.history().setting(labId, type.setting()).orElse("").equals(detail)) {
+            book.history().record(labId, type.setting(), detail);
+        }
+    }
+
+    String name(Path file) {
+        return Place.name(course.file().toAbsolutePath().getParent(), file);
+    }
+
+    String digest(List<Path> files) throws IOException, UnusableDataException {
+        StringBuilder all = new StringBuilder();
+        for (Path file : files) {
+            if (!Files.isRegularFile(file)) {
+                throw new UnusableDataException("the file %s does not exist".formatted(file));
+            }
+            all.append(name(file)).append(Sha256.hex(Files.readAllBytes(file)));
+        }
+        return digest(all.toString());
+    }
+
+    static String digest(String text) {
+        return Sha256.hex(text.getBytes(StandardCharsets.UTF_8));
+    }
+}

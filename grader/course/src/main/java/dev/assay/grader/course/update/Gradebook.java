@@ -1,0 +1,104 @@
+package dev.assay.grader.course.update;
+
+import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.Correction;
+import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.Similarity;
+import dev.assay.grader.course.people.ClassList;
+import dev.assay.grader.course.people.Person;
+import dev.assay.grader.course.store.ClassStore;
+import dev.assay.grader.course.store.History;
+import java.util.List;
+import java.util.Optional;
+
+/** A grade database in terms of people. It connects the store with the calculation, and is what commands open. */
+public final class Gradebook implements AutoCloseable {
+    private final ClassStore store;
+    private Ledger ledger;
+    private long writesOfLedger = -1;
+
+    /** Closing the gradebook closes the store. */
+    public Gradebook(ClassStore store) {
+        this.store = store;
+    }
+
+    /** The records, by account. */
+    public ClassStore store() {
+        return store;
+    }
+
+    /** The decisions and recorded settings. */
+    public History history() {
+        return store.history();
+    }
+
+    /** Who has which attempts. It is cached until this store writes, so it may lack what other processes have written. */
+    public synchronized Ledger ledger() {
+        long writes = store.writes();
+        if (writes != writesOfLedger) {
+            ledger = new Ledger(store.snapshot());
+            writesOfLedger = writes;
+        }
+        return ledger;
+    }
+
+    /**
+     * Corrects the points of an attempt, in place of any earlier correction of the same test or of the sum.
+     *
+     * @param testId empty for the sum
+     * @param points hundredths of a point; empty if the computed points count again
+     * @return its number in the history
+     */
+    public long correct(
+            String labId, Attempt attempt, Optional<String> testId, Optional<Integer> points, String reason) {
+        ClassList people = ledger().classList();
+        Person person = people.withId(attempt.student().id()).orElseThrow();
+        // The account that has the submission keeps the correction if a merge is undone.
+        String account = ledger().counted(labId, person.id()).stream()
+                .filter(one -> one.digest().equals(attempt.digest()))
+                .map(one -> one.stored().account())
+                .filter(key -> people.owner(key).equals(Optional.of(person)))
+                .findFirst()
+                .orElse(person.key());
+        return history()
+                .add(
+                        new Decision.Correct(
+                                new Decision.SubmissionRef(labId, account, attempt.digest(), Optional.empty()),
+                                testId,
+                                points,
+                                Correction.computedIn(attempt.score(), testId)),
+                        reason);
+    }
+
+    /**
+     * Deletes a person's accounts, submissions, grades and history. This cannot be undone.
+     *
+     * @param reason stays in the history, without the student's name
+     * @return what could not be removed from the database, a sentence each
+     */
+    public List<String> erase(Person person, String reason) {
+        return new StudentErasure(store, ledger(), person).erase(reason);
+    }
+
+    /** Records which students have similar submissions. It is stored by account, because a student's id can change. */
+    public void note(String labId, Similarity similarity) {
+        ClassList people = ledger().classList();
+        store.note(
+                labId,
+                similarity.map(
+                        id -> Optional.of(people.withId(id).map(Person::key).orElse(id))));
+    }
+
+    /** Which students have similar submissions; empty if nobody has compared them. */
+    public Optional<Similarity> similarity(String labId) {
+        return store.similarity(labId)
+                .map(stored -> stored.map(key -> Optional.of(
+                        ledger().classList().owner(key).map(Person::id).orElse(key))));
+    }
+
+    @Override
+    public void close() {
+        store.close();
+    }
+}

@@ -1,0 +1,105 @@
+package dev.assay.grader.course.update;
+
+import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.Setting;
+import dev.assay.grader.lab.CourseKey;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.Overrides;
+import dev.assay.grader.report.ScoreJson;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The instructor's choices that decide the scores in a lab. The store records them, so that a forgotten flag cannot
+ * give the same sources two different scores.
+ *
+ * @param overrides a description of the overrides; empty if there are none
+ * @param courseKey the fingerprint of the course key; empty if there is none
+ */
+public record GradingSettings(String overrides, String courseKey) {
+    private static final String OVERRIDES = "overrides";
+    private static final String COURSE_KEY = "course key";
+
+    /** The settings of a lab as it is about to be graded. */
+    public static GradingSettings of(Lab lab) {
+        return new GradingSettings(
+                lab.overrides().map(Overrides::words).orElse(""),
+                lab.courseKey().map(CourseKey::fingerprint).orElse(""));
+    }
+
+    /**
+     * How these settings differ from those under which a lab was graded.
+     *
+     * @return one phrase for each difference; empty if there is none, or if the lab has no submissions
+     */
+    public List<String> differences(Gradebook book, String labId) {
+        Ledger ledger = book.ledger();
+        Optional<Attempt> graded = ledger.submissions(labId).values().stream()
+                .flatMap(List::stream)
+                .filter(one -> one.stored().wasRead())
+                .findFirst();
+        if (graded.isEmpty()) {
+            return List.of();
+        }
+        List<String> differences = new ArrayList<>();
+        // Earlier releases recorded no settings. Their scores state the overrides, but not the key.
+        String oldOverrides = book.history()
+                .setting(labId, OVERRIDES)
+                .orElseGet(
+                        () -> ScoreJson.read(book.store().scoreJson(graded.get().grade()))
+                                .lab()
+                                .overrides()
+                                .orElse(""));
+        if (!oldOverrides.equals(overrides)) {
+            differences.add(
+                    "it was graded %s, and this run is %s".formatted(describe(oldOverrides), describe(overrides)));
+        }
+        String oldKey = book.history().setting(labId, COURSE_KEY).orElse(courseKey);
+        if (!oldKey.equals(courseKey)) {
+            differences.add(
+                    oldKey.isEmpty()
+                            ? "it was graded without a course key, and this run has one"
+                            : "it was graded with a course key, and this run has "
+                                    + (courseKey.isEmpty() ? "none" : "a different one"));
+        }
+        return differences;
+    }
+
+    /** Whether an earlier release has graded a lab, and so the store cannot tell under which course key. */
+    public static boolean isKeyUnknown(Gradebook book, String labId) {
+        return book.ledger().labs().contains(labId)
+                && book.history().setting(labId, COURSE_KEY).isEmpty();
+    }
+
+    /**
+     * Records that a lab is graded under these settings from now on.
+     *
+     * @param labDigest the lab's digest under these settings
+     */
+    public void record(Gradebook book, String labId, String labDigest) {
+        if (!differences(book, labId).isEmpty()
+                || (!isKeyUnknown(book, labId) && !equals(recorded(book.ledger(), labId)))
+                || (!courseKey.isEmpty() && isKeyUnknown(book, labId))) {
+            book.store()
+                    .labDigests(labId)
+                    .forEach(digest -> book.history().record(labId, Setting.outdated(digest), "true"));
+        }
+        book.history().record(labId, Setting.outdated(labDigest), "");
+        book.history().record(labId, Setting.LAB_DIGEST, labDigest);
+        book.history().record(labId, OVERRIDES, overrides);
+        book.history().record(labId, COURSE_KEY, courseKey);
+    }
+
+    /** The settings that were last recorded; both are empty if none were. */
+    public static GradingSettings recorded(Ledger ledger, String labId) {
+        return new GradingSettings(
+                ledger.setting(labId, OVERRIDES).orElse(""),
+                ledger.setting(labId, COURSE_KEY).orElse(""));
+    }
+
+    private static String describe(String overrides) {
+        return overrides.isEmpty() ? "without overrides" : "with overrides (%s)".formatted(overrides);
+    }
+}

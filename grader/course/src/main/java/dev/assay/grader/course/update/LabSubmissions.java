@@ -1,0 +1,215 @@
+package dev.assay.grader.course.update;
+
+import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.grading.ClassGrading.Result;
+import dev.assay.grader.course.grading.ClassGrading.Status;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Reading;
+import dev.assay.grader.course.model.Revision;
+import dev.assay.grader.course.model.Run;
+import dev.assay.grader.course.model.Source;
+import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.course.read.MoodleWorksheet;
+import dev.assay.grader.course.read.submissions.ContentDigest;
+import dev.assay.grader.course.read.submissions.UploadFinder;
+import dev.assay.grader.course.read.table.DelimitedTable;
+import dev.assay.grader.course.write.SkippedStudents;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds out which of a lab's downloads and rosters in the course file have changed, and imports those. Downloads accumulate, and rosters replace. */
+public final class LabSubmissions {
+    private static final int MAX_COMMITS = 100;
+
+    private final CourseFolder folder;
+    private final CourseFile course;
+    private final CourseFile.LabSettings lab;
+    private final String labId;
+    private final Gradebook book;
+    private final Consumer<String> say;
+    private final List<Path> rosters;
+    private final List<Path> downloads;
+    private final List<Run> runs;
+
+    LabSubmissions(CourseFolder folder, CourseFile course, String labId, Gradebook book, Consumer<String> say) {
+        this.folder = folder;
+        this.course = course;
+        this.labId = labId;
+        this.book = book;
+        this.say = say;
+        lab = course.labs().get(labId);
+        rosters = lab.submissions().stream()
+                .filter(DelimitedTable::isNamedLikeOne)
+                .toList();
+        downloads = lab.submissions().stream()
+                .filter(path -> !DelimitedTable.isNamedLikeOne(path))
+                .toList();
+        runs = book.store().readings().runs().stream()
+                .filter(run -> run.labId().equals(labId))
+                .toList();
+    }
+
+    /** Stores what is new, without grading it. What cannot be read is recorded as a problem. */
+    public void read(Imports receiver) {
+        compare(Optional.of(receiver));
+    }
+
+    /** Records a problem if {@link #read} has work to do. */
+    void check() {
+        compare(Optional.empty());
+    }
+
+    private void compare(Optional<Imports> receiver) {
+        List<String> unread = new ArrayList<>();
+        boolean isAhead = Optional.ofNullable(course.policy().due().get(labId))
+                .filter(due -> due.toInstant().isAfter(Instant.now()))
+                .isPresent();
+        if (isAhead
+                && runs.stream().allMatch(run -> run.submissions() == 0)
+                && lab.submissions().stream().noneMatch(Files::exists)) {
+            receiver.ifPresent(_ -> lab.submissions()
+                    .forEach(path -> say.accept("%s: %s does not exist yet".formatted(labId, folder.name(path)))));
+        } else if (!lab.submissions().isEmpty()) {
+            downloads.forEach(download -> unread.add(compareDownload(download, receiver)));
+            unread.add(folder.failure(
+                    rosters.isEmpty() ? List.of(course.file()) : rosters, () -> compareRosters(receiver)));
+        }
+        folder.recordProblem(
+                labId,
+                ProblemType.UNREAD_SUBMISSIONS,
+                unread.stream().filter(text -> !text.isEmpty()).collect(Collectors.joining("; ")));
+    }
+
+    /** Returns why the download is unread; empty if it has been read. */
+    private String compareDownload(Path download, Optional<Imports> receiver) {
+        String name = folder.name(download);
+        Optional<Source.Digests> last = runs.reversed().stream()
+                .filter(run ->
+                        run.is(Source.Role.DOWNLOAD) && run.source().name().equals(name))
+                .findFirst()
+                .map(run -> run.source().digests());
+        List<Path> files = Stream.concat(Stream.of(download), lab.worksheet().stream())
+                .filter(file -> last.isEmpty() || Files.exists(file))
+                .toList();
+        if (files.isEmpty()) {
+            return "";
+        }
+        return folder.failure(files, () -> {
+            // What has been read may be deleted.
+            boolean isDeleted = last.isPresent() && ContentDigest.isEmpty(download);
+            Optional<MoodleWorksheet> sheet =
+                    lab.worksheet().filter(Files::exists).isPresent()
+                            ? Optional.of(MoodleWorksheet.read(lab.worksheet().get()))
+                            : Optional.empty();
+            Source.Digests now = new Source.Digests(
+                    isDeleted ? last.get().files() : ContentDigest.of(download),
+                    sheet.map(ContentDigest::of)
+                            .or(() -> lab.worksheet()
+                                    .flatMap(_ -> last)
+                                    .map(Source.Digests::worksheet)
+                                    .map(old -> old.isEmpty() ? "missing" : old))
+                            .orElse(""),
+                    isDeleted ? last.get().options() : options());
+            if (last.equals(Optional.of(now))) {
+                return;
+            }
+            if (isDeleted || sheet.isPresent() != lab.worksheet().isPresent()) {
+                throw new UnusableDataException(
+                        "%s and %s are needed together, because one has changed; download both again"
+                                .formatted(
+                                        name, lab.worksheet().map(folder::name).orElse("its worksheet")));
+            }
+            Reading reading =
+                    read(download, Source.Role.DOWNLOAD, sheet, receiver.orElseThrow(() -> changed(List.of(download))));
+            // Without digests, it is read again.
+            boolean isWhole = reading.rows().stream().allMatch(Submission::isReceived);
+            Imports.add(
+                    book,
+                    isWhole
+                            ? new Reading(
+                                    new Source(
+                                            labId,
+                                            Source.Role.DOWNLOAD,
+                                            name,
+                                            reading.source().zone(),
+                                            now),
+                                    reading.facts(),
+                                    reading.rows())
+                            : reading,
+                    false);
+        });
+    }
+
+    private String options() {
+        return course.zone().map(ZoneId::getId).orElse("") + " "
+                + lab.repositoryPrefix().orElse("");
+    }
+
+    private void compareRosters(Optional<Imports> receiver) throws IOException, UnusableDataException {
+        StringBuilder uploads = new StringBuilder(rosters.isEmpty() ? "" : options());
+        for (Path roster : rosters) {
+            uploads.append(ContentDigest.of(roster));
+        }
+        Optional<Revision> revision = folder.changed(
+                labId,
+                Source.Role.ROSTER,
+                folder.digest(rosters) + " " + CourseFolder.digest(uploads.toString()),
+                rosters);
+        if (revision.isPresent()) {
+            Imports present = receiver.orElseThrow(() -> changed(lab.submissions()));
+            List<Reading> readings = new ArrayList<>();
+            for (Path roster : rosters) {
+                readings.add(
+                        DelimitedTable.read(roster).body().isEmpty()
+                                        && lab.submissions().size() > 1
+                                ? new Reading(
+                                        Source.of(labId, Source.Role.ROSTER, folder.name(roster), course.zone()),
+                                        List.of(),
+                                        List.of())
+                                : read(roster, Source.Role.ROSTER, Optional.empty(), present));
+            }
+            book.store().readings().add(revision.get(), "", readings);
+        }
+    }
+
+    private UnusableDataException changed(List<Path> files) {
+        return new UnusableDataException(files.stream().map(folder::name).collect(Collectors.joining(", "))
+                + " has changed since the last update");
+    }
+
+    private Reading read(Path place, Source.Role role, Optional<MoodleWorksheet> sheet, Imports imports)
+            throws IOException, UnusableDataException {
+        try (UploadFinder finder = imports.find(place, course.zone(), sheet, lab.repositoryPrefix(), MAX_COMMITS)) {
+            finder.remarksExceptProblems().forEach(remark -> say.accept(labId + ": " + remark));
+            List<Result> all = imports.receive(finder);
+            SkippedStudents notes = new SkippedStudents();
+            for (Result one : all) {
+                if (one.status() == Status.TROUBLE) {
+                    notes.add(
+                            "could not be read (%s)".formatted(one.message()),
+                            one.submission().origin());
+                } else if (one.status() == Status.RECEIVED && !one.message().isEmpty()) {
+                    notes.add(
+                            "left out of the submission (%s)".formatted(one.message()),
+                            one.student().label());
+                }
+            }
+            notes.notes().forEach(note -> say.accept(labId + ": " + note));
+            List<Submission> rows = role == Source.Role.ROSTER
+                    ? DeletedUploads.restore(
+                            finder.uploads(), all, runs, book.store().readings())
+                    : all.stream().map(Result::submission).toList();
+            return new Reading(Source.of(labId, role, folder.name(place), course.zone()), finder.facts(), rows);
+        }
+    }
+}

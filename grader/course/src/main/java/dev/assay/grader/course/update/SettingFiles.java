@@ -1,0 +1,116 @@
+package dev.assay.grader.course.update;
+
+import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.io.Sha256;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Notices that the files which decide a lab's scores have changed: its overrides, the course key and its sources. */
+public record SettingFiles(CourseFolder folder, CourseFile course, String labId, Gradebook book) {
+    private static final String LAB_FOLDER = "lab folder";
+
+    /**
+     * Records a problem if the lab, the overrides or the key have changed.
+     *
+     * @param packs where to look for the lab, before the folder that it was last graded from
+     */
+    void check(List<Path> packs) throws IOException {
+        Optional<Path> recorded = book.history()
+                .setting(labId, LAB_FOLDER)
+                .filter(path -> !path.isEmpty() && course.labs().get(labId).namesSubmissions())
+                .map(course.file()::resolveSibling);
+        Optional<Path> sources = recorded.flatMap(last -> Stream.concat(
+                        packs.stream().map(pack -> pack.resolve("labs").resolve(labId)), Stream.of(last))
+                .filter(path -> Files.isReadable(path.resolve("lab.json")))
+                .findFirst());
+        folder.recordProblem(
+                labId,
+                ProblemType.LAB_NOT_FOUND,
+                recorded.filter(_ -> sources.isEmpty()).map(Path::toString).orElse(""));
+
+        List<String> changed = new ArrayList<>();
+        digests(sources)
+                .forEach((name, digest) -> book.history()
+                        .setting(labId, name)
+                        .filter(old -> !old.equals(digest))
+                        .ifPresent(_ -> changed.add(name)));
+        folder.recordProblem(labId, ProblemType.OTHER_SETTINGS, String.join(", ", changed));
+    }
+
+    /**
+     * Records that the lab is graded with the overrides and the key that the course file names now.
+     *
+     * @param sources the lab's folder in a pack, so that commands that load no lab notice an edit; empty for other labs
+     */
+    public void record(Optional<Path> sources) throws IOException {
+        Path home = course.file().toAbsolutePath().normalize().getParent();
+        // A pack inside the course folder moves with it.
+        book.history()
+                .record(
+                        labId,
+                        LAB_FOLDER,
+                        sources.map(path -> path.toAbsolutePath().normalize())
+                                .map(path -> path.startsWith(home) ? home.relativize(path) : path)
+                                .map(Path::toString)
+                                .orElse(""));
+        digests(sources).forEach((name, digest) -> book.history().record(labId, name, digest));
+        folder.recordProblem(labId, ProblemType.OTHER_SETTINGS, "");
+        folder.recordProblem(labId, ProblemType.LAB_NOT_FOUND, "");
+    }
+
+    /** The field that is missing for a setting that came from an option or the environment; empty if none is. */
+    public Optional<String> forgottenField(GradingSettings now) {
+        Ledger ledger = book.ledger();
+        GradingSettings before = GradingSettings.recorded(ledger, labId);
+        if (now.courseKey().isEmpty()
+                && !before.courseKey().isEmpty()
+                && ledger.setting(labId, "courseKey file").isEmpty()) {
+            return Optional.of("courseKey");
+        }
+        return Optional.of("overrides")
+                .filter(_ -> now.overrides().isEmpty()
+                        && !before.overrides().isEmpty()
+                        && ledger.setting(labId, "overrides file").isEmpty());
+    }
+
+    /** Leaves out a file that cannot be read: a colleague who only exports need not have the key. */
+    private Map<String, String> digests(Optional<Path> sources) throws IOException {
+        Map<String, String> digests = new TreeMap<>();
+        for (Map.Entry<String, Optional<Path>> field : Map.of(
+                        "overrides file", course.labs().get(labId).overrides(), "courseKey file", course.courseKey())
+                .entrySet()) {
+            Optional<Path> file = field.getValue();
+            if (file.isEmpty() || (Files.isRegularFile(file.get()) && Files.isReadable(file.get()))) {
+                digests.put(field.getKey(), file.isEmpty() ? "" : Sha256.hex(Files.readAllBytes(file.get())));
+            }
+        }
+        if (sources.isPresent()) {
+            digests.put("the lab's files", sourceDigest(sources.get()));
+        }
+        return digests;
+    }
+
+    private static String sourceDigest(Path labFolder) throws IOException {
+        StringBuilder all = new StringBuilder();
+        for (Path part : Stream.of("lab.json", "src", "lib")
+                .map(labFolder::resolve)
+                .filter(Files::exists)
+                .toList()) {
+            try (Stream<Path> files = Files.walk(part)) {
+                for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+                    all.append(labFolder.relativize(file)).append(Sha256.hex(Files.readAllBytes(file)));
+                }
+            }
+        }
+        return CourseFolder.digest(all.toString());
+    }
+}

@@ -1,0 +1,75 @@
+package dev.assay.grader.course.update;
+
+import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.model.Identifier;
+import dev.assay.grader.course.people.Account;
+import dev.assay.grader.course.people.ClassList;
+import dev.assay.grader.course.people.Mentions;
+import dev.assay.grader.course.people.Person;
+import dev.assay.grader.course.store.ClassStore;
+import dev.assay.grader.course.store.Erasure;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Works out what belongs to a student, and has the store delete it. */
+record StudentErasure(ClassStore store, Ledger ledger, Person person) {
+    /** Returns what stays in the database. */
+    List<String> erase(String reason) {
+        Set<String> accounts = accounts();
+        store.erase(
+                new Erasure.Request(
+                        person.id(),
+                        accounts,
+                        new Mentions(person, ledger.classList()),
+                        text -> ledger.classList().findOne(text, "").equals(Optional.of(person)),
+                        lab -> ledger.groups(lab).keySet(),
+                        handovers(accounts)),
+                reason);
+        return ledger.labs().stream()
+                .filter(lab -> ledger.submissions(lab).getOrDefault(person.id(), List.of()).stream()
+                        .anyMatch(one -> store.hasSources(one.digest())))
+                .map(
+                        "the source files for %s, which also count for another student and may name their author"
+                                ::formatted)
+                .toList();
+    }
+
+    /** Includes accounts that only withdrawn runs have named. */
+    private Set<String> accounts() {
+        Set<String> accounts = new TreeSet<>();
+        ClassList ever = ledger.ofAllRuns();
+        for (Account account : person.accounts()) {
+            accounts.add(account.key());
+            ever.owner(account.key()).stream()
+                    // A namesake in a withdrawn run is not this student.
+                    .filter(owner -> ever.notices().stream()
+                            .noneMatch(notice -> notice.isJoined()
+                                    && notice.people().contains(owner)
+                                    && notice.shared().kind() == Identifier.Kind.NAME))
+                    .flatMap(owner -> owner.accounts().stream())
+                    .map(Account::key)
+                    .filter(key -> ledger.classList().owner(key).isEmpty())
+                    .forEach(accounts::add);
+        }
+        return accounts;
+    }
+
+    /** Teammates keep a submission that this student uploaded for the team. */
+    private List<Erasure.Handover> handovers(Set<String> accounts) {
+        return ledger.labs().stream()
+                .flatMap(lab -> ledger.submissions(lab).values().stream()
+                        .flatMap(List::stream)
+                        .filter(one -> !one.student().id().equals(person.id())
+                                && accounts.contains(one.stored().account()))
+                        .map(one -> new Erasure.Handover(
+                                lab,
+                                one.stored(),
+                                ledger.classList()
+                                        .withId(one.student().id())
+                                        .orElseThrow()
+                                        .key())))
+                .toList();
+    }
+}

@@ -1,0 +1,54 @@
+package dev.assay.grader.course.update;
+
+import dev.assay.grader.course.calculate.GradeChanges;
+import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.model.ReportedGrade;
+import dev.assay.grader.course.model.Run;
+import java.util.Collection;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.function.Consumer;
+
+/** The changes that an update prints: its own, and those since the previous update printed its changes. */
+public final class UpdateReport {
+    private final Gradebook book;
+    private final Collection<String> installedLabs;
+    private final Map<ReportedGrade.Key, ReportedGrade> atStart;
+    private Ledger ledger;
+    private Term term;
+
+    /** Remembers the grades before the update. */
+    public UpdateReport(Gradebook book, Collection<String> installedLabs) {
+        this.book = book;
+        this.installedLabs = installedLabs;
+        atStart = GradeChanges.of(term());
+        boolean isFirstUpdate = book.store().readings().runs().stream().noneMatch(Run::hasCourseSubmissions);
+        if (isFirstUpdate && book.store().reportedGrades().read().isEmpty()) {
+            book.store().reportedGrades().write(atStart);
+        }
+    }
+
+    /** The current grades, which are calculated again only after a write. */
+    public Term term() {
+        if (!book.ledger().equals(ledger)) {
+            ledger = book.ledger();
+            term = Term.of(ledger, installedLabs);
+        }
+        return term;
+    }
+
+    /** Prints a line for each changed grade and returns their number. If it is interrupted, the next update prints them. */
+    public int printChanges(Consumer<String> print) {
+        Map<ReportedGrade.Key, ReportedGrade> now = GradeChanges.of(term());
+        Map<ReportedGrade.Key, ReportedGrade> reported =
+                book.store().reportedGrades().read();
+        SortedMap<ReportedGrade.Key, String> lines = GradeChanges.between(reported, now);
+        lines.putAll(GradeChanges.between(atStart, now));
+        lines.values().forEach(print);
+        if (!reported.equals(now)) {
+            book.store().reportedGrades().write(now);
+        }
+        return lines.size();
+    }
+}

@@ -1,0 +1,282 @@
+package dev.assay.grader.course.write;
+
+import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.model.Identifier;
+import dev.assay.grader.course.model.StoredScore;
+import dev.assay.grader.course.model.Student;
+import dev.assay.grader.course.model.Wording;
+import dev.assay.grader.course.read.table.CsvRow;
+import dev.assay.grader.course.read.table.EditableTable;
+import dev.assay.grader.course.read.table.LocalNumber;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Marks in the instructor's own export of a Canvas gradebook. Canvas makes a new assignment of every title that it does
+ * not know, and takes an empty cell for a mark that was deleted. So only a column that is there is filled in, for
+ * students who have a mark, and every other byte of the file stays as it was.
+ *
+ * @param file the export with the marks in it, ready to be uploaded
+ * @param column the title of the column that was filled in
+ * @param notes what the instructor should know about it, a sentence each
+ */
+public record CanvasColumn(byte[] file, String column, List<String> notes) {
+    private static final String ID = "id";
+    private static final String POINTS_POSSIBLE = "points possible";
+    /** What a student can be told by; of equals that which Canvas itself looks at first. */
+    private static final List<String> IDS = List.of(ID, "sis user id", "sis login id");
+    private static final Set<String> ABOUT_STUDENTS = Set.of(
+            ID, "sis user id", "sis login id", "student", "lastname", "firstname", "section", "integration id",
+            "root account");
+    /** Stands where an assignment is not for a student. */
+    private static final String NOT_ASSIGNED = "n/a";
+
+    /** Copies the list. */
+    public CanvasColumn {
+        notes = List.copyOf(notes);
+    }
+
+    /**
+     * Fills in a column for each of several labs. If there are several, a lab without a column is reported and left
+     * out.
+     *
+     * @param labs the marks of each lab by the title of its column, with or without Canvas's number in brackets
+     * @param identifiers all that a student is known by
+     * @throws UnusableDataException if this is no Canvas gradebook, or no column can be filled in
+     */
+    public static CanvasColumn in(
+            Path export, Map<String, List<Mark>> labs, Function<Student, List<Identifier>> identifiers)
+            throws IOException, UnusableDataException {
+        EditableTable table = EditableTable.read(export, CanvasColumn::isHeader)
+                .orElseThrow(() -> new UnusableDataException(
+                        ("%s is neither a Moodle grading worksheet nor a Canvas gradebook: it has no"
+                                + " columns Student and ID. For Blackboard and other platforms, use --format csv and copy the"
+                                + " points into their file").formatted(export)));
+        Map<String, Integer> columns = new HashMap<>();
+        for (int i = 0; i < table.header().cells().size(); i++) {
+            columns.putIfAbsent(letters(table.header().text(i)), i);
+        }
+        Map<Student, List<Identifier>> students = new LinkedHashMap<>();
+        labs.values().forEach(marks -> marks.forEach(mark -> students.computeIfAbsent(mark.student(), identifiers)));
+        CanvasRows rows = new CanvasRows(entries(export, table, columns), students);
+        List<String> filled = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
+        for (Map.Entry<String, List<Mark>> lab : labs.entrySet()) {
+            try {
+                int column = column(export, table.header(), lab.getKey());
+                String title = table.header().text(column);
+                new Filling(export, table, column, columns).with(lab.getValue(), rows)
+                        .forEach(note -> notes.add(labs.size() == 1 ? note : title + ": " + note));
+                filled.add(title);
+            } catch (UnusableDataException e) {
+                if (labs.size() == 1) {
+                    throw e;
+                }
+                notes.add("a lab was skipped: " + e.getMessage());
+            }
+        }
+        if (filled.isEmpty()) {
+            throw new UnusableDataException("%s has no column for any lab. %s".formatted(export, String.join("; ", notes)));
+        }
+        if (!rows.byName().isEmpty()) {
+            notes.add("matched by name only; confirm each match with `assay class link STUDENT canvas:NUMBER`: "
+                    + String.join(", ", rows.byName()));
+        }
+        return new CanvasColumn(table.bytes(), String.join("\", \"", filled), notes);
+    }
+
+    private static List<CanvasRows.Entry> entries(Path export, EditableTable table, Map<String, Integer> columns)
+            throws UnusableDataException {
+        List<CanvasRows.Entry> entries = new ArrayList<>();
+        for (CsvRow row : table.body()) {
+            Function<String, String> cell = title -> letters(row.text(columns.getOrDefault(title, -1)));
+            String name = cell.apply("student").isEmpty()
+                    ? (cell.apply("firstname") + " " + cell.apply("lastname")).strip()
+                    : cell.apply("student");
+            List<String> ids = IDS.stream().map(cell).toList();
+            if (!name.equals(POINTS_POSSIBLE) && !(name + String.join("", ids)).isEmpty()) {
+                entries.add(new CanvasRows.Entry(row, ids, name));
+            }
+        }
+        if (entries.isEmpty()) {
+            throw new UnusableDataException("%s has no students; export the gradebook from Canvas again".formatted(export));
+        }
+        return entries;
+    }
+
+    private static boolean isHeader(CsvRow row) {
+        Set<String> names = IntStream.range(0, row.cells().size())
+                .mapToObj(i -> letters(row.text(i)))
+                .collect(Collectors.toSet());
+        return names.contains(ID) && (names.contains("student") || names.contains("lastname"));
+    }
+
+    /** A text as it is compared: however it is typed, and however letters with accents are put together. */
+    private static String letters(String text) {
+        return Normalizer.normalize(text, Normalizer.Form.NFKC)
+                .replaceAll("[\\p{Cf}\\p{Cc}]", "").strip().replaceAll("\\s+", " ").toLowerCase(Locale.ROOT);
+    }
+
+    private static int column(Path export, CsvRow header, String title) throws UnusableDataException {
+        List<Integer> exact = new ArrayList<>();
+        List<Integer> untold = new ArrayList<>();
+        List<String> assignments = new ArrayList<>();
+        for (int i = 0; i < header.cells().size(); i++) {
+            String name = letters(header.text(i));
+            if (name.equals(letters(title)) && !ABOUT_STUDENTS.contains(name)) {
+                exact.add(i);
+            }
+            if (name.matches(".*\\(\\d+\\)")) {
+                assignments.add("\"" + header.text(i) + "\"");
+                if (name.replaceAll("\\s*\\(\\d+\\)$", "").equals(letters(title))) {
+                    untold.add(i);
+                }
+            }
+        }
+        List<Integer> found = exact.isEmpty() ? untold : exact;
+        if (found.size() == 1) {
+            return found.getFirst();
+        }
+        throw new UnusableDataException("%s has %s \"%s\"; use --column with one of: %s".formatted(
+                export, found.isEmpty() ? "no assignment" : "several assignments called", title,
+                String.join(", ", assignments)));
+    }
+
+    /**
+     * One column that is being filled in.
+     *
+     * @param columns where columns are, by their titles
+     */
+    private record Filling(Path place, EditableTable table, int column, Map<String, Integer> columns) {
+        /** Returns what the instructor should know. */
+        List<String> with(List<Mark> marks, CanvasRows rows) throws UnusableDataException {
+            Optional<CsvRow> aboutPoints = rowOfPointsPossible();
+            Optional<BigDecimal> possible =
+                    aboutPoints.isPresent() ? Optional.of(pointsPossible(aboutPoints.get())) : Optional.empty();
+            char decimalMark = decimalMark();
+            List<String> unknown = new ArrayList<>();
+            List<String> several = new ArrayList<>();
+            List<String> notAssigned = new ArrayList<>();
+            List<String> replaced = new ArrayList<>();
+            List<String> kept = new ArrayList<>();
+            int filled = 0;
+            List<String> lowered = new ArrayList<>();
+            SkippedStudents without = new SkippedStudents();
+            for (Mark mark : marks) {
+                String id = mark.student().label();
+                List<CsvRow> own = rows.of(mark.student());
+                if (mark.points().isEmpty() && !mark.isExcused()) {
+                    String old = own.isEmpty() ? "" : own.getFirst().text(column);
+                    without.add("no final grade, so the cell is unchanged (%s)".formatted(mark.remark()),
+                            old.isEmpty() ? id : id + " with " + old);
+                } else if (own.isEmpty()) {
+                    unknown.add(id + rows.namesakes(mark.student())
+                            .map((" [same name as %s; if they are one person, join them with `assay"
+                                    + " class link`]")::formatted)
+                            .orElse(""));
+                } else if (own.size() > 1) {
+                    several.add(id);
+                } else if (letters(own.getFirst().text(column)).equals(NOT_ASSIGNED)) {
+                    notAssigned.add(id);
+                } else {
+                    String before = own.getFirst().text(column);
+                    String now = mark.isExcused() ? "EX" : scaled(mark, possible).replace('.', decimalMark);
+                    boolean isOther = !before.isEmpty() && !isSame(before, now);
+                    if (isOther && mark.isZeroByDefault()) {
+                        // Somebody has looked at what no test could look at.
+                        kept.add("%s (%s)".formatted(id, before));
+                        continue;
+                    }
+                    if (isOther) {
+                        replaced.add("%s (%s -> %s)".formatted(id, before, now));
+                    }
+                    table.replace(own.getFirst(), column, now);
+                    filled++;
+                    if (mark.daysLate() > mark.freeDays()) {
+                        lowered.add(id);
+                    }
+                }
+            }
+            List<String> notes = new ArrayList<>();
+            notes.add("%s, out of %s points".formatted(
+                    Wording.count(filled, "grade"), possible.map(points -> points.stripTrailingZeros().toPlainString())
+                            .orElseGet(() -> StoredScore.points(marks.getFirst().lab().maxPoints())
+                                    + " (the export has no \"Points Possible\" row)")));
+            notes.addAll(without.notes());
+            note(notes, "cannot be graded, so the existing grade is kept", kept);
+            note(notes, "had a different grade, which was replaced", replaced);
+            note(notes, "not in the export", unknown);
+            note(notes, "in several rows of the export, so those rows are unchanged", several);
+            note(notes, "not assigned this assignment in Canvas, so no grade was filled in", notAssigned);
+            note(notes, "late penalty applied; if the course also has a late policy in Canvas, Canvas will deduct"
+                    + " points again", lowered);
+            return notes;
+        }
+
+        private static void note(List<String> notes, String what, List<String> whom) {
+            if (!whom.isEmpty()) {
+                notes.add(what + ": " + String.join(", ", whom));
+            }
+        }
+
+        private static boolean isSame(String before, String now) {
+            Optional<BigDecimal> one = LocalNumber.read(before);
+            Optional<BigDecimal> other = LocalNumber.read(now);
+            return one.isPresent() && other.isPresent()
+                    ? one.get().compareTo(other.get()) == 0
+                    : before.equalsIgnoreCase(now);
+        }
+
+        /** The row with its title; where somebody has lost that, the first one with points and no student. */
+        private Optional<CsvRow> rowOfPointsPossible() {
+            return table.body().stream()
+                    .filter(row -> ABOUT_STUDENTS.stream().anyMatch(title -> text(row, title).equals(POINTS_POSSIBLE)))
+                    .findFirst()
+                    .or(() -> table.body().stream()
+                            .takeWhile(row -> IDS.stream().allMatch(id -> text(row, id).isEmpty()))
+                            .filter(row -> LocalNumber.read(row.text(column)).isPresent())
+                            .findFirst());
+        }
+
+        /** What the assignment is worth. */
+        private BigDecimal pointsPossible(CsvRow row) throws UnusableDataException {
+            String text = row.text(column);
+            return LocalNumber.read(text).filter(number -> number.signum() > 0)
+                    .orElseThrow(() -> new UnusableDataException(("%s, line %d: \"Points Possible\" for \"%s\" is"
+                            + " \"%s\", so grades cannot be scaled to it; set the assignment's points in Canvas and"
+                            + " export again, or enter a number such as 20.00 in that cell").formatted(
+                                    place, row.line(), table.header().text(column), text)));
+        }
+
+        private static String scaled(Mark mark, Optional<BigDecimal> possible) {
+            BigDecimal points = BigDecimal.valueOf(mark.points().orElseThrow(), 2);
+            BigDecimal scaled = possible.map(mark::scaledTo).orElse(points);
+            return scaled.signum() == 0 ? "0" : scaled.stripTrailingZeros().toPlainString();
+        }
+
+        private char decimalMark() {
+            List<Integer> numbers = columns.entrySet().stream()
+                    .filter(one -> !ABOUT_STUDENTS.contains(one.getKey())).map(Map.Entry::getValue).toList();
+            return LocalNumber.decimalMark(
+                    table.body().stream().flatMap(row -> numbers.stream().map(row::text)).toList(), table.separator());
+        }
+
+        private String text(CsvRow row, String column) {
+            return letters(row.text(columns.getOrDefault(column, -1)));
+        }
+    }
+}

@@ -1,0 +1,392 @@
+package dev.assay.grader.course.write;
+
+import com.samskivert.mustache.Mustache;
+import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.Similarity;
+import dev.assay.grader.course.model.StoredScore;
+import dev.assay.grader.course.model.Student;
+import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.lab.KillMatrix;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.report.html.HtmlReport;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * How a class has done in a lab, as one HTML page that needs nothing else: the spread of scores, what each test has
+ * cost, which mistakes were made together, and which known flawed solution somebody's failures look like. For
+ * instructors.
+ */
+public final class ClassReport {
+    private static final int BINS = 10;
+    private static final int MIN_SHARE_TO_COMPARE = 5;
+    private static final int MOST_CLUSTERS = 12;
+    private static final int DEAREST = 5;
+    private static final int MOST_WAYS = 3;
+    private static final int MOST_PAIRS = 20;
+    private static final int MOST_CHARS = 300;
+    private static final double HUNDREDTHS = 100.0;
+    /** Behind every digest. */
+    private static final String LAST = "~";
+
+    private final String title;
+    private final Map<String, Attempt> latest = new TreeMap<>();
+    private final List<Mark> marks;
+    private final Optional<KillMatrix> matrix;
+    private final Optional<Similarity> similarity;
+    private final boolean isAnonymous;
+    private final Map<String, String> names = new HashMap<>();
+
+    /**
+     * @param title the lab's name for people
+     * @param attempts what was handed in; of several by one student the last one is looked at
+     * @param marks the marks of everybody who takes the course
+     * @param matrix which of the lab's tests catch which known mistakes; empty if nobody has written that down
+     * @param similarity which submissions look alike; empty if nobody has compared them
+     * @param isAnonymous whether numbers stand in place of names
+     */
+    public ClassReport(
+            String title,
+            List<Attempt> attempts,
+            List<Mark> marks,
+            Optional<KillMatrix> matrix,
+            Optional<Similarity> similarity,
+            boolean isAnonymous) {
+        this.title = title;
+        this.marks = List.copyOf(marks);
+        this.matrix = matrix;
+        this.similarity = similarity;
+        this.isAnonymous = isAnonymous;
+        attempts.forEach(attempt -> latest.put(attempt.student().id(), attempt));
+        marks.stream()
+                .map(Mark::student)
+                // Marks come in the order of ids, and whoever knows those could count.
+                .sorted(Comparator.comparing(student -> isAnonymous && latest.containsKey(student.id())
+                        ? latest.get(student.id()).digest()
+                        : LAST))
+                .forEach(student -> names.put(student.id(), isAnonymous
+                        ? "student " + (names.size() + 1)
+                        : shown(student)));
+    }
+
+    /** The name with the id, by which other commands know the student; the id alone where there is no name. */
+    private static String shown(Student student) {
+        String name = PrintableText.line(student.name(), MOST_CHARS);
+        return student.name().equals(student.id())
+                ? name
+                : "%s (%s)".formatted(name, PrintableText.line(student.id(), MOST_CHARS));
+    }
+
+    /**
+     * The page. The same data give the same text.
+     *
+     * @param compared the attempts among which identical submissions are listed, see {@code Ledger.latestByGroup}
+     */
+    public String html(Collection<Attempt> compared) {
+        Map<String, Object> page = new HashMap<>();
+        List<Integer> points = marks.stream()
+                .flatMap(mark -> mark.points().stream())
+                .sorted()
+                .toList();
+        page.put("style", style());
+        page.put("grades", grades());
+        page.put("title", title);
+        page.put("students", marks.size());
+        page.put("handedIn", latest.size());
+        page.put("mean", points.isEmpty() ? "–" : decimal(points.stream().mapToInt(i -> i).average().orElseThrow()));
+        page.put("median", points.isEmpty() ? "–" : decimal(median(points)));
+        page.put("bars", bars(points, marks.isEmpty() ? LabManifest.MAX_POINTS : marks.getFirst().lab().maxPoints()));
+        page.put("tests", tests());
+        page.put("rules", rules());
+        page.put("clusters", clusters());
+        page.put("copies", copies(compared));
+        page.put("isCompared", similarity.isPresent());
+        page.put("pairs", pairs());
+        page.put("groups", similarity.stream().flatMap(one -> one.groups().stream()).map(this::namesOf).toList());
+        page.put("notCompared", similarity.map(one -> namesOf(one.notCompared())).orElse(""));
+        page.put("dearest", dearest());
+        page.put("ungradable", ungradable());
+        page.put("corrected", corrected());
+        page.put("isCorrected", !corrected().isEmpty());
+        page.put("waiting", namesOf(marks.stream().filter(Mark::isWaiting).map(mark -> mark.student().id()).toList()));
+        page.put("missing", marks.stream()
+                .filter(mark -> !latest.containsKey(mark.student().id()) && !mark.isExcused() && !mark.isWaiting())
+                .map(mark -> names.get(mark.student().id()))
+                .toList());
+        page.put("has", Stream.of("copies", "ungradable", "missing", "dearest")
+                .collect(Collectors.toMap(list -> list, list -> !((List<?>) page.get(list)).isEmpty())));
+        page.put("isAnonymous", isAnonymous);
+        return Mustache.compiler()
+                .emptyStringIsFalse(true)
+                .compile(text(ClassReport.class, "class-report.mustache"))
+                .execute(page);
+    }
+
+    static String style() {
+        return text(HtmlReport.class, "colours.css") + text(ClassReport.class, "class-report.css");
+    }
+
+    /** The highest first; the order of ids would identify anonymous students. */
+    private List<Map<String, String>> grades() {
+        return marks.stream()
+                .sorted(Comparator.comparingInt((Mark mark) -> -mark.points().orElse(-1))
+                        .thenComparing(mark -> names.get(mark.student().id())))
+                .map(mark -> Map.of("student", names.get(mark.student().id()), "grade", Term.cell(mark)))
+                .toList();
+    }
+
+    private static double median(List<Integer> sorted) {
+        int middle = sorted.size() / 2;
+        return sorted.size() % 2 == 1 ? sorted.get(middle) : (sorted.get(middle - 1) + sorted.get(middle)) / 2.0;
+    }
+
+    static String decimal(double hundredths) {
+        return String.format(Locale.ROOT, "%.1f", hundredths / HUNDREDTHS);
+    }
+
+    private static List<Map<String, Object>> bars(List<Integer> points, int maxPoints) {
+        int[] counts = new int[BINS];
+        points.forEach(one -> counts[Math.clamp(one * BINS / maxPoints, 0, BINS - 1)]++);
+        int highest = Math.max(1, Arrays.stream(counts).max().orElse(1));
+        List<Map<String, Object>> bars = new ArrayList<>();
+        for (int i = 0; i < BINS; i++) {
+            bars.add(Map.of(
+                    "percent", 100 * counts[i] / highest, "count", counts[i],
+                    "label", "%d–%d".formatted(i * 10, i == BINS - 1 ? 100 : i * 10 + 9)
+                            + (maxPoints == LabManifest.MAX_POINTS ? "" : " %")));
+        }
+        return bars;
+    }
+
+    /** Every test with points: who passed it, what it has cost the class, and by which rules. */
+    private List<Map<String, Object>> tests() {
+        Map<String, List<StoredScore.Test>> byId = new LinkedHashMap<>();
+        latest.values().stream()
+                .filter(attempt -> attempt.score().isGraded())
+                .flatMap(attempt -> attempt.score().tests().stream())
+                .filter(test -> test.max() > 0)
+                .forEach(test -> byId.computeIfAbsent(test.id(), unused -> new ArrayList<>()).add(test));
+        return byId.values().stream()
+                .map(all -> {
+                    long passed = all.stream().filter(test -> test.status().equals("passed")).count();
+                    int lost = all.stream().mapToInt(test -> test.max() - test.score()).sum();
+                    String rules = all.stream()
+                            .filter(StoredScore.Test::hasFailed)
+                            .collect(Collectors.groupingBy(
+                                    test -> test.rule().orElse("?"), TreeMap::new, Collectors.counting()))
+                            .entrySet().stream()
+                            .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                            .map(rule -> rule.getKey() + " ×" + rule.getValue())
+                            .collect(Collectors.joining(", "));
+                    return Map.<String, Object>of(
+                            "id", all.getFirst().id(), "title", all.getFirst().title(),
+                            "percent", Math.round(100.0 * passed / all.size()),
+                            "lost", decimal((double) lost / all.size()),
+                            "rules", PrintableText.line(rules, MOST_CHARS));
+                })
+                .toList();
+    }
+
+    /** A submission that broke a rule: the points that it lost by that, and how it came about. */
+    private record Breach(Attempt attempt, int lost, String chain, String message) {
+        static Breach of(Attempt attempt, List<StoredScore.Test> tests) {
+            return new Breach(
+                    attempt,
+                    tests.stream().mapToInt(test -> test.max() - test.score()).sum(),
+                    // The shortest one is the best explanation, and the same for who made the same mistake.
+                    tests.stream()
+                            .flatMap(test -> Optional.ofNullable(attempt.grade().chains().get(test.id())).stream())
+                            .min(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
+                            .orElse(""),
+                    tests.stream().flatMap(test -> test.message().stream()).findFirst().orElse(""));
+        }
+    }
+
+    /** Every broken rule: what it has cost the class, and the ways in which it was broken, with who did it so. */
+    private List<Map<String, Object>> rules() {
+        Map<String, List<Breach>> byRule = new TreeMap<>();
+        long graded = latest.values().stream().filter(attempt -> attempt.score().isGraded()).count();
+        for (Attempt attempt : latest.values()) {
+            attempt.score().tests().stream()
+                    .filter(test -> test.max() > 0 && test.hasFailed())
+                    .collect(Collectors.groupingBy(test -> test.rule().orElse("?")))
+                    .forEach((rule, tests) ->
+                            byRule.computeIfAbsent(rule, unused -> new ArrayList<>()).add(Breach.of(attempt, tests)));
+        }
+        return byRule.entrySet().stream()
+                .sorted(Comparator.comparingInt(
+                        rule -> -rule.getValue().stream().mapToInt(Breach::lost).sum()))
+                .map(rule -> Map.<String, Object>of(
+                        "rule", PrintableText.line(rule.getKey(), MOST_CHARS),
+                        "message", PrintableText.line(rule.getValue().getFirst().message(), MOST_CHARS),
+                        "count", rule.getValue().size(),
+                        "lost", decimal((double) rule.getValue().stream().mapToInt(Breach::lost).sum() / graded),
+                        "ways", ways(rule.getValue())))
+                .toList();
+    }
+
+    private List<Map<String, Object>> ways(List<Breach> breaches) {
+        return breaches.stream().collect(Collectors.groupingBy(Breach::chain)).entrySet().stream()
+                .sorted(Comparator.<Map.Entry<String, List<Breach>>>comparingInt(way -> -way.getValue().size())
+                        .thenComparing(Map.Entry::getKey))
+                .limit(MOST_WAYS)
+                .map(way -> Map.<String, Object>of(
+                        "chain", way.getKey().isEmpty() ? "" : PrintableText.line(way.getKey(), MOST_CHARS) + ": ",
+                        "students", named(way.getValue().stream().map(Breach::attempt).toList())))
+                .toList();
+    }
+
+    /** Who has handed in the same sources as somebody else, to the byte: the largest groups first. */
+    private List<Map<String, Object>> copies(Collection<Attempt> compared) {
+        return compared.stream()
+                .filter(attempt -> attempt.equals(latest.get(attempt.student().id())))
+                .filter(attempt -> attempt.stored().wasRead())
+                .collect(Collectors.groupingBy(Attempt::digest, TreeMap::new, Collectors.toList()))
+                .values().stream()
+                .filter(group -> group.size() > 1)
+                .sorted(Comparator.comparingInt(group -> -group.size()))
+                .map(group -> Map.<String, Object>of(
+                        "count", group.size(),
+                        "points", group.getFirst().score().isGraded()
+                                ? StoredScore.points(group.getFirst().score().score()) + " points"
+                                : "not graded",
+                        "students", named(group)))
+                .toList();
+    }
+
+    /** What instructors have decided about the submissions that count. */
+    private List<Map<String, Object>> corrected() {
+        return marks.stream()
+                .flatMap(mark -> mark.corrections().stream().map(correction -> Map.<String, Object>of(
+                        "student", names.get(mark.student().id()),
+                        // Reasons name people.
+                        "what", isAnonymous ? "points corrected" : PrintableText.line(
+                                correction.sentence(mark.attempt().orElseThrow().score()), MOST_CHARS))))
+                .toList();
+    }
+
+    private List<Map<String, Object>> pairs() {
+        return similarity.stream()
+                .flatMap(one -> one.pairs().stream())
+                .limit(MOST_PAIRS)
+                .map(pair -> Map.<String, Object>of(
+                        "percent", pair.percent(), "students", namesOf(List.of(pair.one(), pair.other()))))
+                .toList();
+    }
+
+    /** Submissions that fail the same tests by the same rules, the largest groups first. */
+    private List<Map<String, Object>> clusters() {
+        Map<Set<String>, List<Attempt>> groups = new HashMap<>();
+        for (Attempt attempt : latest.values()) {
+            Set<String> shape = attempt.score().tests().stream()
+                    .filter(test -> test.max() > 0 && test.hasFailed())
+                    .map(test -> test.id() + test.rule().map(rule -> " (" + rule + ")").orElse(""))
+                    .collect(Collectors.toCollection(TreeSet::new));
+            if (!shape.isEmpty()) {
+                groups.computeIfAbsent(shape, unused -> new ArrayList<>()).add(attempt);
+            }
+        }
+        return groups.entrySet().stream()
+                .sorted(Comparator.<Map.Entry<Set<String>, List<Attempt>>>comparingInt(
+                                group -> -group.getValue().size())
+                        .thenComparing(group -> group.getKey().toString()))
+                .limit(MOST_CLUSTERS)
+                .map(group -> Map.<String, Object>of(
+                        "shape", PrintableText.line(String.join(", ", group.getKey()), MOST_CHARS),
+                        "count", group.getValue().size(),
+                        "students", named(group.getValue()),
+                        "message",
+                                group.getValue().getFirst().score().tests().stream()
+                                        .filter(test -> test.max() > 0 && test.hasFailed())
+                                        .flatMap(test -> test.message().stream())
+                                        .findFirst()
+                                        .map(message -> PrintableText.line(message, MOST_CHARS))
+                                        .orElse(""),
+                        "like", resemblance(group.getValue().getFirst())))
+                .toList();
+    }
+
+    private String named(Collection<Attempt> attempts) {
+        return namesOf(attempts.stream().map(attempt -> attempt.student().id()).toList());
+    }
+
+    private String namesOf(List<String> studentIds) {
+        return studentIds.stream().map(id -> names.getOrDefault(id, "?")).collect(Collectors.joining(", "));
+    }
+
+    /** The flawed solution whose failed tests have most in common with these: common ones over all (Jaccard). */
+    private String resemblance(Attempt attempt) {
+        // A submission that fails nearly everything, such as the skeleton, overlaps with any severe mistake.
+        if (attempt.score().score() < attempt.score().max() / MIN_SHARE_TO_COMPARE) {
+            return "";
+        }
+        Set<String> failed = attempt.score().tests().stream()
+                .filter(test -> test.max() > 0 && !test.status().equals("passed"))
+                .map(StoredScore.Test::id)
+                .collect(Collectors.toSet());
+        return matrix.stream()
+                .flatMap(table -> table.killers().entrySet().stream())
+                .map(flawed -> Map.entry(flawed.getKey(), similarity(failed, flawed.getValue())))
+                .filter(flawed -> flawed.getValue() > 0)
+                .max(Map.Entry.<String, Double>comparingByValue()
+                        .thenComparing(Map.Entry.<String, Double>comparingByKey().reversed()))
+                .map(best -> "%s (%d %%)".formatted(best.getKey(), Math.round(100 * best.getValue())))
+                .orElse("");
+    }
+
+    private static double similarity(Set<String> a, Set<String> b) {
+        long common = a.stream().filter(b::contains).count();
+        return common == 0 ? 0 : (double) common / (a.size() + b.size() - common);
+    }
+
+    private List<Map<String, Object>> dearest() {
+        return latest.values().stream()
+                .filter(attempt -> attempt.score().isMetered() && attempt.grade().cost().fuel() > 0)
+                .sorted(Comparator.comparingLong((Attempt attempt) -> -attempt.grade().cost().fuel())
+                        .thenComparing(attempt -> attempt.student().id()))
+                .limit(DEAREST)
+                .map(attempt -> Map.<String, Object>of(
+                        "student", names.getOrDefault(attempt.student().id(), "?"),
+                        "steps", String.format(Locale.ROOT, "%,d", attempt.grade().cost().fuel() / 1_000_000),
+                        "seconds", String.format(Locale.ROOT, "%.1f", attempt.grade().cost().millis() / 1_000.0)))
+                .toList();
+    }
+
+    private List<Map<String, Object>> ungradable() {
+        return latest.values().stream()
+                .filter(attempt -> !attempt.score().isGraded())
+                .map(attempt -> Map.<String, Object>of(
+                        "student", names.getOrDefault(attempt.student().id(), "?"),
+                        // Files and folders are often called like those who made them.
+                        "why", isAnonymous ? "reason omitted, because file names could identify the student"
+                                : PrintableText.line(attempt.score().problem().orElse(""), MOST_CHARS)))
+                .toList();
+    }
+
+    static String text(Class<?> beside, String name) {
+        try (InputStream in = beside.getResourceAsStream(name)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(name + " cannot be read; rebuild Assay", e);
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package dev.assay.grader.course.write.feedback;
+
+import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.model.Student;
+import dev.assay.grader.course.store.ClassStore;
+import dev.assay.grader.course.write.CsvText;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.publish.Bundle;
+import dev.assay.grader.score.Audience;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The feedback for a whole class: a folder for each student, a table for mail merge, and a package for the platform that
+ * the submissions came from. The same store gives the same bytes.
+ *
+ * @param files all of it, by path
+ * @param students how many get something
+ * @param silent students without a graded submission, who get nothing
+ * @param canvas how many are in Canvas' package; 0: there is none
+ * @param moodle how many are in Moodle's package; 0: there is none
+ * @param unreturned students with feedback that is in no package, though there is one
+ */
+public record ClassFeedback(
+        Bundle files, int students, List<Student> silent, int canvas, int moodle, List<Student> unreturned) {
+    /** The package for Canvas. */
+    public static final String CANVAS = "canvas.zip";
+    /** The package for Moodle. */
+    public static final String MOODLE = "moodle.zip";
+
+    private static final String TABLE = "feedback.csv";
+    private static final String STUDENTS = "students/";
+
+    /**
+     * Writes the feedback for a lab.
+     *
+     * @param packages still empty; absent if none are wanted
+     * @param audience {@link Audience#STUDENT} or {@link Audience#STUDENT_FULL}
+     */
+    public static ClassFeedback of(
+            ClassStore store, LabManifest lab, List<Mark> marks, Optional<UploadPackages> packages, Audience audience) {
+        FeedbackWriter writer = new FeedbackWriter(store, lab, audience);
+        FolderNames folders = new FolderNames();
+        Bundle files = new Bundle();
+        List<List<String>> table = new ArrayList<>(List.of(List.of("student", "name", "email", "folder", "feedback")));
+        List<Student> silent = new ArrayList<>();
+        for (Mark mark : marks) {
+            writer.write(mark).ifPresentOrElse(one -> {
+                Student student = one.student();
+                String folder = STUDENTS + folders.of(student.id());
+                one.files().items().forEach((path, file) -> files.add(folder + "/" + path, file.bytes()));
+                table.add(List.of(student.id(), student.name(), student.email(), folder, one.text()));
+                // A platform shows a group's file to every member, so it must not have one member's corrections.
+                packages.filter(_ -> !mark.basis().isWithheld()).ifPresent(all ->
+                        all.add(mark, parcel(one), (_, _) -> parcel(writer.writeForGroup(mark).orElse(one))));
+            }, () -> silent.add(mark.student()));
+        }
+        files.add(TABLE, CsvText.forSpreadsheet(table));
+        packages.ifPresent(all -> all.addTo(files));
+        return new ClassFeedback(
+                files, table.size() - 1, List.copyOf(silent), packages.map(UploadPackages::canvas).orElse(0),
+                packages.map(UploadPackages::moodle).orElse(0),
+                packages.map(UploadPackages::unreturned).orElse(List.of()));
+    }
+
+    private static UploadPackages.Parcel parcel(StudentFeedback feedback) {
+        byte[] text = feedback.files().items().get(StudentFeedback.TEXT).bytes();
+        return new UploadPackages.Parcel(feedback.files(), new String(text, StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,126 @@
+package dev.assay.grader.course.write.feedback;
+
+import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.Student;
+import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.course.people.Person;
+import dev.assay.grader.course.store.ClassStore;
+import dev.assay.grader.publish.Bundle;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+
+/** The zip files with which Canvas and Moodle return files to all students at once. */
+public final class UploadPackages {
+    private final PlatformNames names;
+    private final Ledger ledger;
+    private final Map<String, Parcel> canvas = new TreeMap<>();
+    private final Map<String, Parcel> moodle = new TreeMap<>();
+    private final List<Student> unreturned = new ArrayList<>();
+    private int inCanvas;
+    private int inMoodle;
+
+    /**
+     * What one student or group gets.
+     *
+     * @param text what is returned instead of the files where Canvas accepts only a text
+     */
+    public record Parcel(Bundle files, String text) {}
+
+    /**
+     * Starts empty packages.
+     *
+     * @param submissions the platform's download, or a roster whose paths point into it
+     * @throws UnusableDataException if no platform has named anything in it
+     */
+    public UploadPackages(Path submissions, Ledger ledger) throws IOException, UnusableDataException {
+        this.names = PlatformNames.in(submissions);
+        this.ledger = ledger;
+        if (names.isEmpty()) {
+            throw new UnusableDataException(("%s contains no file names in Canvas or Moodle format; pass the"
+                            + " original download, or the roster that lists its files")
+                    .formatted(submissions));
+        }
+    }
+
+    private UploadPackages(PlatformNames names, Ledger ledger) {
+        this.names = names;
+        this.ledger = ledger;
+    }
+
+    /** Empty packages for the names of a lab's stored submissions; none if no platform has named them. */
+    public static Optional<UploadPackages> ofStored(ClassStore store, Ledger ledger, String labId) {
+        PlatformNames names = PlatformNames.of(ledger.runs(labId).reversed().stream()
+                .flatMap(run -> store.readings().rows(run, Set.of()).stream())
+                .map(Submission::origin));
+        return names.isEmpty() ? Optional.empty() : Optional.of(new UploadPackages(names, ledger));
+    }
+
+    /**
+     * Adds a student's files.
+     *
+     * @param forGroup combines them with those of another member, because a platform shows a group one set of files
+     */
+    public void add(Mark mark, Parcel parcel, BinaryOperator<Parcel> forGroup) {
+        Person person = ledger.classList().withId(mark.student().id()).orElseThrow();
+        List<Attempt> own = ledger.counted(mark.labId(), mark.student().id());
+        Optional<String> file = names.canvas(person, own);
+        Optional<String> folder = names.moodle(person, own);
+        if (file.isPresent()) {
+            canvas.merge(file.get(), parcel, forGroup);
+            inCanvas++;
+        }
+        if (folder.isPresent()) {
+            moodle.merge(folder.get(), parcel, forGroup);
+            inMoodle++;
+        }
+        if (file.isEmpty() && folder.isEmpty()) {
+            unreturned.add(mark.student());
+        }
+    }
+
+    /** Adds the packages that have something in them to a folder. */
+    public void addTo(Bundle folder) {
+        if (inCanvas > 0) {
+            Bundle all = new Bundle();
+            // Canvas returns a file under the name of the submitted one, so it has to be of the same type.
+            canvas.forEach((name, parcel) -> all.add(
+                    name,
+                    PlatformNames.isZip(name)
+                            ? parcel.files().zipped()
+                            : parcel.text().getBytes(StandardCharsets.UTF_8)));
+            folder.add(ClassFeedback.CANVAS, all.zipped());
+        }
+        if (inMoodle > 0) {
+            Bundle all = new Bundle();
+            moodle.forEach((name, parcel) ->
+                    parcel.files().items().forEach((path, item) -> all.add(name + "/" + path, item.bytes())));
+            folder.add(ClassFeedback.MOODLE, all.zipped());
+        }
+    }
+
+    /** The number of students in the package for Canvas. */
+    public int canvas() {
+        return inCanvas;
+    }
+
+    /** The number of students in the package for Moodle. */
+    public int moodle() {
+        return inMoodle;
+    }
+
+    /** The students who are in no package, because the download has no submission of theirs. */
+    public List<Student> unreturned() {
+        return List.copyOf(unreturned);
+    }
+}

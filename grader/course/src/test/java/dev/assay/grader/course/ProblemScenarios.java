@@ -1,0 +1,405 @@
+package dev.assay.grader.course;
+
+import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.GradeKey;
+import dev.assay.grader.course.model.Push;
+import dev.assay.grader.course.model.StoredGrade;
+import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.course.read.CourseJson;
+import dev.assay.grader.course.update.CourseFolder;
+import dev.assay.grader.course.update.GradingSettings;
+import dev.assay.grader.score.GradeInputs;
+import dev.assay.grader.score.Scorecard;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.attribute.FileTime;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A small course for each type of problem. The switch has no default, so a new type does not compile without one. */
+record ProblemScenarios(FakeCourse course) {
+    private static final String ON_TIME = "ada,full,2020-10-09 22:00\nbo,partial,2020-10-09 22:00\n";
+    private static final String DOWNLOAD = "'submissions': 'in'";
+    private static final String ROSTER = "'submissions': 'roster.csv'";
+    private static final String RUBRIC = ROSTER + ", 'testPoints': 80, 'rubric': 'rubric.csv'";
+    private static final String GROUPS = ROSTER + ", 'groups': 'groups.csv'";
+
+    private interface Scenario {
+        void run() throws Exception;
+    }
+
+    /** Writes a course without any problem. */
+    void prepare() throws Exception {
+        course.project("full", 100);
+        course.project("partial", 60);
+        course.write("class.csv", "student,name\nada,Ada Quill\nbo,\n");
+        course.write("roster.csv", "student,path,submitted_at\n" + ON_TIME);
+        course.zone = Optional.of(ZoneId.of("Europe/Berlin"));
+    }
+
+    /** Changes it so that it has a problem of this type. */
+    void cause(ProblemType type) throws Exception {
+        Scenario scenario = switch (type) {
+            case UNGRADED ->
+                () -> {
+                    course.scoresBeforeInterruption = 0;
+                    roster(ON_TIME);
+                };
+            case UPLOAD_MISSING -> () -> roster("ada,typo,2020-10-09 22:00");
+            case UNFINISHED_RUN ->
+                () -> {
+                    roster(ON_TIME);
+                    try (Connection connection = course.store.source().getConnection();
+                            Statement statement = connection.createStatement()) {
+                        statement.execute("update run set finished = 0");
+                    }
+                };
+            case UNREAD_SUBMISSIONS ->
+                () -> {
+                    roster(ON_TIME);
+                    roster("ada,full,yesterday");
+                };
+            case UNLISTED_REPOSITORIES ->
+                () -> {
+                    roster(ON_TIME);
+                    course.store.history().record("kv", type.setting(), "school: HTTP 502");
+                };
+            case UNREAD_PUSHES -> () -> push(1, "ada", "commit c0ffee, pushed at 2020-10-10T12:00:00Z", true);
+            case RENAMED_REPOSITORY ->
+                () -> {
+                    push(1, "ada", "", true);
+                    push(1, "bo", "", true);
+                };
+            case UNRECORDED_PUSH -> () -> push(1, "bo", "", false);
+            case SEVERAL_REPOSITORIES ->
+                () -> {
+                    push(1, "bo", "", true);
+                    push(2, "bo", "", true);
+                    edit("best", "last");
+                };
+            case UNREAD_GROUPS -> () -> update(GROUPS, "");
+            case UNREAD_RUBRIC -> () -> update(RUBRIC, "");
+            case OTHER_SETTINGS ->
+                () -> {
+                    roster(ON_TIME);
+                    new GradingSettings("other points", "").record(course.book, "kv", "newer");
+                };
+            case MIXED_VERSIONS -> () -> rescore("newer", "graded", "passed", "ada");
+            case CHANGED_LAB ->
+                () -> {
+                    roster(ON_TIME);
+                    new GradingSettings("", "").record(course.book, "kv", "newer");
+                };
+            case OLD_COPY ->
+                () -> {
+                    rubric("ada,report,5,x");
+                    rubric("ada,report,6,x");
+                    Files.setLastModifiedTime(
+                            course.write("rubric.csv", "student,item,points,reason\nada,report,5,x"),
+                            FileTime.fromMillis(0));
+                    Files.setLastModifiedTime(course.folder.resolve("course.json"), FileTime.fromMillis(0));
+                    course.update();
+                };
+            case OTHER_TIME_ZONE ->
+                () -> {
+                    course.zone = Optional.of(ZoneId.of("Asia/Tokyo"));
+                    gradeEarlier();
+                };
+            case WORKSHEET_MISMATCH ->
+                () -> {
+                    moodle("Submitted for grading", 9);
+                    moodle("Submitted for grading", 11);
+                };
+            case NOT_IN_DOWNLOAD ->
+                () -> {
+                    course.write("class.csv", "student,email\nada,ada@example.org\nbo,bo@example.org\n");
+                    moodle("Submitted for grading", 9);
+                };
+            case DRAFT -> () -> unsubmitted("Draft");
+            case REOPENED -> () -> unsubmitted("Reopened");
+            case LATER_DEADLINE ->
+                () -> moodle("Submitted for grading - Extension granted until: 12 October 2020 12:00", 11);
+            case ASSUMED_TIME_ZONE ->
+                () -> {
+                    moodle("Submitted for grading", 9);
+                    edit("23:59", "23:59 +02:00");
+                    edit("\"Europe/Berlin\"", "null");
+                };
+            case NO_TIME -> () -> download("ada", 100);
+            case LATE_IN_CANVAS ->
+                () -> {
+                    course.write("in/quillada_LATE_4711_5_Solution.java", "package kv; class Solution {} // worth 90");
+                    update(DOWNLOAD, "");
+                };
+            case CPU_TIME -> () -> rescore("lab", "graded", "spent", "ada");
+            case NO_RUBRIC_POINTS -> () -> rubric("ada,report,5,x");
+            case ONLY_MANUAL_POINTS ->
+                () -> {
+                    rubric("ada,report,5,x");
+                    course.decide(new Decision.WithdrawRun(
+                            course.book.ledger().runs("kv").getLast().number()));
+                };
+            case EMPTY_RUBRIC_CELL -> () -> rubric("ada,report,,x");
+            case UNLISTED -> () -> roster("cy,full,2020-10-09 22:00");
+            case AMBIGUOUS_ACCOUNTS ->
+                () -> {
+                    course.write(
+                            "class.csv",
+                            "student,name,email\nk1,Kim Lee,\nk2,Kim Lee,\nm1,Max Roe,m@example.org\nm2,Eva Poe,m@example.org\n4711,Li Wei,\n");
+                    course.write("in/brownalice_4711_5_Solution.java", "package kv; class Solution {} // worth 90");
+                    download("Kim Lee", 100);
+                };
+            case DISPUTED_ACCOUNT -> () -> update(ROSTER, "'ada': {'accounts': ['bo']}");
+            case TWO_GROUPS -> () -> groups("ada,red\nbo,red\nada,blue\nbo,");
+            case SPLIT_GROUP ->
+                () -> {
+                    course.write("a.csv", "student,group\nada,red");
+                    course.write("b.csv", "student,group\nbo,red");
+                    update(ROSTER + ", 'groups': ['a.csv', 'b.csv']", "");
+                };
+            case SIMILAR_GROUPS -> () -> groups("ada,red\nbo,Red");
+            case GROUP_OR_STUDENT ->
+                () -> {
+                    groups("ada,bo");
+                    rubric("bo,report,5,x");
+                    update(RUBRIC + ", 'groups': 'groups.csv'", "");
+                };
+            case POINTS_TWICE -> () -> rubric("ada,report,1,x\nada,Report,2.5,x");
+            case CONTRADICTORY_RULES -> () -> update(ROSTER, """
+                    'bo': {'excused': ['kv'], 'grade': {'kv': {'points': 1, 'reason': 'x'}}},
+                    'ada': {'extraDays': {'kv': 1}, 'grade': {'kv': {'points': 1, 'reason': 'x'}}},
+                    'Ada Quill': {'extraDays': {'kv': 2}, 'grade': {'kv': {'points': 2, 'reason': 'y'}}}""");
+            case CONTRADICTED_ACTION ->
+                () -> {
+                    roster(ON_TIME);
+                    course.decide(new Decision.Withdraw(course.latest("ada")));
+                    roster("ada,full,2020-10-09 21:00");
+                };
+            case ABOVE_MAXIMUM -> () -> rubric("ada,report,25,x\nbo,report,25.5,x");
+            case BACKDATED_COMMIT ->
+                () -> {
+                    for (int hour : List.of(12, 13)) {
+                        course.project("in/kv-ada", hour);
+                        course.commit("in/kv-ada", "2020-10-08T" + hour + ":00:00+02:00");
+                        update(DOWNLOAD, "");
+                    }
+                };
+            case OVERWRITTEN_ATTEMPT ->
+                () -> {
+                    roster(ON_TIME);
+                    course.project("partial", 90);
+                    roster(ON_TIME + "bo,partial,2020-10-12 22:00");
+                };
+            case CHANGED_UPLOAD ->
+                () -> {
+                    roster(ON_TIME);
+                    course.project("partial", 90);
+                    roster(ON_TIME);
+                };
+            case DISTANT_TIME -> () -> roster("ada,full,2019-10-09 22:00");
+            case NOTHING_GRADABLE, UNGRADABLE ->
+                () -> {
+                    rescore("lab", "ungradable", "ungraded", "ada", "bo");
+                    groups("ada,red\nbo,red");
+                };
+            case UNUSED_CORRECTION ->
+                () -> {
+                    roster("ada,partial,2020-10-08 12:00\n" + ON_TIME);
+                    correct(0, 100_00);
+                };
+            case OUTDATED_CORRECTION ->
+                () -> {
+                    roster(ON_TIME);
+                    correct(95_00, 90_50);
+                };
+            case LEFTOVER_POINTS ->
+                () -> {
+                    rubric("ada,report,5,x");
+                    course.importPoints(course.write("demo.csv", "student,item,points\nada,demo,2"));
+                };
+            case LEFTOVER_ATTEMPT -> this::gradeEarlier;
+            case LEFTOVER_MEMBER ->
+                () -> {
+                    course.importGroups(course.write("old.csv", "student,group\nada,red\nbo,red"), "kv");
+                    groups("ada,red");
+                };
+            case UNKNOWN_RECIPIENT -> () -> rubric("adda,report,5,x");
+            case UNKNOWN_STUDENT ->
+                () -> {
+                    course.write("class.csv", "student,name\nada,Kim Lee\nbo,Kim Lee\n");
+                    update(ROSTER, "'adda': {'extraDays': {'kv': 1}}, 'Kim Lee': {'excused': ['kv']}");
+                };
+            case UNKNOWN_LAB ->
+                () -> {
+                    update(ROSTER, "'bo': {'excused': ['kvv']}");
+                    edit("\"labs\": {", "\"labs\": {\"kvs\": {\"due\": \"2020-10-01 12:00\"}, ");
+                };
+            case SIMILAR_ITEMS -> () -> rubric("ada,report,5,x\nbo,report,5,x\nbo,reprot,3,x");
+            case IGNORED_COLUMNS ->
+                () -> {
+                    course.write("rubric.csv", "student,Report,Year\nada,1,3\nbo,2,2\n");
+                    update(RUBRIC, "");
+                };
+            case LAB_NOT_FOUND ->
+                () -> {
+                    roster(ON_TIME);
+                    CourseFolder files = new CourseFolder(
+                            CourseJson.read(course.folder.resolve("course.json")), course.book, _ -> {});
+                    files.settingFiles("kv").record(Optional.of(course.folder.resolve("gone")));
+                    files.checkIsCurrent(List.of());
+                };
+            case CONSTANT_ITEM ->
+                () -> {
+                    course.write("class.csv", "student\nada\nbo\ns3\ns4\ns5\n");
+                    course.write("rubric.csv", "student,rapport,sur\nada,3,5\nbo,4,5\ns3,1,5\ns4,1,5\ns5,1,5\n");
+                    update(RUBRIC, "");
+                };
+            case POINTS_WITHOUT_WORK ->
+                () -> {
+                    roster("ada,full,2020-10-09 22:00");
+                    rubric("ada,report,5,x\nbo,report,5,x");
+                };
+            case ERASED_UPLOADER ->
+                () -> {
+                    groups("ada,red\nbo,red");
+                    course.book.erase(course.person("ada"), "On request.");
+                };
+            case DEFAULT_GROUP -> () -> groups("ada,Default group");
+            case WEAK_MATCH -> () -> download("Ada Quill", 100);
+            case UNLISTED_WITHOUT_WORK -> () -> roster(ON_TIME + "cy,,");
+            case LEFT_CLASS_LIST ->
+                () -> {
+                    roster(ON_TIME);
+                    course.write("class.csv", "student\nada\n");
+                    course.update();
+                };
+            case REMOVED_LAB ->
+                () -> {
+                    roster(ON_TIME);
+                    course.write("course.json", "{\"schema\": \"assay/course/v1\"}");
+                    course.update();
+                };
+            case EARLIER_DOWNLOAD ->
+                () -> {
+                    download("ada", 100);
+                    download("ada", 60);
+                };
+            case USUAL_ITEM_MISSING -> () -> rubric("ada,report,5,x\nada,demo,5,x\nbo,report,5,x");
+            case NO_DEADLINE ->
+                () -> {
+                    roster(ON_TIME);
+                    edit("\"2020-10-09 23:59\"", "null");
+                };
+            case TOO_LATE -> () -> roster("ada,full,2020-10-20 22:00");
+        };
+        scenario.run();
+    }
+
+    /** Updates the course without changing a file. */
+    void update() throws Exception {
+        update(ROSTER, "");
+    }
+
+    private void update(String labFields, String students) throws Exception {
+        String json = """
+            {'schema': 'assay/course/v1', 'timeZone': 'Europe/Berlin', 'classList': 'class.csv', 'attempts': 'best',
+             'late': {'percentPerDay': 10, 'mostDays': 5},
+             'labs': {'kv': {'due': '2020-10-09 23:59', %s}}, 'students': {%s}}
+            """.formatted(labFields, students).replace('\'', '"');
+        course.write("course.json", json);
+        course.update();
+    }
+
+    private void edit(String old, String now) throws Exception {
+        course.write(
+                "course.json",
+                Files.readString(course.folder.resolve("course.json")).replace(old, now));
+        course.update();
+    }
+
+    private void roster(String rows) throws Exception {
+        course.write("roster.csv", "student,path,submitted_at\n" + rows);
+        update();
+    }
+
+    private void rubric(String rows) throws Exception {
+        course.write("rubric.csv", "student,item,points,reason\n" + rows);
+        update(RUBRIC, "");
+    }
+
+    private void groups(String rows) throws Exception {
+        course.write("groups.csv", "student,group\n" + rows);
+        update(GROUPS, "");
+    }
+
+    private void download(String student, int points) throws Exception {
+        course.project("in/" + student, points);
+        update(DOWNLOAD, "");
+    }
+
+    private void gradeEarlier() throws Exception {
+        course.write("old.csv", "student,path,submitted_at\nbo,full,2020-10-08 22:00");
+        course.grade("old.csv");
+        update();
+    }
+
+    private void unsubmitted(String status) throws Exception {
+        moodle(status, 9);
+        update(DOWNLOAD + ", 'worksheet': 'sheet.csv'", "'ada': {'grade': {'kv': {'points': 1, 'reason': 'x'}}}");
+    }
+
+    /** Both students are in the worksheet, and only Ada is in the download. */
+    private void moodle(String status, int day) throws Exception {
+        course.project("in/Ada Quill_7_assignsubmission_file", 100);
+        course.write("sheet.csv", """
+                Identifier,Full name,Email address,Status,Grade,Maximum grade,Last modified (submission)
+                Participant 7,Ada Quill,ada@example.org,%1$s,,100.00,%2$d October 2020 12:00
+                Participant 8,Bo Lind,bo@example.org,%1$s,,100.00,%2$d October 2020 12:00
+                """.formatted(status, day));
+        update(DOWNLOAD + ", 'worksheet': 'sheet.csv'", "");
+    }
+
+    /** A late push of the code that scores 100. */
+    private void push(long repository, String account, String failure, boolean isRecorded) throws Exception {
+        update();
+        String digest = course.book.ledger().counted("kv", "ada").getFirst().digest();
+        Instant time = Instant.parse("2020-10-10T12:00:00Z");
+        course.store
+                .pushes()
+                .add(
+                        "kv",
+                        List.of(new Push.Repository(repository, account, "main", failure)),
+                        List.of(new Push(repository, account, "c0ffee", time, isRecorded, 0, digest, "")),
+                        List.of(new Submission(account, digest, Optional.of(time), "kv-" + account, 0, 0)));
+        update();
+    }
+
+    private void correct(int points, int computed) {
+        course.decide(new Decision.Correct(
+                course.latest("ada"), Optional.empty(), Optional.of(points), Optional.of(computed)));
+    }
+
+    private void rescore(String labDigest, String status, String testStatus, String... students) throws Exception {
+        update();
+        byte[] json = """
+                {"lab": {"id": "kv", "title": "", "version": "1", "digest": ""}, "grader": {"version": "", "jdk": ""},
+                 "submission": {"files": []}, "status": "%s", "score": 0, "max": 10000, "parts": [],
+                 "tests": [{"id": "A1", "part": "A", "title": "", "visibility": "hidden", "status": "%s", "score": 0,
+                            "max": 10000, "schedules": 1, "schedule": null, "line": null, "message": null,
+                            "needs": [], "rule": "%s"}],
+                 "diagnostics": [], "refusals": []}""".formatted(status, testStatus, Scorecard.CPU_TIME).getBytes(StandardCharsets.UTF_8);
+        for (String student : students) {
+            Submission stored =
+                    course.book.ledger().counted("kv", student).getLast().stored();
+            GradeKey key = new GradeKey(stored.digest(), new GradeInputs(labDigest, "newer", "25"));
+            course.store.keep(key, json, new StoredGrade.Cost(1, 1), Map.of());
+            course.store.note("kv", stored, key, json);
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package dev.assay.grader.course;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.course.calculate.Problem;
+import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.model.Decision;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Every rule that withholds a grade or adds a note, in its {@link ProblemScenarios scenario}. */
+class ProblemTypeTest {
+    @TempDir
+    private Path folder;
+
+    private FakeCourse course;
+    private ProblemScenarios scenarios;
+
+    @BeforeEach
+    void prepare() throws Exception {
+        course = new FakeCourse(folder);
+        scenarios = new ProblemScenarios(course);
+        scenarios.prepare();
+    }
+
+    @AfterEach
+    void close() {
+        course.close();
+    }
+
+    private Term term() {
+        return Term.of(Fixtures.ledger(course.store), List.of(FakeCourse.LAB));
+    }
+
+    private List<Problem> problems(ProblemType type) {
+        return term().problems().stream()
+                .filter(problem -> problem.type() == type)
+                .toList();
+    }
+
+    @Test
+    void theUnchangedCourseHasNoProblem() throws Exception {
+        scenarios.update();
+        assertEquals(List.of(), term().problems());
+        assertEquals("{ada=100, bo=60}", course.grades());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aScenarioHasItsProblemUntilThatIsAccepted(ProblemType type) throws Exception {
+        scenarios.cause(type);
+        List<Problem> found = problems(type);
+        assertFalse(found.isEmpty(), course::warnings);
+        if (found.getFirst().isBlocking()) {
+            Term term = term();
+            assertTrue(
+                    term.marks().stream()
+                            .filter(term::isWithheld)
+                            .anyMatch(mark -> term.problemsOf(mark).stream().anyMatch(found::contains)),
+                    "it withholds a grade");
+        }
+        if (type.isAcceptable()) {
+            found.forEach(problem -> course.decide(problem.acceptance()));
+            assertEquals(List.of(), problems(type));
+        }
+    }
+
+    /** The file has what earlier versions store when they accept each scenario's problem. Never regenerate it. */
+    @ParameterizedTest
+    @CsvFileSource(resources = "released-acceptances.csv")
+    void aReleasedAcceptanceStaysValid(ProblemType type, String evidence) throws Exception {
+        scenarios.cause(type);
+        assertFalse(problems(type).isEmpty());
+        course.decide(new Decision.Accept("a problem", List.of(evidence.split(" ", -1))));
+        assertEquals(List.of(), problems(type));
+    }
+}

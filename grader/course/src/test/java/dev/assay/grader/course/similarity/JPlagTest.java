@@ -1,0 +1,105 @@
+package dev.assay.grader.course.similarity;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.UserFacingException;
+import dev.assay.grader.course.model.Similarity;
+import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.intake.SubmittedSources;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.jar.Attributes;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayName("Submissions that look alike")
+class JPlagTest {
+    private static final List<String> CLASS = List.of("ann", "bob", "carl", "dora", "emil", "fay", "gus");
+
+    @TempDir
+    private Path folder;
+
+    private Path jar;
+
+    @BeforeEach
+    void program() throws Exception {
+        Manifest manifest = new Manifest();
+        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        manifest.getMainAttributes().put(Attributes.Name.MAIN_CLASS, RecordedJPlag.class.getName());
+        jar = folder.resolve("jplag.jar");
+        try (OutputStream out = Files.newOutputStream(jar);
+                JarOutputStream entries = new JarOutputStream(out, manifest)) {
+            for (String name : List.of("RecordedJPlag.class", "jplag/results.csv", "jplag/overview.json")) {
+                entries.putNextEntry(new JarEntry("dev/assay/grader/course/similarity/" + name));
+                try (InputStream in = RecordedJPlag.class.getResourceAsStream(name)) {
+                    in.transferTo(entries);
+                }
+            }
+        }
+        Files.createDirectories(folder.resolve("skeleton"));
+    }
+
+    private Similarity compared(List<String> students) throws Exception {
+        TreeMap<String, SubmittedSources> submissions = new TreeMap<>();
+        students.forEach(id ->
+                submissions.put(id, SubmittedSources.of(List.of(SourceFile.of("raft/A.java", "class A {}")), List.of())));
+        return new JPlag(jar).compare(submissions, folder.resolve("skeleton"), folder.resolve("report"));
+    }
+
+    @Test
+    @DisplayName("are named by their students, as pairs and as groups")
+    void named() throws Exception {
+        Similarity similarity = compared(CLASS);
+        assertEquals(new Similarity.Pair("ann", "bob", 100), similarity.pairs().getFirst());
+        assertTrue(similarity.pairs().contains(new Similarity.Pair("dora", "fay", 21)), similarity.toString());
+        assertEquals(
+                List.of(List.of("ann", "bob", "carl"), List.of("dora", "emil"), List.of("fay", "gus")),
+                similarity.groups());
+        assertEquals(List.of(), similarity.notCompared());
+        assertTrue(Files.exists(folder.resolve("report.zip")), "JPlag's own report");
+    }
+
+    @Test
+    @DisplayName("are found where what everybody was given is too small to be left out")
+    void smallSkeleton() throws Exception {
+        Files.writeString(folder.resolve("skeleton/Small.java"), "class Small {}");
+        assertFalse(compared(CLASS).pairs().isEmpty());
+    }
+
+    @Test
+    @DisplayName("cannot be found among submissions that are too small, which is no trouble")
+    void tooSmall() throws Exception {
+        assertEquals(new Similarity(List.of(), List.of(), List.of("ann", "bob")), compared(List.of("ann", "bob")));
+    }
+
+    @Test
+    @DisplayName("cannot be found if JPlag fails, and it says why")
+    void trouble() {
+        String message = assertThrows(UserFacingException.class, () -> compared(List.of("ann", "bob", "carl"))).getMessage();
+        assertTrue(message.contains(") failed: exit code 1. No space left on device"), message);
+    }
+
+    @Test
+    @DisplayName("are compared without a version check if JPlag has the option")
+    void versionCheck() throws Exception {
+        assertFalse(JPlag.canSkipVersionCheck(jar));
+        try (JarOutputStream entries = new JarOutputStream(Files.newOutputStream(jar))) {
+            entries.putNextEntry(new JarEntry("de/jplag/cli/options/CliOptions.class"));
+            entries.write("--skip-version-check".getBytes(StandardCharsets.UTF_8));
+        }
+        assertTrue(JPlag.canSkipVersionCheck(jar));
+    }
+}

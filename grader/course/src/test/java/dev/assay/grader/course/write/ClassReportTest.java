@@ -1,0 +1,226 @@
+package dev.assay.grader.course.write;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.course.Fixtures;
+import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.calculate.Standing;
+import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.Correction;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Similarity;
+import dev.assay.grader.course.model.StoredGrade;
+import dev.assay.grader.course.model.StoredScore;
+import dev.assay.grader.course.model.Student;
+import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.lab.KillMatrix;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The page about a class")
+class ClassReportTest {
+    private static final Student HOSTILE = new Student("h", "<script>alert(1)</script>", "");
+
+    private static Attempt attempt(Student student, String... failed) {
+        List<String> ids = List.of(failed);
+        List<StoredScore.Test> tests = List.of("A1", "A2", "B1").stream()
+                .map(id -> new StoredScore.Test(
+                        id,
+                        "Title of " + id,
+                        ids.contains(id) ? "failed" : "passed",
+                        ids.contains(id) ? 0 : 3_000,
+                        3_000,
+                        ids.contains(id) ? Optional.of("M" + id) : Optional.empty(),
+                        ids.contains(id) ? Optional.of("Two leaders in term 4.") : Optional.empty()))
+                .toList();
+        int score = tests.stream().mapToInt(StoredScore.Test::score).sum();
+        return Fixtures.attempt(
+                student, Optional.empty(), "0", new StoredScore("Raft", true, score, 9_000, tests, Optional.empty(), true),
+                new StoredGrade.Cost(900, 5_000_000),
+                ids.contains("A1") ? Map.of("A1", "boot → RequestVote", "B1", "a longer way → RequestVote") : Map.of());
+    }
+
+    private static String page(boolean isAnonymous) {
+        List<Attempt> attempts = List.of(
+                attempt(Student.of("ann"), "A1", "B1"), attempt(Student.of("bob"), "A1", "B1"), attempt(HOSTILE));
+        List<Mark> marks = List.of(Student.of("ann"), Student.of("bob"), HOSTILE, Student.of("zoe")).stream()
+                .map(student -> new Mark(
+                        student, "raft",
+                        attempts.stream().filter(one -> one.student().equals(student))
+                                .map(one -> one.score().score()).findFirst(),
+                        0, Optional.empty(), 0, 0, false, Optional.empty(), Fixtures.NO_BASIS))
+                .toList();
+        KillMatrix matrix = new KillMatrix(
+                List.of("A1", "A2", "B1"), Map.of("VotesTwice", Set.of("A1", "B1"), "Sleeps", Set.of("A1")));
+        Similarity similarity = new Similarity(
+                List.of(new Similarity.Pair("ann", "bob", 87)), List.of(List.of("ann", "bob")), List.of("h"));
+        return new ClassReport("Raft", attempts, marks, Optional.of(matrix), Optional.of(similarity), isAnonymous)
+                .html(attempts);
+    }
+
+    @Test
+    @DisplayName("groups equal failures, and names the known mistake that they look like")
+    void clusters() {
+        String page = page(false);
+        assertTrue(page.contains("A1 (MA1), B1 (MB1)"), page);
+        assertTrue(page.contains("ann, bob"), page);
+        assertTrue(page.contains("VotesTwice (100 %)"), page);
+        assertTrue(page.contains("<li>zoe</li>"), "who has handed in nothing");
+        assertEquals(page, page(false));
+    }
+
+    @Test
+    @DisplayName("does not say that somebody has handed in nothing who waits for a grade")
+    void waiting() {
+        List<Mark> marks = List.of(new Mark(
+                Student.of("zoe"), "raft", Optional.empty(), 0, Optional.empty(), 0, 0, false, Optional.empty(), 
+                new Mark.Basis(new Standing(Optional.empty(), false, CourseFile.LabSettings.DEFAULT, List.of(),
+                        Optional.empty(), List.of(), List.of(), true, Optional.empty()),
+                        List.of(), Optional.empty(), false, false)));
+        String page =
+                new ClassReport("Raft", List.of(), marks, Optional.empty(), Optional.empty(), false).html(List.of());
+        assertTrue(page.contains("<h2>Not graded yet</h2>\n<p>zoe</p>"), page);
+        assertTrue(page.contains("No submission is missing."), page);
+        assertTrue(!page(false).contains("Not graded yet"));
+    }
+
+    @Test
+    @DisplayName("says what each rule has cost, and in which ways it was broken")
+    void rules() {
+        String page = page(false);
+        // 30 points lost by two of three.
+        assertTrue(page.contains("<strong>MA1</strong><div class=\"quiet\">Two leaders in term 4.</div></td>"
+                + "<td class=\"number\" data-label=\"students\">2</td>"
+                + "<td class=\"number\" data-label=\"mean points lost\">20.0</td>"
+                + "<td><div>boot → RequestVote: <span class=\"quiet\">ann, bob</span></div></td>"), page);
+    }
+
+    @Test
+    @DisplayName("shows which submissions look alike")
+    void similarity() {
+        assertTrue(page(false).contains("<td class=\"number\" data-label=\"similarity\">87 %</td><td>ann, bob</td>"));
+        assertTrue(page(false).contains("<p>Cluster of similar submissions: ann, bob</p>"));
+    }
+
+    @Test
+    @DisplayName("says who has handed in the same sources, and what was corrected; an id stands beside its name")
+    void copies() {
+        Student lee = new Student("4711", "Ann Lee", "");
+        Attempt one = attempt(lee, "A1");
+        Correction generous = new Correction(
+                "0", Optional.of("A1"), Optional.of(1_000), "Bob's idea", Optional.empty(), 0);
+        Attempt corrected = Fixtures.attempt(
+                lee, Optional.empty(), "0", one.score(), one.grade().cost(), Map.of(), generous);
+        Attempt unread = attempt(Student.of("eve"));
+        List<Attempt> attempts = List.of(
+                corrected,
+                attempt(Student.of("bob"), "A1"),
+                Fixtures.attempt(
+                        unread.student(),
+                        Optional.empty(),
+                        Submission.UNREAD,
+                        unread.score(),
+                        unread.grade().cost(),
+                        Map.of()));
+        List<Mark> marks = attempts.stream()
+                .map(attempt -> new Mark(
+                        attempt.student(), "raft", Optional.of(attempt.points()), attempt.points(), Optional.empty(), 0,
+                        0, false, Optional.of(attempt), Fixtures.NO_BASIS))
+                .toList();
+        String page = new ClassReport("Raft", attempts, marks, Optional.empty(), Optional.empty(), false).html(attempts);
+        assertTrue(page.contains("<li>2 students, 60 points: Ann Lee (4711), bob</li>"), page);
+        assertTrue(page.contains("<li>Ann Lee (4711): A1 corrected from 0 to 10 points: Bob&#39;s idea</li>"), page);
+        String anonymous = new ClassReport("Raft", attempts, marks, Optional.empty(), Optional.empty(), true).html(attempts);
+        assertFalse(anonymous.contains("4711") || anonymous.contains("Bob"), anonymous);
+    }
+
+    @Test
+    @DisplayName("lets no name become markup, and does without names if asked to")
+    void names() {
+        assertTrue(page(false).contains("&lt;script&gt;alert(1)&lt;/script&gt;"));
+        assertFalse(page(false).contains("<script"));
+        String anonymous = page(true);
+        for (String name : List.of("ann", "bob", "zoe", "script")) {
+            assertFalse(
+                    anonymous.contains(">" + name) || anonymous.contains(name + ",") || anonymous.contains("&lt;"),
+                    name);
+        }
+        assertTrue(anonymous.contains("student 1, student 2"));
+    }
+
+    @Test
+    @DisplayName("gives numbers in an order that nobody knows, and says nothing where there is nothing to say")
+    void numbers() {
+        Attempt ann = attempt(Student.of("ann"), "A1");
+        Attempt bob = attempt(Student.of("bob"));
+        List<Attempt> attempts = List.of(
+                Fixtures.attempt(ann.student(), Optional.empty(), "f00d", ann.score(), ann.grade().cost(), Map.of()),
+                Fixtures.attempt(bob.student(), Optional.empty(), "beef", bob.score(), bob.grade().cost(), Map.of()));
+        List<Mark> marks = attempts.stream()
+                .map(one -> new Mark(
+                        one.student(),
+                        "raft",
+                        Optional.of(1),
+                        1,
+                        Optional.empty(),
+                        0,
+                        0,
+                        false,
+                        Optional.empty(),
+                        Fixtures.NO_BASIS))
+                .toList();
+        Similarity similarity = new Similarity(List.of(), List.of(), List.of());
+        String page = new ClassReport("Raft", attempts, marks, Optional.empty(), Optional.of(similarity), true).html(attempts);
+        assertTrue(page.contains("<td class=\"number\" data-label=\"students\">1</td><td data-label=\"names\">student 2</td>"), page);
+        assertFalse(page.contains("Not compared (too small"), page);
+    }
+
+    @Test
+    @DisplayName("says why something cannot be graded, but not without names, for files have some")
+    void ungradable() {
+        StoredScore none = new StoredScore(
+                "Raft", false, 0, 9_000, List.of(), Optional.of("ann-lee/A.java:3: cannot find symbol"), true);
+        List<Attempt> attempts = List.of(Fixtures.attempt(
+                Student.of("ann"), Optional.empty(), "0", none, new StoredGrade.Cost(1, 0), Map.of()));
+        List<Mark> marks = List.of(new Mark(
+                Student.of("ann"),
+                "raft",
+                Optional.of(0),
+                0,
+                Optional.empty(),
+                0,
+                0,
+                false,
+                Optional.empty(),
+                Fixtures.NO_BASIS));
+        assertTrue(new ClassReport("Raft", attempts, marks, Optional.empty(), Optional.empty(), false)
+                .html(attempts).contains("<li>ann: ann-lee/A.java:3: cannot find symbol</li>"));
+        assertFalse(new ClassReport("Raft", attempts, marks, Optional.empty(), Optional.empty(), true)
+                .html(attempts).contains("ann-lee"));
+    }
+
+    @Test
+    @DisplayName("reads the table that shows which test catches which mistake")
+    void matrix() {
+        KillMatrix matrix = new KillMatrix(List.of("A1", "B1"), Map.of("One", Set.of("B1"), "Two", Set.of("A1", "B1")));
+        assertEquals(Optional.of(matrix), KillMatrix.read(matrix.text()));
+        assertEquals(Optional.empty(), KillMatrix.read("no table"));
+    }
+
+    @Test
+    @DisplayName("shows no instructions for a lab that does not count them")
+    void unmetered() {
+        StoredScore score = new StoredScore("Raft", true, 0, 9_000, List.of(), Optional.empty(), false);
+        List<Attempt> attempts = List.of(Fixtures.attempt(
+                Student.of("ann"), Optional.empty(), "0", score, new StoredGrade.Cost(2_000, 2_000_000_000), Map.of()));
+        assertFalse(new ClassReport("Raft", attempts, List.of(), Optional.empty(), Optional.empty(), false)
+                .html(attempts).contains("million instructions"));
+        assertTrue(page(false).contains("million instructions"));
+    }
+}
