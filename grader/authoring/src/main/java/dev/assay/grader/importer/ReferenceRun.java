@@ -121,7 +121,8 @@ record ReferenceRun(
                 tests.stream()
                         .filter(test -> !failures.containsKey(test))
                         .collect(Collectors.toMap(
-                                Test::method, test -> outcomes.get(test).schedulesRun())));
+                                Test::method,
+                                test -> outcomes.get(test).observations().passedCases())));
     }
 
     private static long budget(long spent) {

@@ -41,7 +41,11 @@ final class ArrayRanges {
             } else {
                 code.iconst_0().loadConstant(Integer.MAX_VALUE);
             }
-            hook(code, WRITING.contains(name));
+            if (name.equals("stream")) {
+                ThreadHooks.call(code, "stream", "(Ljava/lang/Object;II)V");
+            } else {
+                hook(code, WRITING.contains(name));
+            }
             saved.restore(code);
         }
     }

@@ -20,6 +20,7 @@ import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -44,6 +45,8 @@ final class ThreadHooks {
             Pattern.compile("(jdk/internal/misc/Unsafe|java/lang/invoke/VarHandle)#(get|put|set|compare|weak).*");
     private static final Pattern TASK_END = Pattern.compile(ThreadClasses.CONCURRENT
             + "(ThreadPoolExecutor#(afterExecute|getTask)|ForkJoinPool#(deactivate|awaitWork))");
+    private static final Pattern ARRAY_SPLITERATOR = Pattern.compile("java/util/Spliterators\\$\\w*ArraySpliterator");
+    private static final Pattern NEW_STAMP = Pattern.compile("tryOptimisticRead|(try)?([rR]ead|[wW]rite)Lock.*");
     private static final Pattern BUILDER_CHANGE =
             Pattern.compile("(append|insert|delete|set|replace|reverse|repeat).*");
 
@@ -52,7 +55,10 @@ final class ThreadHooks {
     private final ThreadCalls replacements;
     private final String className;
     private final boolean isUser;
+
+    /** Synchronization orders accesses in every copied class, but only in these is it also a scheduling point. */
     private final boolean isConcurrentClass;
+
     private final boolean isInitializer;
     private final Set<Label> passed = new HashSet<>();
     private final Optional<Long> timeoutNanos;
@@ -86,10 +92,12 @@ final class ThreadHooks {
             code.invokestatic(DeclaredTimeouts.TIMEOUTS, "beginMethod", ConstantDescs.MTD_void);
         }
         if (isInitializer) {
-            call(code, "beginInitializer", "()V");
+            call(code, isUser ? "beginInitializer" : "beginLibraryInitializer", "()V");
+        } else if ((isBeforeSuper || plan.method().has(ClassFile.ACC_STATIC)) && hasInitializer(className)) {
+            usesClass(code, className);
         }
-        if (isInitializer && isUser) {
-            call(code, "usesStatics", "()V");
+        if (className.equals(ThreadClasses.CONCURRENT + "locks/StampedLock")) {
+            stampedLock(code, plan.method().name());
         }
         if (plan.isSynchronized()) {
             line = plan.elements().stream()
@@ -101,11 +109,41 @@ final class ThreadHooks {
         }
     }
 
+    /** The hooks are inside the lock, so that they also see calls through its subclasses and views. */
+    private static void stampedLock(CodeBuilder code, String method) {
+        if (NEW_STAMP.matcher(method).matches()) {
+            call(code, "endOptimisticReads", "()V");
+        } else if (method.equals("validate") || method.startsWith("tryConvertTo")) {
+            call(code, "validate", "()V");
+        }
+        if (method.endsWith("OptimisticRead")) {
+            call(code, "beginOptimisticReads", "()V");
+        }
+    }
+
+    /** Whether it is a class of the submission or the tests, with a static initializer. */
+    private boolean hasInitializer(String name) {
+        return ownership.own().contains(name)
+                && ownership.hierarchy().type(name).methods().containsKey("<clinit>()V");
+    }
+
+    private static void usesClass(CodeBuilder code, String name) {
+        call(code.loadConstant(name), "usesClass", "(Ljava/lang/String;)V");
+    }
+
+    private void endInitializer(CodeBuilder code) {
+        if (isUser) {
+            call(code.loadConstant(className), "endInitializer", "(Ljava/lang/String;)V");
+        } else {
+            call(code, "endLibraryInitializer", "()V");
+        }
+    }
+
     /** After the method's own code. */
     void leaveOnThrow(CodeBuilder code, Label start, Label end) {
         if (isInitializer) {
             code.exceptionCatchAll(start, end, code.newBoundLabel());
-            call(code, "endInitializer", "()V");
+            endInitializer(code);
             code.athrow();
         }
     }
@@ -116,12 +154,21 @@ final class ThreadHooks {
             case LineNumber number -> line = number.line();
             case LabelTarget target -> passed.add(target.label());
             case BranchInstruction jump when isUser && passed.contains(jump.target()) -> call(code, "loop", "()V");
-            case ReturnInstruction _ when isInitializer -> call(code, "endInitializer", "()V");
+            case ReturnInstruction _ when isInitializer -> endInitializer(code);
             case ReturnInstruction _
             when timeoutNanos.isPresent() ->
                 code.loadConstant(timeoutNanos.get())
                         .invokestatic(DeclaredTimeouts.TIMEOUTS, "endMethod", MethodTypeDesc.ofDescriptor("(J)V"));
+            case MonitorInstruction monitor
+            when !plan.hasMonitors() ->
+                call(
+                        code.dup().loadConstant(bit(monitor.opcode() == Opcode.MONITORENTER)),
+                        "streamMonitor",
+                        "(Ljava/lang/Object;Z)V");
             case MonitorInstruction _ -> site(code, "");
+            case ArrayLoadInstruction _
+            when !isUser && ARRAY_SPLITERATOR.matcher(className).matches() ->
+                call(code.dup2(), "streamedElement", "(Ljava/lang/Object;I)V");
             case ArrayLoadInstruction _ when checksElements() -> element(code, false);
             case ArrayStoreInstruction store
             when checksElements() -> {
@@ -180,12 +227,17 @@ final class ThreadHooks {
 
     private void field(CodeBuilder code, FieldInstruction field) {
         String name = field.name().stringValue();
-        Type owner = ownership.hierarchy().type(field.owner().asInternalName());
-        while (owner != null && !owner.fields().containsKey(name)) {
-            owner = owner.parent() == null ? null : ownership.hierarchy().type(owner.parent());
-        }
+        Type owner = declaring(field.owner().asInternalName(), name);
         boolean isStatic = field.opcode() == Opcode.GETSTATIC || field.opcode() == Opcode.PUTSTATIC;
         boolean isWrite = field.opcode() == Opcode.PUTFIELD || field.opcode() == Opcode.PUTSTATIC;
+        if (isStatic && owner != null && !owner.name().equals(className) && hasInitializer(owner.name())) {
+            // The class is initialized first, or its initializer would order this access before those of other threads.
+            code.getstatic(
+                    ownership.desc(field.owner().asInternalName()),
+                    name,
+                    ownership.mappedType(owner.name(), field.typeSymbol()));
+            usesClass(TypeKind.from(field.typeSymbol()).slotSize() == 2 ? code.pop2() : code.pop(), owner.name());
+        }
         if (owner == null
                 || (owner.fields().get(name) & ClassFile.ACC_FINAL) != 0
                 || !ownership.isRewritten(owner.name())
@@ -194,10 +246,8 @@ final class ThreadHooks {
         }
         boolean isVolatile = (owner.fields().get(name) & ClassFile.ACC_VOLATILE) != 0;
         String variable = owner.name() + "." + name;
-        if (!isUser
-                && !(isConcurrentClass
-                        ? isVolatile || FENCED.matcher(className).matches()
-                        : COLLECTION_FIELD.matcher(variable).matches())) {
+        boolean orders = !isUser && (isVolatile || FENCED.matcher(className).matches());
+        if (!isUser && !orders && !COLLECTION_FIELD.matcher(variable).matches()) {
             return;
         }
         site(code, "");
@@ -210,10 +260,10 @@ final class ThreadHooks {
         } else {
             code.dup();
         }
-        if (isConcurrentClass) {
+        if (orders) {
             call(
                     code.lconst_0().loadConstant(bit(!isWrite)).loadConstant(bit(isWrite)),
-                    isVolatile ? "atomic" : "ordered",
+                    isVolatile && isConcurrentClass ? "atomic" : "ordered",
                     ATOMIC);
         } else {
             call(
@@ -224,6 +274,19 @@ final class ThreadHooks {
         if (isWrite) {
             code.loadLocal(kind, plan.scratchSlot());
         }
+    }
+
+    /** The class or interface that declares a field, or null if it is unknown. */
+    private Type declaring(String owner, String field) {
+        Type type = owner == null ? null : ownership.hierarchy().type(owner);
+        if (type == null || type.fields().containsKey(field)) {
+            return type;
+        }
+        return type.interfaces().stream()
+                .map(one -> declaring(one, field))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElseGet(() -> declaring(type.parent(), field));
     }
 
     private boolean loadBuilder(CodeBuilder code, FieldInstruction field) {
@@ -261,15 +324,17 @@ final class ThreadHooks {
                     "call",
                     "(Ljava/lang/Object;Z)V");
             arguments.restore(code);
-        } else if (isUser && owner.equals(ThreadClasses.CONCURRENT + "locks/StampedLock")) {
-            call(code.loadConstant(bit(name.contains("Optimistic"))), "optimistic", "(Z)V");
+        } else if (owner.matches(ThreadClasses.CONCURRENT + "atomic/\\w+FieldUpdater")
+                && call.type().stringValue().startsWith("(Ljava/lang/Object;")) {
+            SavedArguments arguments = SavedArguments.save(code, call.typeSymbol(), plan.scratchSlot());
+            call(code.aload(arguments.slot(0)), "update", "(Ljava/lang/Object;)V");
+            arguments.restore(code);
         } else if (name.equals("setExclusiveOwnerThread")
                 && className.startsWith(ThreadClasses.CONCURRENT + "locks/")) {
             call(code.dup2(), "owner", "(Ljava/lang/Object;Ljava/lang/Object;)V");
         } else if (isConcurrentClass && TASK_END.matcher(owner + "#" + name).matches()) {
             call(code, "idle", "()V");
-        } else if (isConcurrentClass
-                && ATOMIC_OPERATION.matcher(owner + "#" + name).matches()) {
+        } else if (!isUser && ATOMIC_OPERATION.matcher(owner + "#" + name).matches()) {
             atomic(code, call.typeSymbol(), name);
         }
         return replacements.write(code, call);
@@ -291,7 +356,7 @@ final class ThreadHooks {
         }
         call(
                 code.loadConstant(bit(!name.matches("(put|set).*"))).loadConstant(bit(!name.matches("get(?!And).*"))),
-                "atomic",
+                isConcurrentClass ? "atomic" : "ordered",
                 ATOMIC);
         arguments.restore(code);
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.IOException;
@@ -15,10 +16,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,21 @@ class ThreadsIT {
 
     private static final List<Case> CASES = new ArrayList<>();
     private static final Map<String, JsonObject> RESULTS = new HashMap<>();
+
+    /** Tests may use field updaters, although submissions may not. */
+    private static final String UPDATER_TEST = """
+            import java.util.concurrent.atomic.*; import org.junit.jupiter.api.*;
+            class UpdaterTest {
+                volatile int ready; int n;
+                @Test @DisplayName("updater") void updater() throws Exception {
+                    var updater = AtomicIntegerFieldUpdater.newUpdater(UpdaterTest.class, "ready");
+                    new Thread(() -> { n = 2; updater.set(this, 1); }).start();
+                    while (ready == 0) Thread.yield();
+                    Assertions.assertEquals(2, n);
+                }
+            }
+            """;
+
     private static Program assay;
     private static Program.Result imported;
 
@@ -61,6 +77,8 @@ class ThreadsIT {
                 Map.of(
                         "test/ProgramsTest.java",
                         tests("ProgramsTest", CASES.stream().map(Case::name)),
+                        "test/UpdaterTest.java",
+                        UPDATER_TEST,
                         "test/SecretTest.java",
                         tests("SecretTest", Stream.of("unlocked")).replace("void unlocked", "void secret")));
         assay = new Program(folder);
@@ -88,28 +106,11 @@ class ThreadsIT {
                         test -> RESULTS.put(test.getAsJsonObject().get("title").getAsString(), test.getAsJsonObject()));
     }
 
-    /** Random programs that pass plain data through nested synchronizers, so every schedule has the same result. */
     private static List<Case> generated() {
-        List<String> wrappers = List.of(
-                "both(() -> { BODY }, () -> v++);",
-                "try (var e# = Executors.newFixedThreadPool(2)) { e#.submit(() -> { BODY return 0; }).get(); }",
-                "{ var l# = new CountDownLatch(1); both(() -> { BODY l#.countDown(); }, () -> { l#.await(); n *= 1; }); }",
-                "{ var f# = new FutureTask<>(() -> { BODY return 0; }); Thread.startVirtualThread(f#); f#.get(); }",
-                "{ var q# = new SynchronousQueue<Integer>(); both(() -> { n *= 1; q#.put(1); }, () -> { q#.take(); BODY }); }",
-                "synchronized (new Object()) { Thread.sleep(1); BODY }",
-                "ForkJoinPool.commonPool().submit(() -> { BODY return 0; }).get();");
-        Random random = new Random(Long.getLong("assay.fuzz.seed", 1));
-        List<Case> cases = new ArrayList<>();
-        for (int number = 0; number < Integer.getInteger("assay.fuzz.cases", 4); number++) {
-            String body = "n++;";
-            for (int depth = 0; depth < 3; depth++) {
-                body = wrappers.get(random.nextInt(wrappers.size()))
-                        .replace("#", "" + depth)
-                        .replace("BODY", body);
-            }
-            cases.add(new Case("random" + number, "-", "n++; " + body + " return n;"));
-        }
-        return cases;
+        RaceFreePrograms programs = new RaceFreePrograms(Long.getLong("assay.fuzz.seed", 1));
+        return IntStream.range(0, Integer.getInteger("assay.fuzz.cases", 10))
+                .mapToObj(number -> new Case("random" + number, "-", programs.next()))
+                .toList();
     }
 
     private static String tests(String type, Stream<String> names) {
@@ -135,6 +136,9 @@ class ThreadsIT {
                         return Thread.ofPlatform().start(() -> { try { task.run(); } catch (Exception e) { throw new IllegalStateException(e); } });
                     }
                     static void both(Task a, Task b) throws Exception { Thread x = start(a); Thread y = start(b); x.join(); y.join(); }
+                    static Runnable unchecked(Task task) { return () -> { try { task.run(); } catch (Exception e) { throw new IllegalStateException(e); } }; }
+                    static void check(boolean condition) { if (!condition) throw new AssertionError(); }
+                    static void fails(Class<?> type, Task task) { try { task.run(); } catch (Exception e) { check(e.getClass() == type); return; } check(false); }
                 """ + methods + "}"));
     }
 
@@ -162,7 +166,7 @@ class ThreadsIT {
     @MethodSource("cases")
     void eachProgramGetsItsOwnVerdict(Case one) {
         assertEquals(
-                one.rule(),
+                one.rule().replace('+', '-'),
                 field(one.name(), "status").equals("passed") ? "-" : field(one.name(), "rule"),
                 RESULTS.get(one.name()).toString());
     }
@@ -187,6 +191,49 @@ class ThreadsIT {
     }
 
     @Test
+    void aFieldUpdaterInATestIsSynchronization() throws IOException {
+        assertEquals("passed", field("updater", "status"));
+        assertFalse(Files.readString(folder.resolve("pack/labs/demo/lab.json")).contains("racyTests"));
+    }
+
+    @Test
+    void aFailureIsNotBlamedOnTheFastClock() {
+        assertContains(field("lostUpdateInTime", "message"), "expected: <2> but was: <1>");
+    }
+
+    @Test
+    void aRefusalDoesNotClaimThatThereIsOnlyOneThread() throws IOException {
+        String score = Files.readString(folder.resolve("out/score.json"));
+        assertContains(score, "does not support scoped values");
+        assertFalse(score.contains("only one thread"), score);
+    }
+
+    @Test
+    void aWaitBesideATimerNamesItsLine() {
+        assertContains(
+                field("stuckBesideTimer", "message"),
+                "main waits for CountDownLatch.await to return in stuckBesideTimer (Programs.java:");
+        assertFalse(field("stuckBesideTimer", "message").contains("infinite loop"));
+    }
+
+    @Test
+    void theRunReportCountsTheSchedulesOfAPassedTest() throws IOException {
+        String id = field("monitor", "id");
+        JsonObject examination = JsonParser.parseString(Files.readString(folder.resolve("out/run.json")))
+                .getAsJsonObject()
+                .getAsJsonArray("examinations")
+                .get(0)
+                .getAsJsonObject();
+        assertEquals(
+                List.of(30),
+                examination.getAsJsonArray("tests").asList().stream()
+                        .map(JsonElement::getAsJsonObject)
+                        .filter(test -> test.get("id").getAsString().equals(id))
+                        .map(test -> test.get("schedulesRun").getAsInt())
+                        .toList());
+    }
+
+    @Test
     void timeoutsApplyToVirtualTime() {
         assertContains(field("slow", "message"), "allows 20000 ms");
         assertContains(field("slower", "message"), "allows 40000 ms");
@@ -194,7 +241,7 @@ class ThreadsIT {
 
     @Test
     void failuresReplayAloneAndStressFindsThem() throws Exception {
-        for (String name : List.of("lostUpdate", "streamRace", "lockOrder")) {
+        for (String name : List.of("lostUpdate", "streamRace", "lockOrder", "lostUpdateInTime")) {
             assertContains(
                     assay.run("replay", "out/" + field(name, "trace"), "student", "--labs", "pack", "--steps")
                             .out(),

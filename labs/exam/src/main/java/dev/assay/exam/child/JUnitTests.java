@@ -114,12 +114,14 @@ final class JUnitTests {
             System.setOut(out);
             System.setErr(err);
             System.setProperties(properties);
+            Thread.setDefaultUncaughtExceptionHandler(null);
             Locale.setDefault(Locale.US); // as the test process was started
             TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
         }
         return listener.verdict()
                 .map(one -> Examination.failed(test.id(), one, listener.fuelSpent()))
-                .orElseGet(() -> Finished.passed(test.id(), listener.passedCases(), listener.fuelSpent()));
+                .orElseGet(() -> Finished.passed(test.id(), 1, listener.fuelSpent())
+                        .observing(seen -> seen.passing(listener.passedCases())));
     }
 
     /** Lets the collector free what the test's static fields hold, which may be the whole heap. */

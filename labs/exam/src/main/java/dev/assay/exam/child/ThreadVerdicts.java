@@ -3,6 +3,7 @@ package dev.assay.exam.child;
 import dev.assay.exam.Verdict;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Finished;
+import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.races.Race;
 import dev.assay.simulator.races.Site;
@@ -21,7 +22,7 @@ final class ThreadVerdicts {
         Optional<ThreadFailure> failure =
                 run.failure().or(() -> result.status() == Finished.Status.PASSED ? Optional.empty() : run.lockCycle());
         Finished decided = failure.map(one -> Examination.failed(result.testId(), verdict(one), result.fuelSpent()))
-                .orElse(result);
+                .orElseGet(() -> withUnfinishedWaits(result, run));
         if (decided.status() == Finished.Status.PASSED) {
             return result.observing(seen -> seen.tolerating(run.toleratedRace()
                     .map(race -> isHidden
@@ -30,8 +31,8 @@ final class ThreadVerdicts {
         }
         return decided.saying(decided.message()
                 + (run.hadSpuriousWakeup() ? "\nIn this run, wait returned without a notify, as Java allows." : "")
-                + run.waits()
-                        .filter(_ -> decided.message().contains("TimeoutException"))
+                + run.waitsAfterTimeout()
+                        .filter(_ -> failure.isEmpty() && decided.status() == Finished.Status.FAILED)
                         .map("\nThese threads were still waiting:\n"::concat)
                         .orElse("")
                 + run.uncaught()
@@ -39,6 +40,36 @@ final class ThreadVerdicts {
                                 + explained(thrown).message())
                         .orElse("")
                 + run.toleratedRace().map(race -> "\n" + race.message()).orElse(""));
+    }
+
+    /** A periodic timer keeps a wait from being a provable deadlock, so it ends with the budget instead. */
+    private static Finished withUnfinishedWaits(Finished result, Scheduler run) {
+        Optional<ThreadFailure.Deadlock> waits = run.unfinishedWaits();
+        if (waits.isEmpty() || result.status() != Finished.Status.SPENT) {
+            return result;
+        }
+        String list = "\nThese threads were still waiting:\n" + waits.get().waits();
+        if (!run.wasMostlyIdle() || !result.rule().equals(Exhausted.Kind.FUEL.name())) {
+            return result.saying(result.message() + list);
+        }
+        String text =
+                "The test was still waiting when a timer, or a loop that sleeps, had used up the instruction budget.";
+        Site site = waits.get().site();
+        return Examination.failed(
+                result.testId(),
+                new Verdict(
+                        Verdict.Kind.SPENT,
+                        result.rule(),
+                        text
+                                + list
+                                + (result.line() > 0
+                                        ? "\nThe instruction budget ended at " + result.file() + ":" + result.line() + "."
+                                        : ""),
+                        site.isTest() ? result.file() : site.file(),
+                        site.isTest() ? result.line() : site.line(),
+                        text,
+                        "Check that every wait is ended by a signal on every path, and that every thread that is joined can end."),
+                result.fuelSpent());
     }
 
     private static Verdict verdict(ThreadFailure failure) {

@@ -6,6 +6,7 @@ import dev.assay.exam.protocol.ReplayOrder;
 import dev.assay.simulator.Mix;
 import dev.assay.simulator.fuel.CountedWork;
 import dev.assay.simulator.threads.Choices;
+import dev.assay.simulator.threads.Pace;
 import dev.assay.simulator.threads.RacePolicy;
 import dev.assay.simulator.threads.Scheduler;
 import dev.assay.simulator.threads.ThreadFailure;
@@ -31,6 +32,9 @@ final class ThreadedTest {
     /** In place of the deviations of a run that has too many: the seed makes the decisions. */
     private static final List<Long> FROM_SEED = List.of(-1L);
 
+    /** Threads can take this long on any real machine, so a shorter run has not failed because of the fast clock. */
+    private static final long NEGLIGIBLE_NANOS = 20_000_000;
+
     private final ExaminationOrder order;
     private final ExaminationOrder.Test test;
     private final JUnitTests tests;
@@ -42,8 +46,34 @@ final class ThreadedTest {
 
     private long spent;
 
+    /**
+     * What is needed to repeat a run.
+     *
+     * @param slowSteps see {@link Pace}; a trace stores it as a negative last act, unless it is 0
+     */
+    private record Plan(long seed, List<Long> deviations, long slowSteps) {
+        static Plan of(ReplayOrder replay) {
+            List<Long> acts = replay.acts();
+            return acts.isEmpty() || acts.getLast() >= FROM_SEED.getFirst()
+                    ? new Plan(replay.seed(), acts, 0)
+                    : new Plan(replay.seed(), acts.subList(0, acts.size() - 1), ~acts.getLast());
+        }
+
+        ReplayOrder replay() {
+            List<Long> acts = new ArrayList<>(deviations);
+            if (slowSteps > 0) {
+                acts.add(~slowSteps);
+            }
+            return new ReplayOrder(seed, acts);
+        }
+
+        Plan with(List<Long> others) {
+            return new Plan(seed, others, slowSteps);
+        }
+    }
+
     /** One run. It is inconclusive if the scheduler could not continue it. */
-    private record Run(Finished result, ReplayOrder replay, boolean hasThreads, boolean isInconclusive) {
+    private record Run(Finished result, Plan plan, boolean hasThreads, boolean isInconclusive, long busyNanos) {
         boolean hasPassed() {
             return result.status() == Finished.Status.PASSED;
         }
@@ -68,17 +98,20 @@ final class ThreadedTest {
 
     Examination.TestResult run() {
         if (order.replay().isPresent()) {
-            return recorded(order.replay().get(), 0);
+            return recorded(Plan.of(order.replay().get()), 0);
         }
         long schedules = (long) test.threads().orElseThrow().schedules() * order.seedFactor();
         List<Run> passed = new ArrayList<>();
         List<Run> inconclusive = new ArrayList<>();
+        long slowSteps = 0;
         for (int index = 0;
                 index < schedules
                         && spent / order.seedFactor() < (index < MIN_SCHEDULES ? MAX_SEARCH_FUEL : SEARCH_FUEL);
                 index++) {
-            Run run = once(
-                    new ReplayOrder(Mix.of(order.rootSeedOf(test), test.id(), index), FROM_SEED), Optional.empty());
+            Run run = confirmed(once(
+                    new Plan(Mix.of(order.rootSeedOf(test), test.id(), index), FROM_SEED, slowSteps),
+                    Optional.empty()));
+            slowSteps = run.plan().slowSteps();
             if (!run.hasPassed() && !run.isInconclusive()) {
                 return failed(run, index);
             }
@@ -95,9 +128,27 @@ final class ThreadedTest {
                 .max(Comparator.comparing((Finished one) ->
                                 one.observations().toleratedRace().isPresent())
                         .thenComparingLong(Finished::fuelSpent))
-                .orElseThrow();
+                .orElseThrow()
+                .inSchedule(-1, passed.size() + inconclusive.size());
         tests.charge(result, budget);
         return new Examination.TestResult(result, Optional.empty());
+    }
+
+    /** Repeats a failed run with the slow clock if the fast one may have caused the failure. */
+    private Run confirmed(Run fast) {
+        if (fast.result().status() != Finished.Status.FAILED
+                || !fast.hasThreads()
+                || fast.isInconclusive()
+                || fast.plan().slowSteps() > 0
+                || fast.busyNanos() < NEGLIGIBLE_NANOS) {
+            return fast;
+        }
+        // The rest of the budget lets a loop finish that keeps working until a sleeping thread stops it.
+        long slowSteps = budget / 4 * 3;
+        Run slow = once(new Plan(fast.plan().seed(), FROM_SEED, slowSteps), Optional.empty());
+        boolean isClearer = slow.result().status() == Finished.Status.FAILED
+                && slow.result().fuelSpent() < slowSteps;
+        return slow.hasPassed() || isClearer ? slow : fast;
     }
 
     private Examination.TestResult failed(Run run, int index) {
@@ -115,18 +166,18 @@ final class ThreadedTest {
     }
 
     /** Removes ever smaller stretches of the deviations for as long as the run still fails in the same way. */
-    private ReplayOrder shrunk(Run failed) {
-        ReplayOrder best = failed.replay();
+    private Plan shrunk(Run failed) {
+        Plan best = failed.plan();
         spent = 0;
         int runs = 0;
-        for (int size = best.acts().size(); size > 0; size /= 2) {
+        for (int size = best.deviations().size(); size > 0; size /= 2) {
             int from = 0;
-            while (from < best.acts().size() && runs++ < MAX_SHRINK_RUNS && spent < SEARCH_FUEL) {
-                List<Long> fewer = new ArrayList<>(best.acts());
+            while (from < best.deviations().size() && runs++ < MAX_SHRINK_RUNS && spent < SEARCH_FUEL) {
+                List<Long> fewer = new ArrayList<>(best.deviations());
                 fewer.subList(from, Math.min(from + size, fewer.size())).clear();
-                Run run = once(new ReplayOrder(best.seed(), fewer), Optional.empty());
+                Run run = once(best.with(fewer), Optional.empty());
                 if (run.failsLike(failed)) {
-                    best = run.replay();
+                    best = run.plan();
                 } else {
                     from += size;
                 }
@@ -135,29 +186,31 @@ final class ThreadedTest {
         return best;
     }
 
-    private Examination.TestResult recorded(ReplayOrder replay, int index) {
+    private Examination.TestResult recorded(Plan plan, int index) {
         ThreadTrace trace = new ThreadTrace();
-        Finished result = once(replay, Optional.of(trace)).result().inSchedule(index, index + 1);
-        return new Examination.TestResult(result, trace.frame(result, replay));
+        Finished result = once(plan, Optional.of(trace)).result().inSchedule(index, index + 1);
+        return new Examination.TestResult(result, trace.frame(result, plan.replay()));
     }
 
-    private Run once(ReplayOrder replay, Optional<Consumer<ThreadStep>> recorder) {
+    private Run once(Plan plan, Optional<Consumer<ThreadStep>> recorder) {
         CountedWork.events(EVENTS_PER_RUN);
-        Choices choices =
-                replay.acts().equals(FROM_SEED) ? Choices.random(replay.seed()) : Choices.replaying(replay.acts());
+        Choices choices = plan.deviations().equals(FROM_SEED)
+                ? Choices.random(plan.seed())
+                : Choices.replaying(plan.deviations());
         JUnitLoader classes = loader == null ? tests.loader(test) : loader;
         loader = null;
-        Scheduler scheduler = Scheduler.begin(choices, policy, recorder);
+        Scheduler scheduler = Scheduler.begin(choices, new Pace(plan.slowSteps()), policy, recorder);
         try {
             Finished result = ThreadVerdicts.of(
-                    tests.run(test, budget, replay.seed(), () -> classes, scheduler::stop), scheduler, test.isHidden());
+                    tests.run(test, budget, plan.seed(), () -> classes, scheduler::stop), scheduler, test.isHidden());
             spent += result.fuelSpent();
             loader = scheduler.hasUsedStatics() || result.status() == Finished.Status.SPENT ? null : classes;
             return new Run(
                     result,
-                    new ReplayOrder(replay.seed(), choices.deviations().orElse(FROM_SEED)),
+                    plan.with(choices.deviations().orElse(FROM_SEED)),
                     scheduler.hasStartedThreads(),
-                    scheduler.failure().orElse(null) instanceof ThreadFailure.WaitInInitializer);
+                    scheduler.failure().orElse(null) instanceof ThreadFailure.WaitInInitializer,
+                    scheduler.busyNanos());
         } finally {
             Scheduler.end();
         }

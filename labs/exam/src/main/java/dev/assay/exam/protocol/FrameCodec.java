@@ -137,7 +137,8 @@ public final class FrameCodec {
                 .number(finished.observations().elapsedNanos())
                 .flag(finished.observations().isInWorkload())
                 .text(finished.observations().toleratedRace().orElse(""), MOST_MESSAGE_CHARS)
-                .texts(finished.observations().stubs(), Finished.MAX_STUBS, MOST_NAME_CHARS);
+                .texts(finished.observations().stubs(), Finished.MAX_STUBS, MOST_NAME_CHARS)
+                .count(finished.observations().passedCases());
     }
 
     private static void discovered(FrameWriter sink, Discovered discovered) {
@@ -262,7 +263,8 @@ public final class FrameCodec {
                         source.number(),
                         source.flag(),
                         Optional.of(source.text(MOST_MESSAGE_CHARS)).filter(race -> !race.isEmpty()),
-                        source.texts(Finished.MAX_STUBS, MOST_NAME_CHARS)));
+                        source.texts(Finished.MAX_STUBS, MOST_NAME_CHARS),
+                        source.count()));
     }
 
     private static Discovered discovered(FrameReader source) throws MalformedFrame {

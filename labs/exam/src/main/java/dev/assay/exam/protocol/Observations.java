@@ -10,11 +10,12 @@ import java.util.Optional;
  * @param isInWorkload whether the failure happened in the workload of a stress test that this test also runs
  * @param toleratedRace the description of a data race that does not fail the test
  * @param stubs the {@linkplain Finished#stubId stubs} that a failed test has reached, in that order; never to be shown
+ * @param passedCases for a JUnit test that has passed, the number of its cases, such as sets of parameters; otherwise 0
  */
 public record Observations(
-        long elapsedNanos, boolean isInWorkload, Optional<String> toleratedRace, List<String> stubs) {
+        long elapsedNanos, boolean isInWorkload, Optional<String> toleratedRace, List<String> stubs, int passedCases) {
     /** Nothing was noticed. */
-    public static final Observations NONE = new Observations(0, false, Optional.empty(), List.of());
+    public static final Observations NONE = new Observations(0, false, Optional.empty(), List.of(), 0);
 
     /** Copies the list. */
     public Observations {
@@ -22,18 +23,22 @@ public record Observations(
     }
 
     public Observations lasting(long nanos) {
-        return new Observations(nanos, isInWorkload, toleratedRace, stubs);
+        return new Observations(nanos, isInWorkload, toleratedRace, stubs, passedCases);
     }
 
     public Observations inWorkload(boolean isIn) {
-        return new Observations(elapsedNanos, isIn, toleratedRace, stubs);
+        return new Observations(elapsedNanos, isIn, toleratedRace, stubs, passedCases);
     }
 
     public Observations tolerating(Optional<String> race) {
-        return new Observations(elapsedNanos, isInWorkload, race, stubs);
+        return new Observations(elapsedNanos, isInWorkload, race, stubs, passedCases);
     }
 
     public Observations reaching(List<String> reached) {
-        return new Observations(elapsedNanos, isInWorkload, toleratedRace, reached);
+        return new Observations(elapsedNanos, isInWorkload, toleratedRace, reached, passedCases);
+    }
+
+    public Observations passing(int cases) {
+        return new Observations(elapsedNanos, isInWorkload, toleratedRace, stubs, cases);
     }
 }

@@ -3,8 +3,24 @@ package dev.assay.simulator.races;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A read or write, with the slot and time of its thread's clock. For the site, see {@link Site#parse}. */
-public record Access(String thread, int slot, int time, boolean isWrite, String site, List<HeldLock> held) {
+/**
+ * A read or write, with the slot and time of its thread's clock.
+ *
+ * @param site see {@link Site#parse}
+ * @param optimistic the optimistic reads that it is one of, or null
+ */
+public record Access(
+        String thread,
+        int slot,
+        int time,
+        boolean isWrite,
+        String site,
+        List<HeldLock> held,
+        OptimisticReads optimistic) {
+    boolean is(OptimisticReads.State state) {
+        return optimistic != null && optimistic.state == state;
+    }
+
     String text() {
         String locks = held.isEmpty()
                 ? "no exclusive lock"

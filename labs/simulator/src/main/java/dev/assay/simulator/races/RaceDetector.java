@@ -19,9 +19,13 @@ public final class RaceDetector {
 
     private final Consumer<Race> report;
     private final Map<String, Shadow> statics = new HashMap<>();
+    private final Map<String, Initialization> initializations = new HashMap<>();
     private final Deque<ThreadClock> ended = new ArrayDeque<>();
     private int slots = 1;
     private int variables;
+
+    /** The end of a class initializer: the slot of its thread, and a copy of that thread's clock. */
+    private record Initialization(int slot, VectorClock clock) {}
 
     public RaceDetector(Consumer<Race> report) {
         this.report = report;
@@ -52,6 +56,21 @@ public final class RaceDetector {
         ended.add(thread);
     }
 
+    /** The thread has initialized a class. */
+    public void initialized(ThreadClock thread, String type) {
+        Initialization end = new Initialization(thread.slot, new VectorClock());
+        thread.releaseTo(end.clock());
+        initializations.put(type, end);
+    }
+
+    /** What happened before the class was {@linkplain #initialized initialized} happens before this use of it. */
+    public void usesClass(ThreadClock thread, String type) {
+        Initialization end = initializations.isEmpty() ? null : initializations.get(type);
+        if (end != null && thread.clock.get(end.slot()) < end.clock().get(end.slot())) {
+            thread.clock.join(end.clock());
+        }
+    }
+
     /** Checks an access to a field. The object is null for a static one. */
     public void field(ThreadClock thread, Object object, String name, boolean isWrite, String site) {
         boolean adds = variables < MAX_VARIABLES;
@@ -62,7 +81,8 @@ public final class RaceDetector {
 
     /** A write to a volatile field happens before every later read of it. */
     public void volatileField(ThreadClock thread, Object object, String name, boolean isWrite) {
-        Variable variable = variable(holder(object, name), name, true);
+        Shadow holder = holder(object, name);
+        Variable variable = variable(holder, name, true);
         if (variable.released == null) {
             variable.released = new VectorClock();
         }
@@ -70,7 +90,25 @@ public final class RaceDetector {
             thread.releaseTo(variable.released);
         } else {
             thread.clock.join(variable.released);
+            if (holder.updated != null) {
+                thread.clock.join(holder.updated);
+            }
         }
+    }
+
+    /** A field updater does not tell its field, so it counts as reading and writing all of the object's volatile ones. */
+    public void update(ThreadClock thread, Object object) {
+        Shadow holder = shadows.of(object);
+        for (Variable field = holder.fields; field != null; field = field.next) {
+            if (field.released != null) {
+                thread.clock.join(field.released);
+            }
+        }
+        if (holder.updated == null) {
+            holder.updated = new VectorClock();
+        }
+        thread.clock.join(holder.updated);
+        thread.releaseTo(holder.updated);
     }
 
     public void element(ThreadClock thread, Object array, int index, boolean isWrite, String site) {
@@ -135,10 +173,23 @@ public final class RaceDetector {
             return;
         }
         thread.lastAccessTime = thread.time();
-        Access access = new Access(thread.name, thread.slot, thread.lastAccessTime, isWrite, site, thread.held);
+        Access access = new Access(
+                thread.name,
+                thread.slot,
+                thread.lastAccessTime,
+                isWrite,
+                site,
+                thread.held,
+                isWrite ? null : thread.optimistic);
         Access rival = variable.record(thread, access);
         if (rival != null) {
-            report.accept(new Race(object == null ? null : object.getClass(), variable.name, rival, access));
+            Race race = new Race(object == null ? null : object.getClass(), variable.name, rival, access);
+            Access read = isWrite ? rival : access;
+            if (!read.is(OptimisticReads.State.PENDING)) {
+                report.accept(race);
+            } else if (read.optimistic().race == null) {
+                read.optimistic().race = race;
+            }
         }
     }
 }

@@ -14,6 +14,9 @@ public final class Shadow {
     /** The first of a linked list. */
     Variable fields;
 
+    /** What field updaters have released; null until one is used on the object. */
+    VectorClock updated;
+
     Map<Integer, Variable> elements;
 
     Shadow(Object object, long run) {

@@ -1,6 +1,7 @@
 package dev.assay.simulator.races;
 
 import java.util.List;
+import java.util.Optional;
 
 /** A thread as the detector sees it. */
 public final class ThreadClock {
@@ -13,6 +14,9 @@ public final class ThreadClock {
     final int slot;
     final VectorClock clock = new VectorClock();
     int lastAccessTime;
+
+    /** Null unless the thread has validated a stamp that it may validate again. */
+    OptimisticReads optimistic;
 
     ThreadClock(int slot) {
         this.slot = slot;
@@ -39,6 +43,31 @@ public final class ThreadClock {
     /** All that this thread has done happens before whatever follows a later {@link #acquire}. */
     public void release(Shadow shadow) {
         releaseTo(shadow.released);
+    }
+
+    /** This thread has validated a stamp, so the reads since the last validation may race. */
+    public void continueOptimisticReads() {
+        discardOptimisticReads();
+        optimistic = new OptimisticReads();
+    }
+
+    /** The reads since the last validation may race. */
+    public void discardOptimisticReads() {
+        if (optimistic != null) {
+            optimistic.state = OptimisticReads.State.VALIDATED;
+            optimistic = null;
+        }
+    }
+
+    /** The reads since the last validation turn out to be ordinary ones. Returns their first race. */
+    public Optional<Race> endOptimisticReads() {
+        OptimisticReads reads = optimistic;
+        if (reads == null) {
+            return Optional.empty();
+        }
+        optimistic = null;
+        reads.state = OptimisticReads.State.NOT_VALIDATED;
+        return Optional.ofNullable(reads.race);
     }
 
     /** This thread has seen that another one has ended. */

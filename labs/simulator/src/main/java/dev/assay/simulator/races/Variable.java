@@ -28,7 +28,9 @@ final class Variable {
         Access rival = write == null || thread.knows(write) ? null : write;
         if (access.isWrite()) {
             for (Access read : reads) {
-                rival = rival == null && !thread.knows(read) ? read : rival;
+                rival = rival == null && !thread.knows(read) && !read.is(OptimisticReads.State.VALIDATED)
+                        ? read
+                        : rival;
             }
             write = access;
             reads = NONE;

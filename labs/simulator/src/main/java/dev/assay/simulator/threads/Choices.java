@@ -13,8 +13,8 @@ import java.util.SplittableRandom;
  * A run is described by its deviations from that, so removing deviations shrinks it.
  */
 public final class Choices {
-    /** A run with more deviations can be repeated only from its seed. */
-    private static final int MAX_DEVIATIONS = 2_000;
+    /** A run with more deviations can be repeated only from its seed. A trace has room for one more number. */
+    private static final int MAX_DEVIATIONS = 1_999;
 
     private static final int NUMBER_BITS = 18;
     private static final int CHOICE_BITS = 27;

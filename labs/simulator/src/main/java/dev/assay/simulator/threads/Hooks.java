@@ -2,6 +2,7 @@ package dev.assay.simulator.threads;
 
 import dev.assay.simulator.fuel.Monitors;
 import dev.assay.simulator.races.Shadow;
+import dev.assay.simulator.races.Shadowed;
 import dev.assay.simulator.races.Site;
 import java.lang.reflect.Array;
 
@@ -24,6 +25,7 @@ public final class Hooks {
     public static void idle() {
         Scheduler.active.current.site = Site.LIBRARY;
         Scheduler.active.current.isNewCall = false;
+        Scheduler.active.endOptimisticReads();
     }
 
     public static void loop() {
@@ -37,12 +39,33 @@ public final class Hooks {
         Scheduler.active.usedStatics = true;
     }
 
-    public static void beginInitializer() {
+    public static void beginLibraryInitializer() {
         Scheduler.active.initializers++;
+        Scheduler.active.libraryInitializers++;
     }
 
-    public static void endInitializer() {
+    public static void endLibraryInitializer() {
         Scheduler.active.initializers--;
+        Scheduler.active.libraryInitializers--;
+    }
+
+    /** A class of the submission or the tests is being initialized. */
+    public static void beginInitializer() {
+        Scheduler.active.initializers++;
+        usesStatics();
+    }
+
+    public static void endInitializer(String type) {
+        Scheduler run = Scheduler.active;
+        run.initializers--;
+        if (run.tracksOrder()) {
+            run.races.initialized(run.current.clock, type);
+        }
+    }
+
+    /** The initialization of a class happens before each use of it (JLS 12.4.2). */
+    public static void usesClass(String type) {
+        Scheduler.active.races.usesClass(Scheduler.active.current.clock, type);
     }
 
     /** A plain field. The object is null for a static one. */
@@ -58,8 +81,16 @@ public final class Hooks {
         Scheduler run = Scheduler.active;
         if (run.hasStartedThreads()) {
             run.point(false);
+            run.pace.hasChanged |= isWrite;
             record(run, name, isWrite);
             run.races.volatileField(run.current.clock, object, name, isWrite);
+        }
+    }
+
+    /** A call to a field updater. Only tests may use one, and it is the JDK's own class. */
+    public static void update(Object object) {
+        if (object != null && Scheduler.active.tracksOrder()) {
+            Scheduler.active.races.update(Scheduler.active.current.clock, object);
         }
     }
 
@@ -73,11 +104,39 @@ public final class Hooks {
 
     /** The elements from one index up to another, exclusive. Of a long range, only the start is checked. */
     public static void range(Object array, int from, int to, boolean isWrite) {
-        if (array != null && array.getClass().isArray() && from >= 0 && Scheduler.active.isConcurrent()) {
-            for (int index = from; index < Math.min(to, Array.getLength(array)) && index - from < MAX_RANGE; index++) {
-                element(array, index, isWrite);
+        for (int i = 0, length = checkedLength(array, from, to); i < length; i++) {
+            element(array, from + i, isWrite);
+        }
+    }
+
+    /** A call of {@code Arrays.stream}. It is a step of the run, but the elements are read later, if at all. */
+    public static void stream(Object array, int from, int to) {
+        Scheduler run = Scheduler.active;
+        for (int i = 0, length = checkedLength(array, from, to); i < length; i++) {
+            run.streamedArray = array;
+            run.streamedFrom = from;
+            if (isChecked(run, false)) {
+                record(run, "an array element", false);
             }
         }
+    }
+
+    /** A spliterator of the library reads an element. */
+    @SuppressWarnings("ReferenceEquality") // arrays have no other equality
+    public static void streamedElement(Object array, int index) {
+        Scheduler run = Scheduler.active;
+        if (array == run.streamedArray
+                && index - run.streamedFrom < MAX_RANGE
+                && run.isConcurrent()
+                && !run.current.readsOptimistically) {
+            run.races.element(run.current.clock, array, index, false, run.current.site);
+        }
+    }
+
+    private static int checkedLength(Object array, int from, int to) {
+        return array != null && array.getClass().isArray() && from >= 0 && to > from && Scheduler.active.isConcurrent()
+                ? Math.min(Math.min(to, Array.getLength(array)) - from, MAX_RANGE)
+                : 0;
     }
 
     /** A {@code StringBuilder} or {@code StringBuffer} was loaded from a field, so it may be shared. */
@@ -98,9 +157,28 @@ public final class Hooks {
         }
     }
 
-    /** Between {@code StampedLock.tryOptimisticRead} and {@code validate}, reads may race. */
-    public static void optimistic(boolean begins) {
-        Scheduler.active.current.readsOptimistically = begins;
+    /** A {@code StampedLock} issues an optimistic stamp. */
+    public static void beginOptimisticReads() {
+        Scheduler.active.current.clock.discardOptimisticReads();
+        Scheduler.active.current.readsOptimistically = true;
+    }
+
+    /** A {@code StampedLock} validates a stamp. Later reads may race too, provided that it is validated again. */
+    public static void validate() {
+        Scheduler.active.current.readsOptimistically = false;
+        Scheduler.active.current.clock.continueOptimisticReads();
+    }
+
+    /** A {@code StampedLock} is asked for a new stamp, so an earlier one will not be validated again. */
+    public static void endOptimisticReads() {
+        Scheduler.active.endOptimisticReads();
+    }
+
+    /** A block in a copy of {@code java.io} begins or ends. Its monitor orders accesses, but excludes no thread. */
+    public static void streamMonitor(Object lock, boolean enters) {
+        if (lock instanceof Shadowed) {
+            ordered(lock, 0, enters, !enters);
+        }
     }
 
     /** An atomic operation in the library. The position matters only for an array. */
@@ -112,7 +190,8 @@ public final class Hooks {
     /** An access in the library that fences order. It is not a scheduling point. */
     public static void ordered(Object object, long position, boolean reads, boolean writes) {
         Scheduler run = Scheduler.active;
-        if (object != null && run.isConcurrent()) {
+        if (object != null && run.tracksOrder()) {
+            run.pace.hasChanged |= writes;
             Shadow shadow = object.getClass().isArray()
                     ? run.races.shadows.ofElement(object, position)
                     : run.races.shadows.of(object);
@@ -139,6 +218,7 @@ public final class Hooks {
         if (!run.isConcurrent()) {
             return false;
         }
+        run.pace.hasChanged |= isWrite;
         boolean mayRace = !isWrite && run.current.readsOptimistically;
         if (mayRace || (run.policy == RacePolicy.ADVICE && !Site.isTest(run.current.site))) {
             run.point(!isWrite && !run.current.isNewCall);

@@ -10,6 +10,7 @@ final class LibraryState {
     long threadIds = 1;
     int unnamedThreads;
     int poolIds;
+    SimulatedThread.UncaughtExceptionHandler defaultHandler;
 
     private final Map<String, Object> values = new HashMap<>();
 
@@ -17,14 +18,14 @@ final class LibraryState {
     Object value(Class<?> type, String name) throws ReflectiveOperationException {
         if (!values.containsKey(name)) {
             long[] kept = Fuel.pause();
-            Scheduler.active.initializers++;
+            Hooks.beginLibraryInitializer();
             try {
                 Constructor<?> constructor =
                         type.getDeclaredConstructor(name.equals("common") ? byte.class : int.class);
                 constructor.setAccessible(true);
                 values.put(name, constructor.newInstance((byte) (name.equals("poolNumber") ? 1 : 0)));
             } finally {
-                Scheduler.active.initializers--;
+                Hooks.endLibraryInitializer();
                 Fuel.resume(kept);
             }
         }

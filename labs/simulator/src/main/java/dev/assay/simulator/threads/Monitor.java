@@ -8,6 +8,7 @@ import dev.assay.simulator.races.Site;
 import dev.assay.simulator.races.ThreadClock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The monitor of an object. For the library's exclusive locks, it only records the owner. */
 final class Monitor {
@@ -63,7 +64,7 @@ final class Monitor {
 
         @Override
         public long nanoTime() {
-            return Scheduler.active.skippedNanos;
+            return Scheduler.active.skippedNanos - Scheduler.active.pace.lagNanos();
         }
     }
 
@@ -86,6 +87,48 @@ final class Monitor {
         return (Monitor) shadow.monitor;
     }
 
+    /**
+     * The monitor that the JDK takes to start, join, rename and end a platform thread. Empty if no code has
+     * synchronized on the thread, because the monitor then makes no difference.
+     */
+    static Optional<Monitor> ofThread(SimulatedThread thread) {
+        return thread.isVirtual || thread.shadow$() == null
+                ? Optional.empty()
+                : Optional.ofNullable((Monitor) Scheduler.active.races.shadows.of(thread).monitor);
+    }
+
+    /** Like an empty {@code synchronized} block, but not a scheduling point unless it has to wait. */
+    void enterAndExit(Scheduler run) {
+        if (owner == null) {
+            run.current.clock.acquire(shadow);
+            run.current.clock.release(shadow);
+        } else if (owner != run.current) {
+            acquire(run);
+            release(run);
+        }
+    }
+
+    /** The thread whose monitor this is ends. */
+    void notifyEnd(Scheduler run) {
+        enterAndExit(run);
+        waiters.forEach(run::wake);
+        waiters.clear();
+    }
+
+    /** Runs a wait during which the current thread gives up this monitor, if it holds it. */
+    void releaseDuring(Scheduler run, Runnable wait) {
+        if (owner == run.current) {
+            int savedHolds = holds;
+            release(run);
+            wait.run();
+            acquire(run);
+            holds = savedHolds;
+        } else {
+            wait.run();
+            enterAndExit(run);
+        }
+    }
+
     static Monitor owned(Object object) {
         Monitor monitor = of(object);
         if (monitor.owner != Scheduler.active.current) {
@@ -102,8 +145,9 @@ final class Monitor {
         SimulatedThread.checkInterrupt();
         int savedHolds = holds;
         release(run);
+        self.awaited = this;
         boolean isNotified = false;
-        if (isOfSubmission && nanos == Scheduler.FOREVER && run.choices.wakesSpuriously(self)) {
+        if (isOfSubmission && nanos >= Scheduler.MAX_TIMEOUT && run.choices.wakesSpuriously(self)) {
             run.wokeSpuriously = true;
             run.record("returns from wait without notify (a spurious wake-up)", true);
         } else {
@@ -113,6 +157,7 @@ final class Monitor {
         }
         acquire(run);
         holds = savedHolds;
+        self.awaited = null;
         if (!isNotified) {
             SimulatedThread.checkInterrupt();
         }

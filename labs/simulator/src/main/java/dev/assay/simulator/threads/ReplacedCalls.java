@@ -35,7 +35,7 @@ public final class ReplacedCalls {
 
     public static void timedWait(Object unit, Object object, long amount) throws InterruptedException {
         if (amount > 0) {
-            Monitor.owned(object).await(((TimeUnit) unit).toNanos(amount));
+            Monitor.owned(object).await(Math.min(((TimeUnit) unit).toNanos(amount), Scheduler.MAX_TIMEOUT));
         }
     }
 
@@ -49,15 +49,19 @@ public final class ReplacedCalls {
         if (isAbsolute) {
             parkVirtualThread(unsafe, TimeUnit.MILLISECONDS.toNanos(Math.max(0, time) - currentTimeMillis()));
         } else {
-            parkVirtualThread(unsafe, time == 0 ? Scheduler.FOREVER : time);
+            park(time == 0 ? Scheduler.FOREVER : Math.min(time, Scheduler.MAX_TIMEOUT));
         }
     }
 
     public static void parkVirtualThread(Object access) {
-        parkVirtualThread(access, Scheduler.FOREVER);
+        park(Scheduler.FOREVER);
     }
 
     public static void parkVirtualThread(Object access, long nanos) {
+        park(Math.min(nanos, Scheduler.MAX_TIMEOUT));
+    }
+
+    private static void park(long nanos) {
         Scheduler run = Scheduler.active;
         ScheduledThread self = run.current;
         run.libraryPoint();
@@ -97,7 +101,10 @@ public final class ReplacedCalls {
 
     /** Reading the clock advances it, which the initialization of a library class must not do. */
     public static long nanoTime() {
-        return Scheduler.active.initializers > 0 ? 0 : VirtualClock.nanoTime();
+        if (Scheduler.active.libraryInitializers > 0) {
+            return 0;
+        }
+        return Scheduler.active.pace.isSlow() ? VirtualClock.elapsedNanos() : VirtualClock.nanoTime();
     }
 
     public static long currentTimeMillis() {

@@ -38,7 +38,11 @@ final class ScheduledThread {
     /** The lock or the thread that it waits for, if any. */
     Monitor wanted;
 
+    /** The monitor on which it has called {@code wait}, until it owns it again. */
+    Monitor awaited;
+
     ScheduledThread joined;
+    boolean hasTimeout;
     long deadlineNanos = Scheduler.FOREVER;
     boolean hasEnded;
     boolean hasPermit;
@@ -52,7 +56,9 @@ final class ScheduledThread {
     /** Whether the call at that place has yet to reach a scheduling point. */
     boolean isNewCall;
 
+    /** From {@code StampedLock.tryOptimisticRead} to the first {@code validate}, reads are not checked at all. */
     boolean readsOptimistically;
+
     int choices;
     int forcedSwitches;
     int pollsUntilChoice;

@@ -23,6 +23,9 @@ public final class Scheduler {
 
     static final long FOREVER = Long.MAX_VALUE;
 
+    /** The longest timeout. It never expires either, but the thread's state is {@code TIMED_WAITING}. */
+    static final long MAX_TIMEOUT = FOREVER - 1;
+
     /** About 70 years. A later deadline never comes. */
     private static final long MAX_NANOS = Long.MAX_VALUE / 4;
 
@@ -40,6 +43,9 @@ public final class Scheduler {
     /** A thread is polling if it has yielded within this many of its choices. */
     private static final int POLL_CHOICES = 16;
 
+    /** An initializer that yields this often is waiting for another thread, which cannot run until it has finished. */
+    private static final int MAX_INITIALIZER_POLLS = 10_000;
+
     private static final int POINT_STEPS = 40;
     private static final int SWITCH_STEPS = 600;
     private static final int THREAD_STEPS = 5_000;
@@ -51,6 +57,7 @@ public final class Scheduler {
 
     final Choices choices;
     final RacePolicy policy;
+    final Pace pace;
     final RaceDetector races = new RaceDetector(this::found);
     final LibraryState library = new LibraryState();
     ScheduledThread current = new ScheduledThread(0, RaceDetector.first());
@@ -58,6 +65,13 @@ public final class Scheduler {
     /** How many class initializers are running. They are neither preempted nor checked for races. */
     int initializers;
 
+    /** How many of them are the library's. Those run in only one run of a process, so they must not affect it. */
+    int libraryInitializers;
+
+    /** The array of the latest call of {@code Arrays.stream}, and the stream's first index. */
+    Object streamedArray;
+
+    int streamedFrom;
     boolean usedStatics;
     int loops;
     int locks;
@@ -78,14 +92,18 @@ public final class Scheduler {
             Comparator.comparingLong((ScheduledThread one) -> one.deadlineNanos).thenComparingInt(one -> one.number));
     private int started;
     private int turnPoints;
+    private int initializerPolls;
     private long busyPoints;
+    private long busyNanos;
+    private boolean hasTestTimedOut;
     private boolean isStopped;
     private ThreadFailure failure;
     private Race toleratedRace;
     private Throwable uncaught;
 
-    private Scheduler(Choices choices, RacePolicy policy, Optional<Consumer<ThreadStep>> recorder) {
+    private Scheduler(Choices choices, Pace pace, RacePolicy policy, Optional<Consumer<ThreadStep>> recorder) {
         this.choices = choices;
+        this.pace = pace;
         this.policy = policy;
         this.recorder = recorder;
         main.object = new SimulatedThread(main);
@@ -93,16 +111,17 @@ public final class Scheduler {
 
     private static Scheduler stopped() {
         long[] kept = Fuel.pause();
-        Scheduler none = new Scheduler(Choices.replaying(List.of()), RacePolicy.FAIL, Optional.empty());
+        Scheduler none = new Scheduler(Choices.replaying(List.of()), new Pace(0), RacePolicy.FAIL, Optional.empty());
         Fuel.resume(kept);
         none.isStopped = true;
         return none;
     }
 
     /** Starts a run on the calling thread. A recorder has no effect on the run. */
-    public static Scheduler begin(Choices choices, RacePolicy policy, Optional<Consumer<ThreadStep>> recorder) {
+    public static Scheduler begin(
+            Choices choices, Pace pace, RacePolicy policy, Optional<Consumer<ThreadStep>> recorder) {
         long[] kept = Fuel.pause();
-        active = new Scheduler(choices, policy, recorder);
+        active = new Scheduler(choices, pace, policy, recorder);
         Fuel.resume(kept);
         Monitors.use(new Monitor.Locks());
         return active;
@@ -117,7 +136,38 @@ public final class Scheduler {
 
     /** No other thread runs after this. */
     public void stop() {
+        if (!isStopped && !Fuel.tripped()) {
+            failure = main.clock
+                    .endOptimisticReads()
+                    .filter(this::isFatal)
+                    .map(ThreadFailure.DataRace::new)
+                    .orElse(null);
+        }
+        busyNanos = VirtualClock.elapsedNanos() - idleNanos;
         isStopped = true;
+    }
+
+    /** After {@link #stop}, the virtual time during which some thread was running. */
+    public long busyNanos() {
+        return busyNanos;
+    }
+
+    /**
+     * The wait of the test's own thread, and those in the submission that have no timeout. Empty if there are none, or if
+     * the test's own thread is busy.
+     */
+    public Optional<ThreadFailure.Deadlock> unfinishedWaits() {
+        List<ScheduledThread> waiting = alive.stream()
+                .filter(one -> one == main ? one.wait != null : waitsInSubmission(one))
+                .toList();
+        return waiting.isEmpty() || (main.wait == null && !wasMostlyIdle())
+                ? Optional.empty()
+                : Optional.of(Deadlocks.of(waiting));
+    }
+
+    /** Whether every thread was waiting for most of the virtual time, as is the case beside a periodic timer. */
+    public boolean wasMostlyIdle() {
+        return idleNanos > busyNanos;
     }
 
     public Optional<ThreadFailure> failure() {
@@ -139,13 +189,15 @@ public final class Scheduler {
         return Deadlocks.cycle(alive);
     }
 
-    /** A line for each thread that waits in the submission without a timeout; empty if none does. */
-    public Optional<String> waits() {
-        return Optional.of(alive.stream()
-                        .filter(one -> one.wait != null && one.deadlineNanos == FOREVER && !Site.isTest(one.site))
-                        .toList())
-                .filter(waiting -> !waiting.isEmpty())
+    /** If a wait of the test has timed out, a line for each thread that waits in the submission without a timeout. */
+    public Optional<String> waitsAfterTimeout() {
+        return Optional.of(alive.stream().filter(Scheduler::waitsInSubmission).toList())
+                .filter(waiting -> hasTestTimedOut && !waiting.isEmpty())
                 .map(waiting -> Deadlocks.of(waiting).waits());
+    }
+
+    private static boolean waitsInSubmission(ScheduledThread thread) {
+        return thread.wait != null && thread.deadlineNanos == FOREVER && !Site.isTest(thread.site);
     }
 
     public boolean hadSpuriousWakeup() {
@@ -164,6 +216,18 @@ public final class Scheduler {
     /** Whether accesses and scheduling points matter now. */
     boolean isConcurrent() {
         return started > 0 && initializers == 0 && !isStopped;
+    }
+
+    /** Whether synchronization creates happens-before edges now. */
+    boolean tracksOrder() {
+        return started > 0 && libraryInitializers == 0 && !isStopped;
+    }
+
+    int platformThreads(SimulatedThreadGroup group) {
+        Fuel.charge(alive.size());
+        return (int) alive.stream()
+                .filter(one -> !one.object.isVirtual && group.parentOf(one.object.getThreadGroup()))
+                .count();
     }
 
     boolean isRecording() {
@@ -206,6 +270,8 @@ public final class Scheduler {
         try {
             Fuel.restore(0);
             SimulatedThread.execute(thread.object);
+            endOptimisticReads();
+            Monitor.ofThread(thread.object).ifPresent(monitor -> monitor.notifyEnd(this));
             thread.hasEnded = true;
             alive.remove(thread);
             runnable.remove(thread);
@@ -235,7 +301,7 @@ public final class Scheduler {
             return;
         }
         Fuel.charge(POINT_STEPS);
-        skippedNanos += ++busyPoints > BUSY_POINTS && !isMinor ? BUSY_POINT_NANOS : 0;
+        skippedNanos += ++busyPoints > BUSY_POINTS && !isMinor && pace.maySkip() ? BUSY_POINT_NANOS : 0;
         if (++turnPoints > TURN_POINTS) {
             endTurn();
         } else {
@@ -262,9 +328,14 @@ public final class Scheduler {
 
     /** The current thread says that it has nothing to do. */
     void poll() {
+        if (initializers > 0 && runnable.size() > 1 && ++initializerPolls > MAX_INITIALIZER_POLLS) {
+            throw fail(new ThreadFailure.WaitInInitializer(Site.parse(current.site)));
+        }
         if (isConcurrent() && current.isNewCall) {
             current.pollsUntilChoice = current.choices + POLL_CHOICES;
-            if (++busyPoints > TURN_POINTS && runnable.stream().allMatch(one -> one.choices < one.pollsUntilChoice)) {
+            if (++busyPoints > TURN_POINTS
+                    && pace.maySkip()
+                    && runnable.stream().allMatch(one -> one.choices < one.pollsUntilChoice)) {
                 skippedNanos += POLL_NANOS;
             }
         }
@@ -301,6 +372,7 @@ public final class Scheduler {
         }
         Fuel.charge(SWITCH_STEPS);
         current.wait = reason;
+        current.hasTimeout = nanos != FOREVER;
         if (isRecording()) {
             record(Deadlocks.waitOf(current));
             // Too slow for every run. The message of a failure comes from its recorded run.
@@ -326,6 +398,7 @@ public final class Scheduler {
     private void wakeDue() {
         while (!timed.isEmpty() && timed.first().deadlineNanos <= VirtualClock.elapsedNanos()) {
             busyPoints = 0;
+            hasTestTimedOut |= timed.first() == main && main.wait != ScheduledThread.Wait.SLEEP;
             wake(timed.pollFirst());
         }
     }
@@ -364,15 +437,28 @@ public final class Scheduler {
         Fuel.check();
     }
 
+    /** Reports the race, if any, of reads that the current thread did not validate after all. */
+    void endOptimisticReads() {
+        current.readsOptimistically = false;
+        current.clock.endOptimisticReads().ifPresent(this::found);
+    }
+
     private void found(Race race) {
-        if (policy != RacePolicy.FAIL && race.isBetweenTestLines()) {
-            return;
-        }
-        if (policy != RacePolicy.ADVICE) {
+        if (isFatal(race)) {
             record("races with " + race.earlier().thread());
             throw fail(new ThreadFailure.DataRace(race));
         }
-        toleratedRace = toleratedRace == null ? race : toleratedRace;
+    }
+
+    /** Keeps the first race that is only advice. */
+    private boolean isFatal(Race race) {
+        if (policy != RacePolicy.FAIL && race.isBetweenTestLines()) {
+            return false;
+        }
+        if (policy == RacePolicy.ADVICE && toleratedRace == null) {
+            toleratedRace = race;
+        }
+        return policy != RacePolicy.ADVICE;
     }
 
     /** Never returns. Student code cannot catch what is thrown. */

@@ -4,6 +4,7 @@ import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.junit.RunningTest;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +27,7 @@ public class SimulatedThread extends SimulatedObject implements Runnable {
     Object inheritableThreadLocals;
 
     private final long id;
+    private final SimulatedThreadGroup group;
     private final Runnable task;
     private String name;
     private boolean isDaemon;
@@ -41,6 +43,7 @@ public class SimulatedThread extends SimulatedObject implements Runnable {
     SimulatedThread(ScheduledThread main) {
         scheduled = main;
         id = 1;
+        group = SimulatedThreadGroup.MAIN;
         task = null;
         name = "main";
     }
@@ -61,6 +64,14 @@ public class SimulatedThread extends SimulatedObject implements Runnable {
         this(null, task, name);
     }
 
+    public SimulatedThread(SimulatedThreadGroup group, Runnable task) {
+        this(group, task, nextName());
+    }
+
+    public SimulatedThread(SimulatedThreadGroup group, String name) {
+        this(group, null, name);
+    }
+
     public SimulatedThread(SimulatedThreadGroup group, Runnable task, String name) {
         this(group, task, name, 0);
     }
@@ -72,10 +83,11 @@ public class SimulatedThread extends SimulatedObject implements Runnable {
     public SimulatedThread(SimulatedThreadGroup group, Runnable task, String name, long stackSize, boolean inherits) {
         SimulatedThread parent = currentThread();
         this.name = Objects.requireNonNull(name, "'name' is null");
+        this.group = group == null ? parent.getThreadGroup() : group;
         this.task = task;
         id = ++Scheduler.active.library.threadIds;
-        isDaemon = parent.isDaemon;
-        priority = parent.priority;
+        isDaemon = parent.isDaemon();
+        priority = parent.getPriority();
         if (inherits) {
             List.copyOf(SimulatedThreadLocal.entries(parent).values()).forEach(entry -> entry.passTo(this));
         }
@@ -102,11 +114,17 @@ public class SimulatedThread extends SimulatedObject implements Runnable {
         return ofVirtual().start(task);
     }
 
+    public static int activeCount() {
+        Scheduler.active.point(false);
+        return Scheduler.active.platformThreads(currentThread().getThreadGroup());
+    }
+
     public void start() {
         launch(this);
     }
 
     static void launch(SimulatedThread thread) {
+        thread.enterAndExitMonitor();
         if (thread.scheduled != null) {
             throw new IllegalThreadStateException();
         }
@@ -114,8 +132,18 @@ public class SimulatedThread extends SimulatedObject implements Runnable {
         Scheduler.active.point(false);
     }
 
+    private void enterAndExitMonitor() {
+        Monitor.ofThread(this).ifPresent(monitor -> monitor.enterAndExit(Scheduler.active));
+    }
+
     @Override
     public void run() {
+        if (!isVirtual) {
+            runTask();
+        }
+    }
+
+    private void runTask() {
         if (task != null) {
             int outside = Fuel.enter(1);
             task.run();
@@ -125,7 +153,7 @@ public class SimulatedThread extends SimulatedObject implements Runnable {
 
     /** The whole life of a thread. Only exhaustion escapes from it. */
     static void execute(SimulatedThread thread) {
-        Runnable body = thread;
+        Runnable body = thread.isVirtual ? thread::runTask : thread;
         try {
             body.run();
         } catch (Throwable thrown) {
@@ -160,10 +188,14 @@ public class SimulatedThread extends SimulatedObject implements Runnable {
 
     public static void sleep(Duration duration) throws InterruptedException {
         Scheduler.active.point(false);
-        checkInterrupt();
-        if (duration.isPositive()) {
+        if (duration.isNegative()) {
+            return;
+        }
+        if (duration.isPositive() && !currentThread().isInterrupted) {
             Scheduler.active.block(ScheduledThread.Wait.SLEEP, TimeUnit.NANOSECONDS.convert(duration));
-            checkInterrupt();
+        }
+        if (clearInterrupt()) {
+            throw new InterruptedException(currentThread().isVirtual ? null : "sleep interrupted");
         }
     }
 
@@ -172,7 +204,7 @@ public class SimulatedThread extends SimulatedObject implements Runnable {
             throw new IllegalArgumentException(
                     millis < 0 ? "timeout value is negative" : "nanosecond timeout value out of range");
         }
-        return Math.min(TimeUnit.MILLISECONDS.toNanos(millis), Long.MAX_VALUE - nanos) + nanos;
+        return Math.min(TimeUnit.MILLISECONDS.toNanos(millis), Scheduler.MAX_TIMEOUT - nanos) + nanos;
     }
 
     public final void join() throws InterruptedException {
@@ -192,18 +224,25 @@ public class SimulatedThread extends SimulatedObject implements Runnable {
         if (scheduled == null) {
             throw new IllegalThreadStateException("Thread not started");
         }
-        awaitEnd(TimeUnit.NANOSECONDS.convert(duration));
+        awaitEnd(Math.min(TimeUnit.NANOSECONDS.convert(duration), Scheduler.MAX_TIMEOUT));
         return hasEnded();
     }
 
     private void awaitEnd(long nanos) throws InterruptedException {
         Scheduler run = Scheduler.active;
-        if (isAlive() && nanos > 0) {
+        run.point(false);
+        if (nanos > 0) {
+            enterAndExitMonitor();
+        }
+        if (scheduled != null && !hasEnded() && nanos > 0) {
             checkInterrupt();
-            run.current.joined = scheduled;
-            scheduled.joiners.add(run.current);
-            run.block(ScheduledThread.Wait.JOIN, nanos);
-            scheduled.joiners.remove(run.current);
+            Runnable wait = () -> {
+                run.current.joined = scheduled;
+                scheduled.joiners.add(run.current);
+                run.block(ScheduledThread.Wait.JOIN, nanos);
+                scheduled.joiners.remove(run.current);
+            };
+            Monitor.ofThread(this).ifPresentOrElse(monitor -> monitor.releaseDuring(run, wait), wait);
             if (!hasEnded()) {
                 checkInterrupt();
             }
@@ -222,15 +261,27 @@ public class SimulatedThread extends SimulatedObject implements Runnable {
         return scheduled.hasEnded;
     }
 
+    /** Unlike {@link #isAlive}, this is not synchronization. */
+    private boolean isTerminated() {
+        return scheduled != null && scheduled.hasEnded;
+    }
+
     public Thread.State getState() {
         if (!isAlive()) {
             return scheduled == null ? Thread.State.NEW : Thread.State.TERMINATED;
         }
+        return stateWhileAlive();
+    }
+
+    private Thread.State stateWhileAlive() {
         return switch (scheduled.wait) {
-            case null -> Thread.State.RUNNABLE;
+            case null ->
+                scheduled.awaited != null && scheduled.awaited.owner != null
+                        ? Thread.State.BLOCKED
+                        : Thread.State.RUNNABLE;
             case MONITOR -> Thread.State.BLOCKED;
             case SLEEP -> Thread.State.TIMED_WAITING;
-            default -> scheduled.deadlineNanos == Scheduler.FOREVER ? Thread.State.WAITING : Thread.State.TIMED_WAITING;
+            default -> scheduled.hasTimeout ? Thread.State.TIMED_WAITING : Thread.State.WAITING;
         };
     }
 
@@ -276,6 +327,7 @@ public class SimulatedThread extends SimulatedObject implements Runnable {
     }
 
     public final void setName(String name) {
+        enterAndExitMonitor();
         this.name = Objects.requireNonNull(name, "name cannot be null");
         if (scheduled != null) {
             scheduled.clock.name = shownName();
@@ -303,6 +355,9 @@ public class SimulatedThread extends SimulatedObject implements Runnable {
     }
 
     public final void setDaemon(boolean isOn) {
+        if (isVirtual && !isOn) {
+            throw new IllegalArgumentException("'false' not legal for virtual threads");
+        }
         if (scheduled != null && !scheduled.hasEnded) {
             throw new IllegalThreadStateException();
         }
@@ -310,18 +365,33 @@ public class SimulatedThread extends SimulatedObject implements Runnable {
     }
 
     public final int getPriority() {
-        return priority;
+        return isVirtual ? Thread.NORM_PRIORITY : priority;
     }
 
     public final void setPriority(int priority) {
+        this.priority = checkedPriority(priority);
+    }
+
+    static int checkedPriority(int priority) {
         if (priority < Thread.MIN_PRIORITY || priority > Thread.MAX_PRIORITY) {
             throw new IllegalArgumentException();
         }
-        this.priority = priority;
+        return priority;
     }
 
     public UncaughtExceptionHandler getUncaughtExceptionHandler() {
-        return handler != null ? handler : (_, thrown) -> Scheduler.active.ended(thrown);
+        return handler != null && !isTerminated() ? handler : getThreadGroup();
+    }
+
+    public static UncaughtExceptionHandler getDefaultUncaughtExceptionHandler() {
+        UncaughtExceptionHandler fallback = Scheduler.active.library.defaultHandler;
+        Hooks.ordered(fallback, 0, true, false);
+        return fallback;
+    }
+
+    public static void setDefaultUncaughtExceptionHandler(UncaughtExceptionHandler handler) {
+        Hooks.ordered(handler, 0, false, true);
+        Scheduler.active.library.defaultHandler = handler;
     }
 
     public void setUncaughtExceptionHandler(UncaughtExceptionHandler handler) {
@@ -329,7 +399,7 @@ public class SimulatedThread extends SimulatedObject implements Runnable {
     }
 
     public final SimulatedThreadGroup getThreadGroup() {
-        return new SimulatedThreadGroup(true);
+        return isTerminated() ? null : isVirtual ? SimulatedThreadGroup.VIRTUAL : group;
     }
 
     public ClassLoader getContextClassLoader() {
@@ -339,6 +409,18 @@ public class SimulatedThread extends SimulatedObject implements Runnable {
     /** Only the library calls this, and nothing depends on it. */
     public void setContextClassLoader(ClassLoader loader) {}
 
+    public final void stop() {
+        throw new UnsupportedOperationException();
+    }
+
+    /** Does nothing, like the JDK's. */
+    public final void checkAccess() {}
+
+    @Override
+    protected Object clone() throws CloneNotSupportedException {
+        throw new CloneNotSupportedException();
+    }
+
     @Override
     public int hashCode() {
         return Long.hashCode(id);
@@ -346,7 +428,14 @@ public class SimulatedThread extends SimulatedObject implements Runnable {
 
     @Override
     public String toString() {
-        Fuel.array(name.length(), Character.BYTES);
-        return "Thread[#" + id + "," + name + "," + priority + ",main]";
+        String groupName = isTerminated() ? "" : String.valueOf(group.getName());
+        Fuel.array(name.length() + groupName.length(), Character.BYTES);
+        if (!isVirtual) {
+            return "Thread[#" + id + "," + name + "," + priority + "," + groupName + "]";
+        }
+        Thread.State state =
+                scheduled == null ? Thread.State.NEW : isTerminated() ? Thread.State.TERMINATED : stateWhileAlive();
+        return "VirtualThread[#" + id + (name.isEmpty() ? "" : "," + name) + "]/"
+                + state.name().toLowerCase(Locale.ROOT);
     }
 }

@@ -30,6 +30,8 @@ public interface SimulatedThreadBuilder {
         @Override
         OfPlatform uncaughtExceptionHandler(SimulatedThread.UncaughtExceptionHandler handler);
 
+        OfPlatform group(SimulatedThreadGroup group);
+
         OfPlatform daemon();
 
         OfPlatform daemon(boolean isOn);

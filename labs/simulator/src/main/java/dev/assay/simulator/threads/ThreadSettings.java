@@ -3,15 +3,17 @@ package dev.assay.simulator.threads;
 import dev.assay.simulator.fuel.Fuel;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** The builder of both kinds of thread. */
 final class ThreadSettings implements SimulatedThreadBuilder.OfPlatform, SimulatedThreadBuilder.OfVirtual {
     private final boolean isVirtual;
+    private SimulatedThreadGroup group;
     private String name;
     private long counter = -1;
     private boolean inherits = true;
     private Optional<Boolean> daemon = Optional.empty();
-    private int priority = Thread.NORM_PRIORITY;
+    private OptionalInt priority = OptionalInt.empty();
     private SimulatedThread.UncaughtExceptionHandler handler;
 
     ThreadSettings(boolean isVirtual) {
@@ -63,12 +65,21 @@ final class ThreadSettings implements SimulatedThreadBuilder.OfPlatform, Simulat
 
     @Override
     public ThreadSettings priority(int priority) {
-        this.priority = priority;
+        this.priority = OptionalInt.of(SimulatedThread.checkedPriority(priority));
+        return this;
+    }
+
+    @Override
+    public ThreadSettings group(SimulatedThreadGroup group) {
+        this.group = Objects.requireNonNull(group);
         return this;
     }
 
     @Override
     public ThreadSettings stackSize(long bytes) {
+        if (bytes < 0) {
+            throw new IllegalArgumentException();
+        }
         return this;
     }
 
@@ -76,10 +87,10 @@ final class ThreadSettings implements SimulatedThreadBuilder.OfPlatform, Simulat
     public SimulatedThread unstarted(Runnable task) {
         String fullName = name == null ? SimulatedThread.nextName() : name + (counter < 0 ? "" : counter++);
         Fuel.allocate(200 + 2L * fullName.length());
-        SimulatedThread thread = new SimulatedThread(null, Objects.requireNonNull(task), fullName, 0, inherits);
+        SimulatedThread thread = new SimulatedThread(group, Objects.requireNonNull(task), fullName, 0, inherits);
         thread.isVirtual = isVirtual;
         daemon.ifPresent(thread::setDaemon);
-        thread.setPriority(priority);
+        priority.ifPresent(thread::setPriority);
         thread.setUncaughtExceptionHandler(handler);
         return thread;
     }
@@ -94,6 +105,7 @@ final class ThreadSettings implements SimulatedThreadBuilder.OfPlatform, Simulat
     @Override
     public SimulatedThreadFactory factory() {
         ThreadSettings copy = new ThreadSettings(isVirtual);
+        copy.group = group;
         copy.name = name;
         copy.counter = counter;
         copy.inherits = inherits;
