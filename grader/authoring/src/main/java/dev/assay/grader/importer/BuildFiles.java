@@ -3,15 +3,24 @@ package dev.assay.grader.importer;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.pack.JUnitSources;
+import java.io.File;
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,7 +34,7 @@ import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
-/** Reads dependencies and the Java release from a project's build files, as data. No build is run. */
+/** Reads dependencies, the Java release and the settings for tests from a project's build files, as data. No build is run. */
 final class BuildFiles {
     private static final int MAX_DEPTH = 8;
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([\\w.-]+)}|\\$(\\w+)");
@@ -36,8 +45,36 @@ final class BuildFiles {
     private static final Pattern GRADLE_RELEASE =
             Pattern.compile("(?:sourceCompatibility|JavaLanguageVersion\\.of)\\D{1,30}(?:1[._])?(\\d\\d?)");
 
-    /** A library. The version is empty if the build leaves it to a parent or a bill of materials. */
-    record Coordinates(String group, String artifact, String version) {
+    private static final Pattern GRADLE_TEST_SETTING = Pattern.compile(
+            "\\b(systemPropert(y|ies)|jvmArgs|environment|workingDir|(in|ex)clude(Tags|Categories|TestsMatching))\\b");
+    private static final Pattern INTELLIJ_LIBRARY =
+            Pattern.compile("type=\"library\"[^>]* name=\"([\\w.-]+):([\\w.-]+):([\\w.-]+)\"");
+    private static final Pattern ECLIPSE_LIBRARY = Pattern.compile("kind=\"lib\"[^>]* path=\"([^\"]+\\.jar)\"");
+    private static final Pattern DEFINITION = Pattern.compile("-D([^\\s=]+)(?:=(\"[^\"]*\"|\\S*))?");
+
+    /** Properties that the JVM or JUnit read when they start, and those of Assay itself. */
+    private static final String RESERVED_PROPERTY = "(java|javax|jdk|sun|user|file|line|path|os|junit|assay)\\..*";
+
+    /** Surefire's settings that the import applies, and those that cannot change a result. */
+    private static final String KNOWN_SETTING = "includes|excludes|groups|excludedGroups|argLine|systemProperties"
+            + "|systemPropertyVariables|trimStackTrace|testFailureIgnore|useSystemClassLoader|useModulePath|skip.*|.*[rR]eport.*";
+
+    /**
+     * A library. The version is empty if the build leaves it to a parent or a bill of materials.
+     *
+     * @param type like the classifier, empty for the default
+     */
+    record Coordinates(
+            String group,
+            String artifact,
+            String version,
+            String type,
+            String classifier,
+            List<Coordinates> exclusions) {
+        Coordinates(String group, String artifact, String version) {
+            this(group, artifact, version, "", "", List.of());
+        }
+
         @Override
         public String toString() {
             return group + ":" + artifact + ":" + version;
@@ -49,14 +86,24 @@ final class BuildFiles {
     /** Parents that are not in the project, and bills of materials. Only their versions are used. */
     final List<Coordinates> platforms = new ArrayList<>();
 
-    /** Jars that the pom names by path. */
+    /** The addresses of further Maven repositories, by id. */
+    final Map<String, String> repositories = new LinkedHashMap<>();
+
+    final SortedMap<String, String> properties = new TreeMap<>();
+
+    /** The settings for tests that the import does not apply. */
+    final Set<String> ignored = new TreeSet<>();
+
+    Surefire surefire = Surefire.ALL;
+
+    /** Jars that the build names by path. */
     final List<Path> jars = new ArrayList<>();
 
     private final Map<String, String> variables = new HashMap<>();
 
     /** Throws {@link InvalidLab} if a pom is not well-formed. */
     BuildFiles(Path project) throws IOException {
-        Stream.of("basedir", "project.basedir").forEach(name -> variables.put(name, project.toString()));
+        Stream.of("basedir", "project.basedir", "pom.basedir").forEach(name -> variables.put(name, project.toString()));
         if (Files.exists(project.resolve("pom.xml"))) {
             readPoms(project.resolve("pom.xml"));
             return;
@@ -71,6 +118,26 @@ final class BuildFiles {
                 if (Files.exists(file)) {
                     readGradle(JUnitSources.text(file, name));
                 }
+            }
+        }
+        readIdeFiles(project);
+    }
+
+    private void readIdeFiles(Path project) throws IOException {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(project, "{*.iml,.classpath}")) {
+            for (Path file : files) {
+                String text = JUnitSources.text(file, file.toString());
+                INTELLIJ_LIBRARY
+                        .matcher(text)
+                        .results()
+                        .forEach(found ->
+                                dependencies.add(new Coordinates(found.group(1), found.group(2), found.group(3))));
+                ECLIPSE_LIBRARY
+                        .matcher(text)
+                        .results()
+                        .map(found -> new File(project.toFile(), found.group(1)))
+                        .filter(File::isFile)
+                        .forEach(jar -> jars.add(jar.toPath().normalize()));
             }
         }
     }
@@ -102,6 +169,7 @@ final class BuildFiles {
                 .forEach(found ->
                         dependencies.add(new Coordinates(found.group(1), found.group(2), filled(found.group(3)))));
         GRADLE_RELEASE.matcher(script).results().forEach(found -> variables.put("java.version", found.group(1)));
+        GRADLE_TEST_SETTING.matcher(script).results().forEach(found -> ignored.add(found.group()));
         if (script.contains("org.junit:junit-bom:6.")) {
             dependencies.add(new Coordinates("org.junit.jupiter", "junit-jupiter", "6.0"));
         }
@@ -133,6 +201,10 @@ final class BuildFiles {
                     .forEach(one -> variables.putIfAbsent(
                             one.getTagName(), one.getTextContent().strip()));
         }
+        poms.stream()
+                .flatMap(pom -> below(pom, "repositories/repository"))
+                .forEach(one -> repositories.putIfAbsent(text(one, "id"), text(one, "url")));
+        readSurefire(poms);
         List<Coordinates> managed = new ArrayList<>();
         poms.stream()
                 .flatMap(pom -> below(pom, "dependencyManagement/dependencies/dependency"))
@@ -143,9 +215,16 @@ final class BuildFiles {
             Coordinates stated = coordinates(dependency);
             if (text(dependency, "systemPath").isEmpty()) {
                 dependencies.add(managed.stream()
-                        .filter(one ->
-                                stated.version().isEmpty() && one.toString().startsWith(stated.toString()))
+                        .filter(one -> one.toString().startsWith(stated.group() + ":" + stated.artifact() + ":")
+                                && one.classifier().equals(stated.classifier()))
                         .findFirst()
+                        .map(one -> new Coordinates(
+                                stated.group(),
+                                stated.artifact(),
+                                stated.version().isEmpty() ? one.version() : stated.version(),
+                                stated.type(),
+                                stated.classifier(),
+                                stated.exclusions().isEmpty() ? one.exclusions() : stated.exclusions()))
                         .orElse(stated));
             } else {
                 Stream.of(first.resolveSibling(text(dependency, "systemPath")).normalize())
@@ -155,8 +234,102 @@ final class BuildFiles {
         }
     }
 
+    /** As in Maven, a module's setting replaces its parent's, and properties are merged. */
+    private void readSurefire(List<Element> poms) {
+        Map<String, Element> settings = new HashMap<>();
+        for (Element plugin : poms.stream()
+                .flatMap(pom -> Stream.of("build/plugins/plugin", "build/pluginManagement/plugins/plugin")
+                        .flatMap(path -> surefireIn(pom, path)))
+                .toList()) {
+            List<Element> own = new ArrayList<>();
+            below(plugin, "executions/execution").forEach(execution -> {
+                if (text(execution, "id").equals("default-test")) {
+                    below(execution, "configuration/*").forEach(own::add);
+                } else {
+                    ignored.add("further executions of Surefire");
+                }
+            });
+            below(plugin, "configuration/*").forEach(own::add);
+            own.forEach(one -> settings.putIfAbsent(one.getTagName(), one));
+            below(own, "systemPropertyVariables")
+                    .forEach(
+                            one -> define(one.getTagName(), one.getTextContent().strip()));
+            below(own, "systemProperties").forEach(one -> define(text(one, "name"), text(one, "value")));
+        }
+        Function<String, String> value = name -> settings.containsKey(name)
+                ? settings.get(name).getTextContent().strip()
+                : variables.getOrDefault(name, "");
+        String arguments = DEFINITION.matcher(filled(value.apply("argLine"))).replaceAll(found -> {
+            define(
+                    found.group(1),
+                    Objects.requireNonNullElse(found.group(2), "").replace("\"", ""));
+            return "";
+        });
+        Stream.of(arguments.split("\\s+"))
+                .filter(word -> word.startsWith("-") && !word.equals("-ea"))
+                .forEach(ignored::add);
+        settings.keySet().stream().filter(name -> !name.matches(KNOWN_SETTING)).forEach(ignored::add);
+        if (poms.stream()
+                .anyMatch(pom -> surefireIn(pom, "profiles/profile/build/plugins/plugin")
+                        .findAny()
+                        .isPresent())) {
+            ignored.add("Surefire's settings in profiles");
+        }
+        BiFunction<String, List<String>, List<String>> patterns = (name, defaults) -> {
+            List<String> stated = below(List.copyOf(settings.values()), name)
+                    .flatMap(one -> list(one.getTextContent()))
+                    .toList();
+            stated.stream().filter(one -> one.contains("#")).forEach(ignored::add);
+            return stated.isEmpty()
+                    ? defaults
+                    : stated.stream()
+                            .map(one -> name.equals("includes") ? one.replaceFirst("#.*", "") : one)
+                            .toList();
+        };
+        surefire = new Surefire(
+                patterns.apply("includes", Surefire.DEFAULT_INCLUDES),
+                patterns.apply("excludes", Surefire.DEFAULT_EXCLUDES),
+                list(value.apply("groups")).toList(),
+                list(value.apply("excludedGroups")).toList());
+    }
+
+    private Stream<Element> surefireIn(Element pom, String path) {
+        return below(pom, path).filter(plugin -> text(plugin, "artifactId").equals("maven-surefire-plugin"));
+    }
+
+    /** The items between commas. Maven leaves out one whose variable is not set. */
+    private Stream<String> list(String text) {
+        return Stream.of(
+                        text.contains("%regex[")
+                                ? new String[] {text}
+                                : filled(text).split(","))
+                .map(String::strip)
+                .filter(item -> !item.isEmpty() && !item.startsWith("${"));
+    }
+
+    /** The tests of a lab run in a folder that stands for the project's, so paths become relative. */
+    private void define(String name, String template) {
+        String value =
+                filled(template.replace("${project.build.directory}", "target")).replace(variables.get("basedir"), ".");
+        if (name.matches(RESERVED_PROPERTY) || !name.matches("[A-Za-z_][\\w.-]*") || value.contains("${")) {
+            ignored.add("the property " + name);
+        } else {
+            properties.putIfAbsent(name, value);
+        }
+    }
+
     private Coordinates coordinates(Element element) {
-        return new Coordinates(text(element, "groupId"), text(element, "artifactId"), text(element, "version"));
+        return new Coordinates(
+                text(element, "groupId"),
+                text(element, "artifactId"),
+                text(element, "version"),
+                text(element, "type"),
+                text(element, "classifier"),
+                below(element, "exclusions/exclusion").map(this::coordinates).toList());
+    }
+
+    private static Stream<Element> below(List<Element> settings, String name) {
+        return settings.stream().filter(one -> one.getTagName().equals(name)).flatMap(one -> below(one, "*"));
     }
 
     private String text(Element element, String name) {

@@ -24,7 +24,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -42,6 +44,12 @@ final class Candidate {
 
     /** The places, with file and line, that a test cannot get past. */
     final List<String> obstacles = new ArrayList<>();
+
+    /** For each reason why a test cannot run, the first of those places. */
+    final Map<String, String> unsupported = new HashMap<>();
+
+    /** By method, why a test fails in the most permissive runtime that was tried. */
+    final Map<String, String> explanations = new HashMap<>();
 
     /** What was done about the data races of the reference solution and its tests. */
     final List<String> raceNotes = new ArrayList<>();
@@ -64,7 +72,8 @@ final class Candidate {
                 Stream.concat(start.setup().libraryClasses().stream(), access.allowed().stream())
                         .distinct()
                         .toList(),
-                start.setup().threads());
+                start.setup().threads(),
+                project.setup().project());
         sources = project.with(build.usedLibraries(), setup);
         tests = new TestList(build.publicTests(), build.hiddenTests());
         if (tests.methods().isEmpty()) {
@@ -98,7 +107,8 @@ final class Candidate {
     }
 
     /** Grades the solution. The result is empty if {@link #obstacles} keep it from running at all. */
-    Optional<ReferenceRun> run(Installation program, Compiler compiler, Examiner examiner) {
+    Optional<ReferenceRun> run(
+            Installation program, Compiler compiler, Examiner examiner, ExaminationProgress progress) {
         Compiled compiled = compiler.compile(
                 SubmittedSources.of(
                         sources.reference().stream().map(Source::file).toList(), List.of()),
@@ -116,8 +126,10 @@ final class Candidate {
                 : ((Admission.Refused) admission).refusals();
         refusals.forEach(refusal -> obstacles.add("%s%s. Use instead: %s."
                 .formatted(place(refusal.file(), refusal.line()), refusal.message(), refusal.instead())));
-        linker.unsupportedPlaces(classes)
-                .forEach(found -> obstacles.add(place(found.file(), found.line()) + found.message()));
+        linker.unsupportedPlaces(classes).forEach(found -> {
+            obstacles.add(place(found.file(), found.line()) + found.message());
+            unsupported.putIfAbsent(found.message(), obstacles.getLast());
+        });
         if (!(admission instanceof Admission.Admitted admitted)) {
             return Optional.empty();
         }
@@ -131,7 +143,7 @@ final class Candidate {
                 new Lab(manifest, lab.folder()),
                 manifest.tests(),
                 admitted.classes(),
-                request -> examiner.examine(request, ExaminationProgress.NONE));
+                request -> examiner.examine(request, progress));
         return Optional.of(ReferenceRaces.tolerate(lab.manifest(), grade, raceNotes));
     }
 

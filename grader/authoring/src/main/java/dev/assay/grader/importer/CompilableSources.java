@@ -43,13 +43,13 @@ record CompilableSources(Installation program, Compiler compiler, List<String> n
     JUnitSources of(JUnitSources all, int release, boolean skipsTests) {
         List<Source> tests = Stream.concat(all.publicTests().sources().stream(), all.hiddenTests().sources().stream())
                 .toList();
-        Set<String> needed = JavaFile.usedBy(files(tests), files(all.reference())).stream()
+        Set<String> needed = JavaFile.usedBy(JavaFile.of(tests), JavaFile.of(all.reference())).stream()
                 .map(file -> file.source().place())
                 .collect(Collectors.toSet());
         List<Source> solution = new ArrayList<>(all.reference());
         Set<String> leftOut = leaveOut(
                 solution,
-                all.libraries(),
+                all.solutionClassPath(program),
                 release,
                 error -> !needed.contains(error.file()),
                 "Left out, because they do not compile and no test needs them:");
@@ -80,10 +80,11 @@ record CompilableSources(Installation program, Compiler compiler, List<String> n
                         all.hiddenTests().resources()),
                 all.libraries(),
                 new JUnitSetup(
-                        all.setup().runtime(),
-                        keepsRelease ? release : 0,
-                        all.setup().supplied(),
-                        List.of()));
+                                all.setup().runtime(),
+                                keepsRelease ? release : 0,
+                                all.setup().supplied(),
+                                List.of())
+                        .with(all.setup().project()));
     }
 
     /** Removes sources until no optional one has an error, and returns their paths. */
@@ -141,11 +142,5 @@ record CompilableSources(Installation program, Compiler compiler, List<String> n
                         instanceof Compiled.Diagnostics(List<Diagnostic> errors)
                 ? errors
                 : List.of();
-    }
-
-    private static List<JavaFile> files(List<Source> sources) {
-        return sources.stream()
-                .map(source -> new JavaFile(source.place(), source.text()))
-                .toList();
     }
 }

@@ -2,6 +2,7 @@ package dev.assay.grader.importer;
 
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.junit.TestMethod;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.pack.JUnitSources.Source;
 import java.util.List;
@@ -52,7 +53,7 @@ record ImportReview(RuntimeChoice.Tried tried, List<String> notes) {
         list(
                 "Warning: these library classes use reflection, so a student might forge a result or read hidden tests through them:",
                 lab.access.reflective());
-        if (lab.sources.setup().hasThreads()) {
+        if (lab.sources.setup().has(Capability.SIMULATED_THREADS)) {
             notes.add(
                     "Threads are simulated: a test that starts one runs under up to %d schedules. Tell students in the handout that data races are not allowed."
                             .formatted(lab.sources.setup().threads().schedules()));
@@ -66,8 +67,15 @@ record ImportReview(RuntimeChoice.Tried tried, List<String> notes) {
                             .distinct()
                             .toList());
         }
+        list(
+                "Students get these resources with the public tests:",
+                files(lab.sources.publicTests().resources().keySet().stream()
+                        .filter(path -> !path.startsWith(ExaminationOrder.WORKING_FILE))));
+        list(
+                "The tests get these system properties, which students can see:",
+                List.copyOf(lab.sources.setup().project().properties().keySet()));
         notes.addAll(lab.raceNotes);
-        if (lab.sources.setup().isStandard()) {
+        if (lab.sources.setup().has(Capability.PRIVATE_FOLDER)) {
             standardRuntime(lab);
         }
         tried.plain().ifPresent(plain -> {
@@ -82,8 +90,7 @@ record ImportReview(RuntimeChoice.Tried tried, List<String> notes) {
                                                             .mapToInt(count -> count)
                                                             .sum(),
                                                     "case"))
-                            : "Warning: the lab differs from an unrewritten JUnit run:\n"
-                                    + String.join("\n", differences));
+                            : "Warning: the lab differs from an unrewritten JUnit run:\n" + Notes.lines(differences));
         });
         List<String> leaks = SolutionLeaks.in(lab.sources, texts);
         if (!leaks.isEmpty()) {
@@ -96,6 +103,9 @@ record ImportReview(RuntimeChoice.Tried tried, List<String> notes) {
         notes.add(
                 "In the standard runtime, limits are CPU time instead of instructions, and threads, time and randomness are real."
                         + " The same submission can therefore get different grades.\n" + JUnitRuntime.NEEDS_SANDBOX);
+        list(
+                "Tests read the solution's sources. When a submission is graded, they find its sources in:",
+                lab.sources.setup().project().sourceFolders());
         list(
                 "Students get these data files:",
                 files(lab.sources.publicTests().resources().keySet().stream()
@@ -119,7 +129,7 @@ record ImportReview(RuntimeChoice.Tried tried, List<String> notes) {
 
     private static List<String> files(Stream<String> resources) {
         return resources
-                .filter(path -> !path.endsWith("/.keep"))
+                .filter(path -> !path.endsWith("/" + ExaminationOrder.FOLDER_MARK))
                 .map(path -> path.replace(ExaminationOrder.WORKING_FILE, ""))
                 .toList();
     }

@@ -11,8 +11,14 @@ import java.util.regex.Pattern;
 
 /** A source of a project, and what its words say about it before anything is compiled. */
 final class JavaFile {
-    private static final Pattern TEST_IMPORT = Pattern.compile(
-            " import (static )?(org \\. (junit|assertj|hamcrest|mockito)|net \\. jqwik|junit \\. framework|com \\. google \\. common \\. truth) ");
+    private static final Pattern TEST_LIBRARY = Pattern.compile(
+            " (org \\. (junit|assertj|hamcrest|mockito)|net \\. jqwik|junit \\. framework|com \\. google \\. common \\. truth) \\. ");
+
+    /** What only code that runs tests can do: take part in their lifecycle, or extend JUnit. */
+    private static final Pattern RUNS_TESTS = Pattern.compile(
+            " (@ (\\w+ \\. )*(Nested|RunWith|Rule|(Before|After)(|Each|All|Class))"
+                    + "|org \\. junit \\. (runners?|rules|platform|jupiter \\. (api \\. extension|params))|TestSuite) ");
+
     private static final Pattern TEST = Pattern.compile(
             " (@ (\\w+ \\. )*(Test|ParameterizedTest|RepeatedTest|TestFactory|TestTemplate|Theory|Property|Example)"
                     + "|extends (junit \\. framework \\. )?TestCase) ");
@@ -24,6 +30,12 @@ final class JavaFile {
     /** The tokens outside comments and literals, each between two spaces. */
     private final String code;
 
+    /** The same without the bodies of the members of its top-level types. */
+    private final String surface;
+
+    /** The same without the bodies of its top-level types. */
+    private final String head;
+
     /** A source that is at {@code place}, which ends with its file name. */
     JavaFile(String place, String text) {
         outline = SourceOutline.of(text);
@@ -33,9 +45,28 @@ final class JavaFile {
             tokens.append(token).append(' ');
         });
         code = tokens.toString();
+        surface = upToDepth(1).replaceAll(" (class|interface) \\w+ extends [^{]*(?=\\{)", " ");
+        head = upToDepth(0);
         String folder =
                 outline.packageName().isEmpty() ? "" : outline.packageName().replace('.', '/') + "/";
         source = new Source(folder + place.substring(place.lastIndexOf('/') + 1), place, text);
+    }
+
+    static List<JavaFile> of(List<Source> sources) {
+        return sources.stream()
+                .map(source -> new JavaFile(source.place(), source.text()))
+                .toList();
+    }
+
+    private String upToDepth(int maxDepth) {
+        StringBuilder kept = new StringBuilder();
+        int depth = 0;
+        for (String token : code.split(" ", -1)) {
+            depth -= token.equals("}") ? 1 : 0;
+            kept.append(depth <= maxDepth ? token + " " : "");
+            depth += token.equals("{") ? 1 : 0;
+        }
+        return kept.toString();
     }
 
     Source source() {
@@ -46,8 +77,28 @@ final class JavaFile {
         return outline.qualifiedTypes();
     }
 
-    boolean importsTestLibrary() {
-        return TEST_IMPORT.matcher(code).find();
+    boolean usesTestLibrary() {
+        return TEST_LIBRARY.matcher(code).find();
+    }
+
+    /** Whether a top-level type declares or runs tests. Assertions, mocks and a nested test do not count. */
+    boolean isTestCode() {
+        return usesTestLibrary()
+                && (TEST.matcher(head + surface).find()
+                        || RUNS_TESTS.matcher(surface).find()
+                        || (declaresTests() && isNamedLikeTest()));
+    }
+
+    boolean isNamedLikeTest() {
+        return source.path().matches("(.*/)?(Test[^/]*|.*Test(s|er|Case|Suite)?\\.java)");
+    }
+
+    /** Whether a top-level type extends a test class that is nested in another file. */
+    boolean extendsTestIn(JavaFile other) {
+        return Pattern.compile(" extends (?:\\w+ \\. )+(\\w+) ")
+                .matcher(head)
+                .results()
+                .anyMatch(parent -> other.code.contains(" class %s extends TestCase ".formatted(parent.group(1))));
     }
 
     boolean declaresTests() {
@@ -59,13 +110,13 @@ final class JavaFile {
         return words.contains("GradedTest");
     }
 
-    /** Whether it extends or implements a type of another file, or is annotated with one. */
+    /** Whether a top-level type extends or implements a top-level type of another file, or is annotated with one. */
     boolean inheritsFrom(JavaFile other) {
         return uses(other)
                 && other.outline.types().stream()
                         .anyMatch(type -> Pattern.compile(
-                                        " (extends|implements[^{]*?|@) (\\w+ \\. )*" + Pattern.quote(type) + " ")
-                                .matcher(code)
+                                        " (extends|implements[^{]*?|@) (\\w+ \\. )*" + Pattern.quote(type) + " (?!\\.)")
+                                .matcher(head)
                                 .find());
     }
 
@@ -95,6 +146,18 @@ final class JavaFile {
             users.addAll(used);
         }
         return without(candidates, unused);
+    }
+
+    /** Some files, and the candidates that inherit from them. */
+    static List<JavaFile> withSubclasses(List<JavaFile> parents, List<JavaFile> candidates) {
+        List<JavaFile> found = new ArrayList<>(parents);
+        for (int i = 0; i < found.size(); i++) {
+            JavaFile parent = found.get(i);
+            found.addAll(without(candidates, found).stream()
+                    .filter(file -> file.inheritsFrom(parent))
+                    .toList());
+        }
+        return found;
     }
 
     static List<JavaFile> without(List<JavaFile> files, Collection<JavaFile> excluded) {

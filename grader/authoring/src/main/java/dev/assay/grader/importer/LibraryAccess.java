@@ -1,6 +1,7 @@
 package dev.assay.grader.importer;
 
 import dev.assay.grader.junit.ClassReferences;
+import dev.assay.grader.junit.TestLibraries;
 import dev.assay.grader.pack.JUnitBuild;
 import java.util.Collection;
 import java.util.HashMap;
@@ -23,11 +24,21 @@ record LibraryAccess(List<String> allowed, List<String> reflective) {
             "java/lang/reflect/(Field|Method|Constructor|AccessibleObject|Proxy)"
                     + "|java/io/(FileDescriptor|Object(In|Out)putStream)|java/net/URLClassLoader|java/beans/(XML|Expr|Statement).*|sun/.*|javax/script/.*");
 
+    /** These only compare their arguments. The other test libraries use reflection for their callers. */
+    private static final Pattern ASSERTIONS = Pattern.compile(
+            "org/junit/(\\w+|function/\\w+|jupiter/api/(function/)?\\w+)|junit/framework/\\w+|org/opentest4j/\\w+");
+
     static LibraryAccess of(JUnitBuild build) {
         Function<String, byte[]> library = name -> build.libraries().get(name + ".class");
         Set<String> allowed = new TreeSet<>();
         Set<String> reflective = new TreeSet<>();
         Map<String, Boolean> isSafePackage = new HashMap<>();
+        for (String name : testLibrariesOf(build)) {
+            allowed.add(name.replace('/', '.'));
+            if (!ASSERTIONS.matcher(name).matches()) {
+                reflective.add(name.replace('/', '.'));
+            }
+        }
         tested(build).stream()
                 .flatMap(bytes -> ClassReferences.of(bytes).stream())
                 .distinct()
@@ -52,6 +63,22 @@ record LibraryAccess(List<String> allowed, List<String> reflective) {
                     }
                 });
         return new LibraryAccess(List.copyOf(allowed), List.copyOf(reflective));
+    }
+
+    /** The top-level classes of JUnit, Mockito and the like that the tested part of the solution uses. */
+    static List<String> testLibrariesOf(JUnitBuild build) {
+        return tested(build).stream()
+                .flatMap(bytes -> ClassReferences.of(bytes).stream())
+                .filter(TestLibraries.FRAMEWORK_CLASS.asMatchPredicate())
+                .map(name -> name.replaceFirst("\\$.*", ""))
+                .distinct()
+                .toList();
+    }
+
+    static boolean testsUseMockito(JUnitBuild build) {
+        return build.publicTests().with(build.hiddenTests()).classes().values().stream()
+                .flatMap(bytes -> ClassReferences.of(bytes).stream())
+                .anyMatch(name -> name.startsWith("org/mockito/"));
     }
 
     /** The classes of the solution that the tests can reach. */

@@ -12,12 +12,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Has Maven download libraries, through a generated pom that contains nothing of the project but coordinates. */
-record MavenDependencies(Installation program, Path scratch, List<String> notes) {
+/** Has Maven download libraries, through a generated pom that contains nothing of the project but coordinates and repositories. */
+record MavenDependencies(Installation program, Path scratch, Map<String, String> repositories, List<String> notes) {
     private static final String GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies";
 
     /** The artifacts that come with Assay, or that only launch tests. */
@@ -28,6 +30,23 @@ record MavenDependencies(Installation program, Path scratch, List<String> notes)
 
     /** The jars. A library that cannot be resolved gets a note, because the project may also have it as a file. */
     List<Path> resolve(List<Coordinates> stated, List<Coordinates> statedPlatforms) throws IOException {
+        String mockito = program.testLibraries().stream()
+                .map(jar -> jar.getFileName().toString())
+                .filter(name -> name.startsWith("mockito-core-"))
+                .map(name -> name.replaceAll("^mockito-core-|\\.jar$", ""))
+                .collect(Collectors.joining());
+        stated.stream()
+                .filter(one -> one.group().equals("org.mockito")
+                        && !one.version().isEmpty()
+                        && !one.version().equals(mockito))
+                .findFirst()
+                .ifPresent(one -> notes.add("The project uses Mockito %s, but Assay runs Mockito %s.%s"
+                        .formatted(
+                                one.version(),
+                                mockito,
+                                one.version().matches("[123]\\..*")
+                                        ? " Replace what Mockito 4 has removed: Matchers with ArgumentMatchers, anyObject with any, and verifyZeroInteractions with verifyNoInteractions."
+                                        : "")));
         List<Coordinates> wanted = new ArrayList<>(stated.stream()
                 .filter(one -> !one.artifact().matches(BUNDLED))
                 .distinct()
@@ -71,10 +90,16 @@ record MavenDependencies(Installation program, Path scratch, List<String> notes)
         Files.writeString(scratch.resolve("pom.xml"), """
             <project><modelVersion>4.0.0</modelVersion>
             <groupId>assay</groupId><artifactId>imported</artifactId><version>1</version>
+            <repositories>%s</repositories>
             <dependencyManagement><dependencies>%s</dependencies></dependencyManagement>
             <dependencies>%s</dependencies></project>
             """.formatted(
-                        xml(platforms, "<type>pom</type><scope>import</scope>"), xml(wanted, "")));
+                        repositories.entrySet().stream()
+                                .map(one -> "<repository>%s%s</repository>"
+                                        .formatted(element("id", one.getKey()), element("url", one.getValue())))
+                                .collect(Collectors.joining()),
+                        xml(platforms, "dependency", _ -> "<type>pom</type><scope>import</scope>"),
+                        xml(wanted, "dependency", MavenDependencies::details)));
         // Keeps Maven from looking for extensions in the folders above.
         Files.createDirectories(scratch.resolve(".mvn"));
         Path log = scratch.resolve("maven.log");
@@ -93,14 +118,27 @@ record MavenDependencies(Installation program, Path scratch, List<String> notes)
                         .collect(Collectors.joining("\n")));
     }
 
-    private static String xml(List<Coordinates> libraries, String more) {
+    private static String xml(List<Coordinates> libraries, String tag, Function<Coordinates, String> more) {
         return libraries.stream()
-                .map(one -> "<dependency>" + element("groupId", one.group()) + element("artifactId", one.artifact())
-                        + element("version", one.version()) + more + "</dependency>")
+                .map(one -> "<%s>%s%s%s%s</%1$s>"
+                        .formatted(
+                                tag,
+                                element("groupId", one.group()),
+                                element("artifactId", one.artifact()),
+                                element("version", one.version()),
+                                more.apply(one)))
                 .collect(Collectors.joining());
     }
 
+    private static String details(Coordinates library) {
+        return element("type", library.type())
+                + element("classifier", library.classifier())
+                + "<exclusions>%s</exclusions>".formatted(xml(library.exclusions(), "exclusion", _ -> ""));
+    }
+
     private static String element(String name, String text) {
-        return text.isEmpty() ? "" : "<%s>%s</%1$s>".formatted(name, text.replaceAll("[<>&$]", "_"));
+        return text.isEmpty()
+                ? ""
+                : "<%s>%s</%1$s>".formatted(name, text.replace("&", "&amp;").replaceAll("[<>$]", "_"));
     }
 }

@@ -1,55 +1,112 @@
 package dev.assay.grader.importer;
 
-import dev.assay.exam.protocol.Discovered;
-import dev.assay.exam.protocol.ExaminationOrder;
-import dev.assay.grader.examine.DiscoveryFailed;
-import dev.assay.grader.examine.Examiner;
-import dev.assay.grader.junit.ClassReferences;
-import dev.assay.grader.junit.TestJar;
-import dev.assay.grader.lab.Lab;
+import dev.assay.exam.protocol.PlainEvent;
 import dev.assay.grader.lab.LabManifest;
-import dev.assay.grader.pack.JUnitBuild;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
-/**
- * What JUnit does with a project's unrewritten classes, in the sandbox.
- *
- * @param cases by {@code Type#method}, how many cases ran
- * @param failed the methods that did not pass
- */
-record PlainResults(Map<String, Integer> cases, Set<String> failed) {
-    /** Runs all test classes of a lab that was built for the standard runtime. */
-    static PlainResults of(Lab lab, JUnitBuild build, Examiner examiner) throws DiscoveryFailed {
-        TestJar tests = build.publicTests().with(build.hiddenTests());
-        SortedMap<String, byte[]> entries = new TreeMap<>(build.reference());
-        tests.classes().forEach((name, bytes) -> entries.put(name.replace('/', '.'), bytes));
-        tests.resources().forEach((path, bytes) -> entries.put(ExaminationOrder.RESOURCE + path, bytes));
-        // A suite would run the other classes a second time.
-        Set<String> classes = TestList.ownClasses(tests).stream()
-                .filter(name -> !name.contains("$")
-                        && !ClassReferences.of(tests.classes().get(name)).contains("org/junit/runners/Suite"))
-                .map(name -> name.replace('/', '.'))
-                .collect(Collectors.toCollection(TreeSet::new));
-        lab.manifest().tests().stream()
-                .map(test -> test.type().replaceFirst("/.*", ""))
-                .filter(name -> !ClassReferences.of(entries.get(name.replaceFirst("\\$.*", "")))
-                        .contains("org/junit/experimental/runners/Enclosed"))
-                .forEach(classes::add);
-        Discovered run = examiner.runPlainly(lab, List.copyOf(classes), entries);
-        return new PlainResults(
-                run.tests().stream().collect(Collectors.toMap(Discovered.Test::method, Discovered.Test::schedules)),
-                Set.copyOf(run.problems()));
+/** What JUnit did with the unchanged project in the sandbox. Methods are written as {@code Type#method}. */
+final class PlainResults {
+    /** For each method that began, how many cases ended. */
+    final Map<String, Integer> cases = new TreeMap<>();
+
+    final Set<String> failed = new TreeSet<>();
+    final Set<String> skipped = new TreeSet<>();
+    final Set<String> unselected = new TreeSet<>();
+
+    /** The methods and classes that exceeded the limit on CPU time. */
+    final Set<String> slow = new TreeSet<>();
+
+    /** The methods and classes in which the process ended. */
+    final Set<String> unfinished = new TreeSet<>();
+
+    /** By path in the private folder. */
+    final Map<String, FileUse> files = new TreeMap<>();
+
+    private final Set<String> reloading = new HashSet<>();
+
+    /** The class of the order that is running, and its method or else the class again. */
+    String type = "";
+
+    String running = "";
+
+    /** What has happened to a file until it was first overwritten. */
+    static final class FileUse {
+        /** The class of the order that used it first. */
+        final String firstClass;
+
+        /** The methods and classes for which it matters what the file was at the start. */
+        final Set<String> dependents = new HashSet<>();
+
+        boolean isRead;
+        boolean isChanged;
+        private boolean isReplaced;
+
+        FileUse(String firstClass) {
+            this.firstClass = firstClass;
+        }
+    }
+
+    void take(PlainEvent event) {
+        String subject = event.subject();
+        switch (event.kind()) {
+            case CLASS -> {
+                type = subject;
+                running = subject;
+            }
+            case STARTED -> {
+                running = subject;
+                cases.putIfAbsent(subject, 0);
+            }
+            case FINISHED -> running = type;
+            case CASE -> cases.merge(subject, 1, Integer::sum);
+            case FAILED -> failed.add(subject);
+            case SKIPPED -> skipped.add(subject);
+            case UNSELECTED -> unselected.add(subject);
+            case TOO_SLOW -> slow.add(running);
+            case RELOADED -> reloading.add(running);
+            case INSPECTED, READ, UPDATED, REPLACED -> {
+                FileUse use = files.computeIfAbsent(subject, _ -> new FileUse(type));
+                use.isReplaced |= event.kind() == PlainEvent.Kind.REPLACED;
+                use.isChanged |= use.isReplaced || event.kind() == PlainEvent.Kind.UPDATED;
+                use.isRead |= event.kind() == PlainEvent.Kind.READ;
+                if (!use.isReplaced) {
+                    use.dependents.add(running);
+                }
+            }
+            case WORKING, DONE -> {}
+        }
     }
 
     boolean fails(LabManifest.Test test) {
         return failed.contains(key(test.method()));
+    }
+
+    /** Whether JUnit ignored the test, or gave it up because of an assumption. */
+    boolean skips(LabManifest.Test test) {
+        return skipped.contains(key(test.method())) && !fails(test);
+    }
+
+    boolean passes(String method) {
+        return cases.containsKey(key(method))
+                && !failed.contains(key(method))
+                && !skipped.contains(key(method))
+                && !unfinished.contains(key(method));
+    }
+
+    /** Whether JUnit found the method in the classes that it was given. */
+    boolean found(String method) {
+        return cases.containsKey(key(method)) || failed.contains(key(method)) || skipped.contains(key(method));
+    }
+
+    /** Whether the test read a class file that had already been loaded. */
+    boolean reloads(LabManifest.Test test) {
+        return reloading.contains(key(test.method())) || reloading.contains(UnselectedTests.outermost(test.method()));
     }
 
     /** The tests that pass in both runs, but with another number of cases, a line each. */
@@ -57,37 +114,30 @@ record PlainResults(Map<String, Integer> cases, Set<String> failed) {
         Map<String, Integer> ours = new TreeMap<>();
         run.cases().forEach((method, count) -> ours.merge(key(method), count, Integer::sum));
         return ours.keySet().stream()
-                .filter(method -> cases.containsKey(method)
-                        && !failed.contains(method)
-                        && !cases.get(method).equals(ours.get(method)))
+                .filter(method -> passes(method) && !cases.get(method).equals(ours.get(method)))
                 .map(method -> "%s runs %s, but %d in plain JUnit"
                         .formatted(method, Notes.count(ours.get(method), "case"), cases.get(method)))
                 .toList();
     }
 
-    /** The tests that JUnit ran and that Assay did not find. */
-    List<String> missingIn(TestList tests) {
-        Set<String> missing = new TreeSet<>(cases.keySet());
-        tests.methods().forEach(test -> missing.remove(key(test.method())));
-        return List.copyOf(missing);
-    }
-
     /** Every difference between the runs, a line each. */
     List<String> differences(ReferenceRun run, TestList tests) {
         List<String> lines = new ArrayList<>(otherCases(run));
-        missingIn(tests).forEach(method -> lines.add(method + " runs in plain JUnit, but is not a test of the lab"));
+        Set<String> missing = new TreeSet<>(cases.keySet());
+        tests.methods().forEach(test -> missing.remove(key(test.method())));
+        missing.forEach(method -> lines.add(method + " runs in plain JUnit, but is not a test of the lab"));
         for (LabManifest.Test test : run.manifest().tests()) {
             boolean passes = !run.failures().containsKey(test);
-            if (!fails(test) && !cases.containsKey(key(test.method()))) {
-                lines.add(test.method() + " does not run in plain JUnit");
-            } else if (passes == fails(test)) {
-                lines.add(test.method() + (passes ? " fails" : " passes") + " only in plain JUnit");
+            if (passes != passes(test.method())) {
+                String result = !passes ? "passes only" : fails(test) ? "fails only" : "does not run to its end";
+                lines.add("%s %s in JUnit's run of the unchanged project".formatted(test.method(), result));
             }
         }
         return lines;
     }
 
-    private static String key(String method) {
+    /** JUnit does not name the class through which a nested class is inherited. */
+    static String key(String method) {
         return method.substring(method.lastIndexOf('/') + 1);
     }
 }

@@ -2,6 +2,7 @@ package dev.assay.grader.importer;
 
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.pack.JUnitSources;
+import dev.assay.grader.pack.PackFiles;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -9,13 +10,16 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the files of a Maven, Gradle or plain project by their folders, without running its build. */
@@ -25,8 +29,13 @@ final class ProjectFiles {
     private static final Set<String> BUILD_OUTPUT = Set.of("target", "build", "out", "bin", "node_modules");
     private static final Pattern TEST_FOLDER = Pattern.compile("(?i)((src/)?tests?|src/[^/]*test[^/]*/java)/.*");
 
-    /** Includes editors' backups of sources, which could be those of hidden tests. */
-    private static final Pattern NO_RESOURCE = Pattern.compile("resources/.*|.*\\.(java(\\W.*)?|class|jar|iml|ctxt)");
+    private static final Pattern NO_RESOURCE = Pattern.compile("resources/.*|.*\\.(java|jar|iml|ctxt)");
+
+    /** Classes of an earlier build, and editors' backups of sources, which could be those of the solution or hidden tests. */
+    private static final Pattern STALE = Pattern.compile(".*\\.(java\\W[^/]*|class)");
+
+    /** Eight times what a lab can hold. */
+    private static final long MAX_FILE_BYTES = 64 << 20;
 
     private static final int MAX_SHOWN = 3;
 
@@ -34,6 +43,7 @@ final class ProjectFiles {
     private final Path named;
 
     private final Path root;
+    private final SortedMap<String, Path> contents = new TreeMap<>();
 
     /**
      * Looks at a folder. If it is not a project itself but contains exactly one, that one is meant.
@@ -63,6 +73,48 @@ final class ProjectFiles {
                                             .toList()))));
         }
         root = projects.isEmpty() ? named : projects.getFirst();
+        list(root);
+        // A build would have created these, and tests write into them.
+        Map.of("pom.xml", "target/", "build.gradle", "build/", "build.gradle.kts", "build/")
+                .forEach((build, output) -> {
+                    if (contents.containsKey(build)) {
+                        contents.put(output, root.resolve(output));
+                    }
+                });
+    }
+
+    private void list(Path folder) throws IOException {
+        try (Stream<Path> entries = Files.list(folder)) {
+            for (Path entry : entries.filter(one -> !PackFiles.isClutter(one) && Files.isReadable(one))
+                    .toList()) {
+                String path = relative(root, entry);
+                boolean isLoop = Files.isSymbolicLink(entry)
+                        && (root.startsWith(entry.toRealPath())
+                                || folder.toRealPath().startsWith(entry.toRealPath()));
+                if (Files.isDirectory(entry) && !isLoop && !isPack(entry) && !entry.endsWith("node_modules")) {
+                    contents.put(path + "/", entry);
+                    list(entry);
+                } else if (Files.isRegularFile(entry)
+                        && !STALE.matcher(path).matches()
+                        && Files.size(entry) <= MAX_FILE_BYTES) {
+                    contents.put(path, entry);
+                }
+            }
+        }
+    }
+
+    private static boolean isPack(Path folder) {
+        return Files.isDirectory(folder.resolve("labs")) && Files.isDirectory(folder.resolve("solutions"));
+    }
+
+    /** The project's files and folders, by their paths from its root. Those of folders end with a slash. */
+    SortedMap<String, Path> contents() {
+        return Collections.unmodifiableSortedMap(contents);
+    }
+
+    /** Whether a path from the root is that of one of the {@link #sources}. */
+    boolean isSource(String path) {
+        return path.endsWith(".java") && (!isStandard(root) || path.matches("src/[^/]+/java/.*"));
     }
 
     Path root() {
@@ -102,7 +154,9 @@ final class ProjectFiles {
                 .filter(file -> Files.isDirectory(folder.resolve(MAIN))
                         || !TEST_FOLDER.matcher(relative(folder, file)).matches())
                 .toList();
-        return read(files).stream().filter(file -> !file.importsTestLibrary()).toList();
+        return read(files).stream()
+                .filter(file -> !(file.isTestCode() && file.isNamedLikeTest()))
+                .toList();
     }
 
     /** Whether a source of the project is in a folder for tests. */
@@ -116,23 +170,29 @@ final class ProjectFiles {
      *
      * @param isRead whether a test may read the resource with this path; other files beside the solution are left out
      */
-    SortedMap<String, byte[]> resources(Predicate<String> isRead) throws IOException {
-        SortedMap<String, byte[]> resources = new TreeMap<>();
-        for (String folder :
-                List.of("resources", "src/main/resources", "test/resources", "tests/resources", "src/test/resources")) {
-            resources.putAll(JUnitSources.resources(root.resolve(folder)));
+    SortedMap<String, Path> resources(Predicate<String> isRead) {
+        SortedMap<String, Path> resources = new TreeMap<>();
+        for (String folder : List.of(
+                "resources/", "src/main/resources/", "test/resources/", "tests/resources/", "src/test/resources/")) {
+            resources.putAll(below(folder));
         }
         if (!isStandard(root)) {
             // An IDE copies the other files in a source folder to the class path.
-            for (String folder : List.of("src", "test", "tests")) {
-                JUnitSources.resources(root.resolve(folder)).forEach((path, bytes) -> {
-                    if (!NO_RESOURCE.matcher(path).matches() && (!folder.equals("src") || isRead.test(path))) {
-                        resources.put(path, bytes);
+            for (String folder : List.of(contents.containsKey("src/") ? "src/" : "", "test/", "tests/")) {
+                below(folder).forEach((path, file) -> {
+                    if (!NO_RESOURCE.matcher(path).matches() && (folder.startsWith("test") || isRead.test(path))) {
+                        resources.put(path, file);
                     }
                 });
             }
         }
         return resources;
+    }
+
+    private Map<String, Path> below(String folder) {
+        return contents.keySet().stream()
+                .filter(path -> path.startsWith(folder) && !path.endsWith("/"))
+                .collect(Collectors.toMap(path -> path.substring(folder.length()), contents::get));
     }
 
     /** The sources of the named modules, and those of the root module if the project is part of a Gradle build. */
@@ -149,15 +209,6 @@ final class ProjectFiles {
         }
         return read(
                 files.stream().filter(file -> !file.startsWith(root)).distinct().toList());
-    }
-
-    /** The paths, from the project's root, of the files that are neither code nor in one of these folders. */
-    List<String> dataFiles(List<Path> excluded) throws IOException {
-        return files(root).stream()
-                .filter(file -> excluded.stream().noneMatch(file::startsWith))
-                .map(file -> relative(root, file))
-                .filter(path -> !NO_RESOURCE.matcher("./" + path).matches())
-                .toList();
     }
 
     /** The jars that the instructor has named, those in folders that the instructor has named, and the project's own. */
@@ -224,8 +275,7 @@ final class ProjectFiles {
             public FileVisitResult preVisitDirectory(Path at, BasicFileAttributes attributes) {
                 String name = String.valueOf(at.getFileName());
                 boolean isOutput = !isSourceRoot && folder.equals(at.getParent()) && BUILD_OUTPUT.contains(name);
-                boolean isPack = Files.isDirectory(at.resolve("labs")) && Files.isDirectory(at.resolve("solutions"));
-                return !at.equals(folder) && (name.startsWith(".") || isOutput || isPack)
+                return !at.equals(folder) && (name.startsWith(".") || isOutput || isPack(at))
                         ? FileVisitResult.SKIP_SUBTREE
                         : FileVisitResult.CONTINUE;
             }

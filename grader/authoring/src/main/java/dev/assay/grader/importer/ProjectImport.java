@@ -1,15 +1,19 @@
 package dev.assay.grader.importer;
 
+import dev.assay.exam.protocol.PlainOrder;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.intake.IntakeLimits;
 import dev.assay.grader.io.Folders;
+import dev.assay.grader.junit.TestMethod;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.JUnitSettings;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.LabManifest.Test;
+import dev.assay.grader.lab.ProjectSettings;
+import dev.assay.grader.pack.JUnitBuild;
 import dev.assay.grader.pack.JUnitSources;
 import dev.assay.grader.pack.JUnitSources.Source;
 import dev.assay.grader.pack.LabReplacement;
@@ -19,11 +23,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,6 +38,7 @@ public final class ProjectImport {
     private final Compiler compiler;
     private final Examiner examiner;
     private final ImportOptions options;
+    private final Consumer<String> progress;
     private final List<String> notes = new ArrayList<>();
 
     /** Notes that may also explain why an import fails. */
@@ -46,8 +52,14 @@ public final class ProjectImport {
      */
     public record Result(List<String> written, List<String> notes) {}
 
-    /** Prepares one import. */
-    public ProjectImport(Installation program, Compiler compiler, Examiner examiner, ImportOptions options) {
+    /** Prepares one import, which tells {@code progress} what it is doing. */
+    public ProjectImport(
+            Installation program,
+            Compiler compiler,
+            Examiner examiner,
+            ImportOptions options,
+            Consumer<String> progress) {
+        this.progress = progress;
         this.program = program;
         this.compiler = compiler;
         this.examiner = examiner;
@@ -71,7 +83,7 @@ public final class ProjectImport {
      * Imports the project.
      *
      * @param start a {@link #blank} manifest, or the lab's present one, whose edits are then kept
-     * @throws InvalidLab with everything that cannot work, each with file and line where there is one
+     * @throws InvalidLab with the main cause first, and its file and line where there is one
      */
     public Result into(Path pack, LabManifest start) throws IOException {
         Path scratch = Files.createTempDirectory("assay-import-");
@@ -88,27 +100,61 @@ public final class ProjectImport {
 
     private Result into(Path pack, LabManifest start, Path scratch) throws IOException {
         ProjectFiles project = new ProjectFiles(options.project());
-        JUnitSources sources = withBuild(
-                new SourceRoles(options, project, EarlierImport.in(pack, start), notes).sources(), project, scratch);
+        BuildFiles buildFiles = new BuildFiles(project.root());
+        Surefire surefire = options.tests().isEmpty() ? buildFiles.surefire : buildFiles.surefire.inAllClasses();
+        EarlierImport earlier = EarlierImport.in(pack, start);
+        JUnitSources all =
+                withBuild(new SourceRoles(options, project, surefire, earlier, notes).sources(), buildFiles, scratch);
+        progress.accept("compiling the project");
+        JUnitSources sources =
+                new CompilableSources(program, compiler, causes).of(all, buildFiles.release(), options.skipsFailing());
         requireSubmittable(sources.reference());
+        JUnitBuild build = build(sources, buildFiles.release());
+        Optional<PlainResults> plain = Optional.empty();
+        UsedFiles files;
+        if (examiner.confinesStandardRuntime()) {
+            Comparison comparison = new Comparison(
+                    examiner,
+                    new ProjectCopy(project, sources, build),
+                    surefire,
+                    options.skipsFailing(),
+                    progress,
+                    causes);
+            plain = Optional.of(comparison.run());
+            files = comparison.files(plain.get());
+        } else {
+            causes.add(
+                    "Warning: this machine has no sandbox, so the lab was not compared with JUnit's run of the unchanged project."
+                            + " Its data files were guessed from the strings in the code, so delete the solution's old output first."
+                            + (surefire.usesGroups() ? " Surefire's groups were not applied." : ""));
+            files = NamedFiles.in(sources, project);
+        }
+        List<String> leftOut = new ArrayList<>();
+        sources = files.addTo(selected(sources, build, surefire, plain, leftOut), project, options, earlier, causes);
+        RuntimeChoice choice = new RuntimeChoice(program, compiler, examiner, progress, causes);
         // Neither option may take a lab's guarantees away unless the instructor asks for it.
         boolean keepsRuntime = options.skipsFailing() || !start.tests().isEmpty();
-        List<JUnitRuntime> runtimes = options.runtime()
-                .map(List::of)
-                .orElse(keepsRuntime ? List.of(start.setup().runtime()) : RuntimeChoice.worthTrying(sources));
-        RuntimeChoice.Tried tried =
-                new RuntimeChoice(program, compiler, examiner, causes).choose(runtimes, sources, start, scratch);
+        List<JUnitRuntime> runtimes = options.runtime().isPresent() || keepsRuntime
+                ? List.of(options.runtime().orElse(start.setup().runtime()))
+                : choice.worthTrying(sources, build, plain.isPresent());
+        JUnitSettings old = start.junit().orElseThrow();
+        leftOut.addAll(old.skipped());
+        RuntimeChoice.Tried tried = choice.choose(
+                runtimes,
+                sources,
+                plain,
+                start.with(old.skipping(leftOut.stream().distinct().toList())),
+                scratch);
         Candidate lab = tried.candidate();
         TestList.requireClosedTestsKept(start, lab.lab.manifest());
-        ReferenceRun run = tried.run().orElseThrow(() -> new InvalidLab(lab.obstacles));
+        ReferenceRun run = tried.run().orElseThrow(() -> new InvalidLab(List.of(Notes.lines(lab.obstacles))));
         JUnitSettings measured = run.manifest().junit().orElseThrow();
         LabManifest weighted = lab.tests.updated(start.with(measured), measured.classes(), run.cases());
-        List<String> skipped = Stream.concat(measured.skipped().stream(), skipped(tried, run).stream())
+        List<String> skipped = Stream.concat(
+                        measured.skipped().stream(),
+                        new FailedTests(tried, run).skipped(options.skipsFailing(), notes).stream())
                 .toList();
-        LabManifest manifest = lab.tests.updated(
-                weighted.with(new JUnitSettings(
-                        measured.classes(), measured.fuel(), measured.runWithClass(), skipped, measured.setup())),
-                measured.classes());
+        LabManifest manifest = lab.tests.updated(weighted.with(measured.skipping(skipped)), measured.classes());
         requireHiddenTestsKept(start, manifest);
         notes.addAll(causes);
         List<String> written = write(pack, manifest, lab.sources, lab.tests, project);
@@ -117,9 +163,74 @@ public final class ProjectImport {
         return new Result(written, notes);
     }
 
-    /** Adds the libraries and the Java release that the project's build states. */
-    private JUnitSources withBuild(JUnitSources sources, ProjectFiles project, Path scratch) throws IOException {
-        BuildFiles build = new BuildFiles(project.root());
+    /** Builds the lab. If only some tests do not compile, the refusal names the option that leaves them out. */
+    private JUnitBuild build(JUnitSources sources, int release) throws IOException {
+        try {
+            return JUnitBuild.of(sources, program, compiler);
+        } catch (InvalidLab refusal) {
+            try {
+                JUnitBuild rest = JUnitBuild.of(
+                        new CompilableSources(program, compiler, new ArrayList<>()).of(sources, release, true),
+                        program,
+                        compiler);
+                int count = new TestList(rest.publicTests(), rest.hiddenTests())
+                        .methods()
+                        .size();
+                if (count > 0) {
+                    causes.addFirst("With --skip-failing, the import goes on with the %s in the other files."
+                            .formatted(Notes.count(count, "test")));
+                }
+            } catch (InvalidLab again) {
+                refusal.addSuppressed(again);
+            }
+            throw refusal;
+        }
+    }
+
+    /** The sources without the tests that Surefire would not run. Adds these, and those that are too slow, to a list. */
+    private JUnitSources selected(
+            JUnitSources sources,
+            JUnitBuild build,
+            Surefire surefire,
+            Optional<PlainResults> plain,
+            List<String> leftOut) {
+        PlainResults seen = plain.orElseGet(PlainResults::new);
+        List<String> selected = new ArrayList<>();
+        List<String> unselected = new ArrayList<>();
+        List<String> slow = new ArrayList<>();
+        List<TestMethod> tests = new TestList(build.publicTests(), build.hiddenTests()).methods();
+        for (TestMethod test : tests) {
+            String key = PlainResults.key(test.method());
+            // A suite may run a class that Surefire does not select.
+            boolean runs = seen.found(key) || (surefire.selects(test.testClass()) && !seen.unselected.contains(key));
+            (runs ? selected : unselected).add(key);
+            boolean isSlow = seen.slow.contains(key) || seen.slow.contains(test.testClass());
+            if (isSlow) {
+                slow.add(test.method());
+            }
+            if (isSlow || !runs) {
+                leftOut.add(test.method());
+            }
+        }
+        if (!unselected.isEmpty()) {
+            causes.add("Left out, because Maven's Surefire would not run them: " + Notes.list(unselected));
+        }
+        if (!slow.isEmpty()) {
+            causes.add("Skipped, because they need more than %d seconds of CPU time with your solution: %s"
+                    .formatted(PlainOrder.MAX_CPU_SECONDS, Notes.list(slow)));
+        }
+        if (!tests.isEmpty() && leftOut.size() == tests.size()) {
+            throw new InvalidLab(List.of("None of the project's tests can be imported."));
+        }
+        return unselected.isEmpty() ? sources : new UnselectedTests(unselected, selected).removeFrom(sources);
+    }
+
+    /** Adds the libraries and the system properties that the project's build states. */
+    private JUnitSources withBuild(JUnitSources sources, BuildFiles build, Path scratch) throws IOException {
+        progress.accept("resolving the project's libraries");
+        if (!build.ignored.isEmpty()) {
+            causes.add("These settings of the project's build were ignored: " + Notes.list(List.copyOf(build.ignored)));
+        }
         if (build.usesJUnit6()) {
             causes.add(
                     "The project uses JUnit 6, but Assay runs JUnit 5. Nested classes do not inherit @TestMethodOrder, CSV is parsed differently, and newer annotations are missing.");
@@ -130,15 +241,18 @@ public final class ProjectImport {
         List<Path> jars = Stream.of(
                         sources.libraries(),
                         build.jars,
-                        new MavenDependencies(program, scratch, causes).resolve(build.dependencies, build.platforms))
+                        new MavenDependencies(program, scratch, build.repositories, causes)
+                                .resolve(build.dependencies, build.platforms))
                 .flatMap(List::stream)
                 .distinct()
                 .toList();
-        return new CompilableSources(program, compiler, causes)
-                .of(
-                        sources.with(jars, sources.setup().in(JUnitRuntime.STANDARD)),
-                        build.release(),
-                        options.skipsFailing());
+        boolean usesTestLibraries = sources.setup().project().usesTestLibraries();
+        List<String> solution = JavaFile.of(sources.reference()).stream()
+                .flatMap(file -> file.types().stream())
+                .toList();
+        return sources.with(
+                SolutionInJars.removeFrom(jars, solution, scratch, notes),
+                sources.setup().with(new ProjectSettings(build.properties, List.of(), usesTestLibraries)));
     }
 
     /** A renamed hidden test class would return as a new, public one. */
@@ -176,48 +290,6 @@ public final class ProjectImport {
     private InvalidLab tooLarge(String what) {
         return new InvalidLab(List.of("%s has %s. Import a part of it, for example with --tests 'sorting/**'"
                 .formatted(options.project(), what)));
-    }
-
-    /** The methods that the solution fails. Throws {@link InvalidLab} unless they may be skipped. */
-    private List<String> skipped(RuntimeChoice.Tried tried, ReferenceRun run) {
-        if (run.failures().isEmpty()) {
-            return List.of();
-        }
-        Map<String, List<String>> byMessage = new LinkedHashMap<>();
-        run.failures()
-                .forEach((test, outcome) -> byMessage
-                        .computeIfAbsent(
-                                tried.explanation(outcome)
-                                        + (tried.failsPlainly(test) ? "\n    This fails in plain JUnit too." : ""),
-                                _ -> new ArrayList<>())
-                        .add(test.method()));
-        List<String> failures = new ArrayList<>();
-        byMessage.forEach((message, methods) -> failures.add(Notes.list(methods) + "\n    " + message));
-        int failed = run.failures().size();
-        int all = run.manifest().tests().size();
-        boolean hasPointsLeft = run.manifest().tests().stream()
-                .anyMatch(test -> test.points() > 0 && !run.failures().containsKey(test));
-        if (options.skipsFailing() && hasPointsLeft) {
-            notes.add("Skipped %s that the solution fails. See `skipped` in lab.json:\n%s"
-                    .formatted(Notes.count(failed, "test"), String.join("\n", failures)));
-            return run.failures().keySet().stream().map(Test::method).toList();
-        }
-        failures.addFirst("The solution fails %d of %s:".formatted(failed, Notes.count(all, "test")));
-        if (tried.mismatches() > 0 && !tried.candidate().obstacles.isEmpty()) {
-            failures.addFirst(Notes.lines(tried.candidate().obstacles) + "\n");
-        }
-        if (run.failures().values().stream().anyMatch(outcome -> outcome.rule().equals("FORBIDDEN"))) {
-            failures.add(
-                    "\nIf the course wrote the forbidden code, mark its file with --supplied. The standard runtime then allows it.");
-        }
-        JUnitRuntime runtime = tried.candidate().runtime();
-        if (hasPointsLeft) {
-            failures.add("\nFix this, or add %s--skip-failing to import the other %s."
-                    .formatted(
-                            runtime == JUnitRuntime.DETERMINISTIC ? "" : "--runtime " + runtime.word() + " ",
-                            Notes.count(all - failed, "test")));
-        }
-        throw new InvalidLab(failures);
     }
 
     /** Copies the files that were edited in the pack to a place where the import does not overwrite them. */

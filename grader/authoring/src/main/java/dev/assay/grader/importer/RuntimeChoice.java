@@ -1,13 +1,16 @@
 package dev.assay.grader.importer;
 
+import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.exam.protocol.Finished;
 import dev.assay.grader.admit.AdmissionCheck;
 import dev.assay.grader.compile.Compiler;
-import dev.assay.grader.examine.DiscoveryFailed;
+import dev.assay.grader.examine.ExaminationProgress;
 import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.pack.JUnitBuild;
 import dev.assay.grader.pack.JUnitSources;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,21 +20,36 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Tries a project in the runtimes, and takes the first in which it behaves as in plain JUnit, or else the closest. */
 final class RuntimeChoice {
+    private static final String TOO_MANY_INSTRUCTIONS =
+            "The solution needs more than %d billion instructions for it, which is too slow to grade."
+                    .formatted(ReferenceRun.MAX_FUEL / 1_000_000_000);
+
     private final Installation program;
     private final Compiler compiler;
     private final Examiner examiner;
+    private final Consumer<String> progress;
     private final List<String> notes;
+
+    /** Ends the trial of a runtime that is too slow, where another one remains. */
+    private static final class TooSlow extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        TooSlow(String reason) {
+            super(reason);
+        }
+    }
 
     /**
      * A project in one runtime.
      *
      * @param run empty if the solution cannot run in it at all
-     * @param plain empty if there was no unrewritten run
+     * @param plain empty if the unchanged project was not run
      */
     record Tried(Candidate candidate, Optional<ReferenceRun> run, Optional<PlainResults> plain) {
         /** How many tests another runtime might do better on. */
@@ -46,9 +64,11 @@ final class RuntimeChoice {
 
         /** A test that reaches a trap has not shown why it fails in plain JUnit. */
         private boolean isMismatch(Map.Entry<LabManifest.Test, Outcome> failure) {
-            return !failsPlainly(failure.getKey())
+            return !(failsPlainly(failure.getKey())
+                            || plain.filter(results -> results.skips(failure.getKey()))
+                                    .isPresent())
                     || failure.getValue().rule().equals("FORBIDDEN")
-                    || failure.getValue().message().startsWith("The test uses ");
+                    || failure.getValue().rule().equals(Finished.UNSUPPORTED);
         }
 
         boolean failsPlainly(LabManifest.Test test) {
@@ -67,24 +87,23 @@ final class RuntimeChoice {
         }
 
         String explanation(Outcome failure) {
-            if (failure.message().matches("(?s).*(HeadlessException|Fontconfig|sun\\.(awt|font)\\.).*")) {
-                return "The test opens a window or draws text, which no runtime supports.";
-            }
             if (failure.rule().equals("FUEL")) {
-                return "The solution needs more than %d billion instructions for it, which is too slow to grade."
-                        .formatted(ReferenceRun.MAX_FUEL / 1_000_000_000);
+                return TOO_MANY_INSTRUCTIONS;
             }
             return candidate.obstacles.stream()
                     .filter(place -> failure.rule().equals("FORBIDDEN")
                             && place.contains(failure.file() + ":" + failure.line() + ":"))
                     .findFirst()
-                    .orElse(failure.message()
+                    .or(() -> Optional.ofNullable(candidate.unsupported.get(failure.statement())))
+                    .orElse(Notes.lines(failure.message().lines().toList())
                             .replace("Your code", "The solution")
                             .replace("\n", "\n    "));
         }
     }
 
-    RuntimeChoice(Installation program, Compiler compiler, Examiner examiner, List<String> notes) {
+    RuntimeChoice(
+            Installation program, Compiler compiler, Examiner examiner, Consumer<String> progress, List<String> notes) {
+        this.progress = progress;
         this.program = program;
         this.compiler = compiler;
         this.examiner = examiner;
@@ -92,7 +111,21 @@ final class RuntimeChoice {
     }
 
     /** The runtimes for a new lab, in the order of preference. */
-    static List<JUnitRuntime> worthTrying(JUnitSources sources) {
+    List<JUnitRuntime> worthTrying(JUnitSources sources, JUnitBuild build, boolean areFilesObserved) {
+        Optional<String> need = Stream.of(
+                        Stream.of("its tests use Mockito").filter(_ -> LibraryAccess.testsUseMockito(build)),
+                        Stream.of(sources.publicTests(), sources.hiddenTests())
+                                .flatMap(tests -> tests.resources().keySet().stream())
+                                .filter(path -> areFilesObserved && path.startsWith(ExaminationOrder.WORKING_FILE))
+                                .map(_ -> "its tests use files"),
+                        LibraryAccess.testLibrariesOf(build).stream()
+                                .map(name -> "the solution uses " + name.replace('/', '.')))
+                .flatMap(reasons -> reasons)
+                .findFirst();
+        if (need.isPresent()) {
+            notes.add("The project needs the standard runtime, because %s.".formatted(need.get()));
+            return List.of(JUnitRuntime.STANDARD);
+        }
         String code = Stream.of(
                         sources.reference(),
                         sources.publicTests().sources(),
@@ -111,20 +144,28 @@ final class RuntimeChoice {
     }
 
     /** Chooses among at least one runtime, in the order of preference. */
-    Tried choose(List<JUnitRuntime> runtimes, JUnitSources sources, LabManifest start, Path scratch)
+    Tried choose(
+            List<JUnitRuntime> runtimes,
+            JUnitSources sources,
+            Optional<PlainResults> plain,
+            LabManifest start,
+            Path scratch)
             throws IOException {
-        Candidate standard = new Candidate(sources, JUnitRuntime.STANDARD, start, scratch, program, compiler);
-        Optional<PlainResults> plain = runPlainly(standard);
         List<Tried> tried = new ArrayList<>();
         for (JUnitRuntime runtime : runtimes) {
             if (tried.isEmpty() || tried.getLast().mismatches() > 0) {
-                Candidate candidate = runtime == JUnitRuntime.STANDARD
-                        ? standard
-                        : new Candidate(sources, runtime, start, scratch, program, compiler);
+                progress.accept("building the lab for the %s runtime".formatted(runtime.word()));
+                Candidate candidate = new Candidate(sources, runtime, start, scratch, program, compiler);
                 tried.add(new Tried(candidate, run(candidate, runtimes.getLast() != runtime), plain));
             }
         }
         Tried best = Collections.min(tried, Comparator.comparingLong(Tried::mismatches));
+        // A test that fails in the most permissive runtime too shows its true cause only there.
+        Tried last = tried.getLast();
+        last.run()
+                .ifPresent(run -> run.failures()
+                        .forEach((test, outcome) ->
+                                best.candidate().explanations.put(test.method(), last.explanation(outcome))));
         if (best.run().isEmpty()) {
             return tried.getLast();
         }
@@ -142,29 +183,30 @@ final class RuntimeChoice {
     }
 
     private Optional<ReferenceRun> run(Candidate candidate, boolean hasAlternative) {
+        ExaminationProgress watcher = new ExaminationProgress() {
+            @Override
+            public void started(LabManifest.Test test, int index, int count) {
+                progress.accept("%s runtime, test %d of %d: %s"
+                        .formatted(candidate.runtime().word(), index + 1, count, test.method()));
+            }
+
+            @Override
+            public void finished(LabManifest.Test test, Outcome outcome) {
+                if (hasAlternative && outcome.rule().equals("FUEL")) {
+                    throw new TooSlow(test.method() + ": " + TOO_MANY_INSTRUCTIONS);
+                }
+            }
+        };
         try {
-            return candidate.run(program, compiler, examiner);
+            return candidate.run(program, compiler, examiner, watcher);
+        } catch (TooSlow e) {
+            candidate.obstacles.addFirst(e.getMessage());
+            return Optional.empty();
         } catch (AdmissionCheck.Failure e) {
             if (!hasAlternative) {
                 throw e;
             }
             candidate.obstacles.addFirst("The project's classes cannot be metered: " + e.getCause());
-            return Optional.empty();
-        }
-    }
-
-    private Optional<PlainResults> runPlainly(Candidate standard) {
-        String onlyDeclared = " Only the declared tests were checked, and not their cases.";
-        if (!examiner.confinesStandardRuntime()) {
-            notes.add("This machine has no sandbox, so the tests were not compared with an unrewritten run."
-                    + onlyDeclared);
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(PlainResults.of(standard.lab, standard.build, examiner));
-        } catch (DiscoveryFailed e) {
-            notes.add("The unrewritten run of the tests did not finish.%s\n%s"
-                    .formatted(onlyDeclared, e.getMessage().strip()));
             return Optional.empty();
         }
     }

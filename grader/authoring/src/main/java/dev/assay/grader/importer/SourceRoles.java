@@ -1,10 +1,8 @@
 package dev.assay.grader.importer;
 
-import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.lab.InvalidLab;
-import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.JUnitSetup;
-import dev.assay.grader.pack.JUnitBuild;
+import dev.assay.grader.lab.ProjectSettings;
 import dev.assay.grader.pack.JUnitSources;
 import dev.assay.grader.pack.JUnitSources.Source;
 import java.io.IOException;
@@ -15,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -29,11 +26,14 @@ final class SourceRoles {
 
     private final ImportOptions options;
     private final ProjectFiles project;
+    private final Surefire surefire;
     private final EarlierImport earlier;
     private final List<String> notes;
 
     /** What an instructor should know about the decisions is added to {@code notes}. */
-    SourceRoles(ImportOptions options, ProjectFiles project, EarlierImport earlier, List<String> notes) {
+    SourceRoles(
+            ImportOptions options, ProjectFiles project, Surefire surefire, EarlierImport earlier, List<String> notes) {
+        this.surefire = surefire;
         this.earlier = earlier;
         this.options = options;
         this.project = project;
@@ -41,7 +41,7 @@ final class SourceRoles {
     }
 
     /**
-     * The sources of the lab.
+     * The sources of the lab, without resources.
      *
      * @throws InvalidLab if the project has no tests or no solution, or the options do not fit it
      */
@@ -60,11 +60,7 @@ final class SourceRoles {
                     + Notes.places(further));
         }
         List<JavaFile> shared = JavaFile.usedBy(all, notDeclaredIn(all, project.shared(options.shared())));
-        List<JavaFile> forTesting = withSubclasses(
-                concat(all, shared).stream()
-                        .filter(file -> project.isInTestFolder(file) || file.importsTestLibrary())
-                        .toList(),
-                all);
+        List<JavaFile> forTesting = forTesting(concat(all, shared));
         List<JavaFile> main = JavaFile.without(all, forTesting);
         List<JavaFile> tests = JavaFile.without(selectedTests(forTesting), shared);
         List<JavaFile> solution = main;
@@ -99,6 +95,14 @@ final class SourceRoles {
         List<JavaFile> helpers = JavaFile.usedBy(tests, JavaFile.without(forTesting, tests));
         if (options.tests().isEmpty()) {
             List<JavaFile> unused = JavaFile.without(forTesting, concat(tests, helpers));
+            List<JavaFile> unselected =
+                    unused.stream().filter(JavaFile::declaresTests).toList();
+            if (!unselected.isEmpty()) {
+                notes.add(
+                        "Left out, because Maven's Surefire would not run them. To import them, name all tests with --tests: "
+                                + Notes.places(unselected));
+            }
+            unused = JavaFile.without(unused, unselected);
             if (!unused.isEmpty()) {
                 notes.add("Left out, because no test uses them: " + Notes.places(unused));
             }
@@ -129,7 +133,22 @@ final class SourceRoles {
             notes.add("Students get these files whole, and grading uses the course's copy: " + Notes.places(supplied));
             skeleton.addAll(skeleton.isEmpty() ? List.of() : JavaFile.sources(supplied));
         }
-        Split split = split(tests, helpers, solution, apart);
+        List<JavaFile> asserting = JavaFile.without(solution, supplied).stream()
+                .filter(JavaFile::usesTestLibrary)
+                .toList();
+        if (!asserting.isEmpty() && solutionFolder.isEmpty() && tests.stream().noneMatch(project::isInTestFolder)) {
+            notes.add(
+                    "Warning: students have to write these files, although they use a test library. If one is a helper of"
+                            + " the tests, add --supplied with its name: " + Notes.places(asserting));
+        }
+        List<JavaFile> selfTesting = solution.stream()
+                .filter(file -> file.usesTestLibrary() && file.declaresTests())
+                .toList();
+        if (!selfTesting.isEmpty()) {
+            notes.add("The tests inside these files of the solution get no points, because students could change them: "
+                    + Notes.places(selfTesting));
+        }
+        Split split = split(tests, helpers);
         return new JUnitSources(
                 JavaFile.sources(solution),
                 skeleton,
@@ -137,24 +156,38 @@ final class SourceRoles {
                 split.hidden(),
                 project.libraries(options.libraries()),
                 new JUnitSetup(
-                        JUnitRuntime.DETERMINISTIC,
-                        0,
-                        supplied.stream().map(file -> file.source().path()).toList(),
-                        List.of()));
+                                JUnitSetup.DEFAULT.runtime(),
+                                0,
+                                supplied.stream()
+                                        .map(file -> file.source().path())
+                                        .toList(),
+                                List.of())
+                        .with(new ProjectSettings(
+                                new TreeMap<>(), List.of(), solution.stream().anyMatch(JavaFile::usesTestLibrary))));
     }
 
     private record Split(JUnitSources.Tests open, JUnitSources.Tests hidden) {}
 
-    /** Some files, and the candidates that inherit from them. */
-    private static List<JavaFile> withSubclasses(List<JavaFile> parents, List<JavaFile> candidates) {
-        List<JavaFile> found = new ArrayList<>(parents);
-        for (int i = 0; i < found.size(); i++) {
-            JavaFile parent = found.get(i);
-            found.addAll(JavaFile.without(candidates, found).stream()
-                    .filter(file -> file.inheritsFrom(parent))
-                    .toList());
-        }
-        return found;
+    /** The files in the folders for tests, and the tests outside them. What a file imports does not decide this. */
+    private List<JavaFile> forTesting(List<JavaFile> all) {
+        return JavaFile.withSubclasses(
+                all.stream()
+                        .filter(file -> project.isInTestFolder(file)
+                                || all.stream().anyMatch(file::extendsTestIn)
+                                || (file.isTestCode() && !isTested(file, all)))
+                        .toList(),
+                all);
+    }
+
+    /** A class may check itself with a test method, and still be what other code uses. */
+    private boolean isTested(JavaFile file, List<JavaFile> all) {
+        boolean hasTestFolder = all.stream().anyMatch(project::isInTestFolder);
+        return file.declaresTests()
+                && (hasTestFolder || !file.isNamedLikeTest())
+                && all.stream()
+                        .filter(other -> !other.equals(file) && !(other.isTestCode() && !other.declaresTests()))
+                        .filter(other -> !hasTestFolder || project.isInTestFolder(other) || !other.isTestCode())
+                        .anyMatch(other -> other.uses(file) && !other.inheritsFrom(file));
     }
 
     private Optional<Path> findSolution() throws IOException {
@@ -174,10 +207,10 @@ final class SourceRoles {
         return Optional.empty();
     }
 
-    /** The files that declare or inherit tests, as far as {@code --tests} selects them. */
+    /** The files that declare or inherit tests, as far as {@code --tests} or else Surefire selects them. */
     private List<JavaFile> selectedTests(List<JavaFile> candidates) {
         // A class may also inherit its tests from a library, or mark them with a library's annotation.
-        List<JavaFile> found = withSubclasses(
+        List<JavaFile> found = JavaFile.withSubclasses(
                 candidates.stream()
                         .filter(file ->
                                 file.declaresTests() || file.source().path().matches(".*Tests?\\.java"))
@@ -191,9 +224,20 @@ final class SourceRoles {
         }
         Globs wanted = new Globs("--tests", options.tests());
         wanted.requireEachToSelect(found, List.of());
-        return found.stream()
-                .filter(file -> wanted.isEmpty() || wanted.select(file))
+        boolean needsTestFolder =
+                !surefire.equals(Surefire.ALL) && found.stream().anyMatch(project::isInTestFolder);
+        List<JavaFile> selected = found.stream()
+                .filter(file -> wanted.isEmpty()
+                        ? file.types().stream().anyMatch(surefire::selects)
+                                && (!needsTestFolder || project.isInTestFolder(file))
+                        : wanted.select(file))
                 .toList();
+        if (selected.isEmpty()) {
+            throw new InvalidLab(
+                    List.of("Maven's Surefire would run none of these tests: %s\nAdd --tests '*' to import them all."
+                            .formatted(Notes.places(found))));
+        }
+        return selected;
     }
 
     private List<Source> starter(List<JavaFile> solution, List<JavaFile> found) {
@@ -224,20 +268,15 @@ final class SourceRoles {
         return Stubs.of(reference);
     }
 
-    private Split split(List<JavaFile> tests, List<JavaFile> helpers, List<JavaFile> solution, List<Path> apart)
-            throws IOException {
+    private Split split(List<JavaFile> tests, List<JavaFile> helpers) {
         Globs globs = new Globs("--hidden", options.hidden());
         List<JavaFile> all = concat(tests, helpers);
-        List<JavaFile> tested = JavaFile.usedBy(all, solution);
-        ResourceNames inAll = new ResourceNames(concat(all, tested));
-        SortedMap<String, byte[]> resources = project.resources(path -> inAll.match(path) > 0);
-        long room = JUnitBuild.MAX_RESOURCE_BYTES
-                - resources.values().stream().mapToLong(bytes -> bytes.length).sum();
-        resources.putAll(
-                WorkingFiles.namedBy(concat(all, tested), project.root(), project.dataFiles(apart), room, notes));
-        globs.requireEachToSelect(all, List.copyOf(resources.keySet()));
+        List<String> files = project.contents().keySet().stream()
+                .filter(path -> !project.isSource(path) && !path.endsWith("/"))
+                .toList();
+        globs.requireEachToSelect(all, files);
         Globs published = new Globs("--public", options.published());
-        published.requireEachToSelect(all, List.copyOf(resources.keySet()));
+        published.requireEachToSelect(all, files);
         List<JavaFile> invisible = tests.stream()
                 .filter(file -> earlier.hid(file).orElse(file.hasGradedTests())
                         && !globs.select(file)
@@ -265,27 +304,12 @@ final class SourceRoles {
         }
         List<JavaFile> open = concat(openTests, openHelpers);
         List<JavaFile> hidden = JavaFile.without(all, open);
-        SortedMap<String, byte[]> openResources = new TreeMap<>();
-        SortedMap<String, byte[]> hiddenResources = new TreeMap<>();
-        ResourceNames inOpen = new ResourceNames(concat(open, tested));
-        ResourceNames inHidden = new ResourceNames(hidden);
-        resources.forEach((path, bytes) -> {
-            boolean isHidden = globs.select(path)
-                    || (!published.select(path)
-                            && earlier.isHidden()
-                                    .getOrDefault(path, open.isEmpty() || inHidden.match(path) > inOpen.match(path)));
-            (isHidden ? hiddenResources : openResources).put(path, bytes);
-        });
-        List<String> extras = Stream.concat(
-                        openHelpers.stream().map(file -> file.source().place()),
-                        openResources.keySet().stream().filter(path -> !path.startsWith(ExaminationOrder.WORKING_FILE)))
-                .toList();
-        if (!extras.isEmpty()) {
-            notes.add("Students get these files with the public tests: " + Notes.list(extras));
+        if (!openHelpers.isEmpty()) {
+            notes.add("Students get these files with the public tests: " + Notes.places(openHelpers));
         }
         return new Split(
-                new JUnitSources.Tests(JavaFile.sources(open), openResources),
-                new JUnitSources.Tests(JavaFile.sources(hidden), hiddenResources));
+                new JUnitSources.Tests(JavaFile.sources(open), new TreeMap<>()),
+                new JUnitSources.Tests(JavaFile.sources(hidden), new TreeMap<>()));
     }
 
     private static void requireDistinct(List<JavaFile> files) {

@@ -14,28 +14,16 @@ import com.sun.source.tree.PrimitiveTypeTree;
 import com.sun.source.tree.StatementTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
-import com.sun.source.util.JavacTask;
 import com.sun.source.util.SourcePositions;
-import com.sun.source.util.Trees;
 import dev.assay.grader.intake.SourceOutline;
 import dev.assay.grader.pack.JUnitSources.Source;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.io.Writer;
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
-import javax.tools.Diagnostic;
-import javax.tools.DiagnosticCollector;
-import javax.tools.JavaFileObject;
-import javax.tools.SimpleJavaFileObject;
-import javax.tools.ToolProvider;
 
 /**
  * Makes starter code of a solution. Methods and constructors throw, private members are removed, and fields keep their
@@ -67,35 +55,11 @@ final class Stubs {
     /** The starter code for each source. One with syntax errors is returned as it is; the build reports it or leaves it out. */
     static List<Source> of(List<Source> solution) {
         return solution.stream()
-                .map(source -> Stream.of("25", "17", "8")
-                        .flatMap(release -> of(source, release).stream())
-                        .findFirst()
+                .map(source -> ParsedSource.of(source)
+                        .map(parsed -> new Stubs(source.text(), parsed.unit(), parsed.positions(), new HashSet<>()))
+                        .map(stubs -> new Source(source.path(), source.place(), stubs.write()))
                         .orElse(source))
                 .toList();
-    }
-
-    private static Optional<Source> of(Source source, String release) {
-        JavaFileObject file = SimpleJavaFileObject.forSource(URI.create("source:///Source.java"), source.text());
-        DiagnosticCollector<JavaFileObject> messages = new DiagnosticCollector<>();
-        JavacTask task = (JavacTask) ToolProvider.getSystemJavaCompiler()
-                .getTask(
-                        Writer.nullWriter(),
-                        null,
-                        messages,
-                        List.of("-proc:none", "-source", release),
-                        null,
-                        List.of(file));
-        CompilationUnitTree unit;
-        try {
-            unit = task.parse().iterator().next();
-        } catch (IOException e) {
-            throw new UncheckedIOException("a source in memory cannot be read", e);
-        }
-        if (messages.getDiagnostics().stream().anyMatch(message -> message.getKind() == Diagnostic.Kind.ERROR)) {
-            return Optional.empty();
-        }
-        Stubs writer = new Stubs(source.text(), unit, Trees.instance(task).getSourcePositions(), new HashSet<>());
-        return Optional.of(new Source(source.path(), source.place(), writer.write()));
     }
 
     private String write() {

@@ -176,9 +176,10 @@ public final class Skeleton {
         }
         int release = lab.manifest().setup().release();
         String dependencies = TestDependencies.xml(bundled, courseLibraries, folder);
-        return filled("junit-pom.xml.template", lab.manifest(), Layout.below("", labId, "", TESTS))
+        String pom = filled("junit-pom.xml.template", lab.manifest(), Layout.below("", labId, "", TESTS))
                 .replace(end, dependencies + end)
                 .replace("release>25<", "release>%d<".formatted(release == 0 ? JUnitSetup.MAX_RELEASE : release));
+        return TestDependencies.withSettings(pom, lab.manifest().setup().project());
     }
 
     private boolean isInAssaysCheckout() {

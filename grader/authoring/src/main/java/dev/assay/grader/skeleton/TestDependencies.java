@@ -1,5 +1,6 @@
 package dev.assay.grader.skeleton;
 
+import dev.assay.grader.lab.ProjectSettings;
 import dev.assay.grader.pack.JUnitSources;
 import java.nio.file.Path;
 import java.util.List;
@@ -61,6 +62,24 @@ final class TestDependencies {
             xml.append(DEPENDENCY.formatted("course", stem(jar).replaceAll("[^\\w.-]", "-"), "1", scope));
         }
         return xml.toString();
+    }
+
+    /** A project's pom with the lab's system properties, and with test libraries for all code if the lab allows that. */
+    static String withSettings(String pom, ProjectSettings settings) {
+        StringBuilder properties = new StringBuilder();
+        settings.properties()
+                .forEach((name, value) -> properties.append("            <%s>%s</%1$s>\n"
+                        .formatted(name, value.replace("&", "&amp;").replace("<", "&lt;"))));
+        String next = "          <trimStackTrace>";
+        String all = properties.isEmpty()
+                ? pom
+                : pom.replace(
+                        next,
+                        "          <systemPropertyVariables>\n%s          </systemPropertyVariables>\n%s"
+                                .formatted(properties, next));
+        return settings.usesTestLibraries()
+                ? all.replaceAll(" *(<scope>test</scope>|<!-- Only tests may.*)\\R", "")
+                : all;
     }
 
     private static String stem(Path jar) {

@@ -102,7 +102,7 @@ final class DefaultsSolution {
                 sources.putIfAbsent(name, reference.sources().getOrDefault(name, ""));
             }
         });
-        return new Compiled.Classes(changed, sources, skeleton.warnings(), skeleton.given());
+        return new Compiled.Classes(changed, sources, skeleton.warnings(), skeleton.given(), skeleton.files());
     }
 
     private boolean isIncomplete(String name, ClassModel wanted) {

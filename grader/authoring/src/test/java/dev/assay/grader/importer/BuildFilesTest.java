@@ -8,6 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +44,55 @@ class BuildFilesTest {
 
         assertEquals("[g:a:2.1]", build.dependencies.toString());
         assertEquals(11, build.release());
+    }
+
+    @Test
+    void classifiersExclusionsAndRepositoriesAreRead() throws IOException {
+        Files.writeString(folder.resolve("pom.xml"), """
+                <project><repositories><repository><id>course</id><url>file:${basedir}/repo</url></repository></repositories>
+                <dependencies><dependency><groupId>g</groupId><artifactId>a</artifactId><version>1</version>
+                <classifier>jdk15</classifier><exclusions><exclusion><groupId>h</groupId><artifactId>*</artifactId>
+                </exclusion></exclusions></dependency></dependencies></project>""");
+
+        BuildFiles build = new BuildFiles(folder);
+
+        assertEquals("jdk15", build.dependencies.getFirst().classifier());
+        assertEquals("[h:*:]", build.dependencies.getFirst().exclusions().toString());
+        assertEquals(Map.of("course", "file:" + folder + "/repo"), build.repositories);
+    }
+
+    @Test
+    void surefireSelectsByItsDefaultPatterns() throws IOException {
+        Files.writeString(folder.resolve("pom.xml"), "<project/>");
+
+        assertEquals(
+                List.of("TestA", "p.ATest", "p.q.ATests", "ATestCase"),
+                Stream.of("TestA", "p.ATest", "p.q.ATests", "ATestCase", "CalcIT", "Test.Scratch", "ATest$InnerTest")
+                        .filter(new BuildFiles(folder).surefire::selects)
+                        .toList());
+    }
+
+    @Test
+    void surefiresSettingsAreAppliedOrListedAsIgnored() throws IOException {
+        Files.writeString(folder.resolve("pom.xml"), """
+                <project><properties><excludedGroups>slow, staff</excludedGroups></properties>
+                <build><plugins><plugin><artifactId>maven-surefire-plugin</artifactId><configuration>
+                <includes><include>**/*Check.java, !Old*</include><include>%regex[.*Spec.class]</include></includes>
+                <excludes><exclude>p.staff.*Check</exclude><exclude>**/drafts/**</exclude></excludes>
+                <argLine>-Xmx4g -Dsize=3 -Duser.language=de</argLine><workingDirectory>data</workingDirectory>
+                <systemPropertyVariables><input>${project.basedir}/in</input></systemPropertyVariables>
+                </configuration></plugin></plugins></build></project>""");
+
+        BuildFiles build = new BuildFiles(folder);
+
+        assertEquals(
+                List.of("p.ACheck", "BSpec"),
+                Stream.of("p.ACheck", "BSpec", "OldCheck", "p.staff.ACheck", "p.drafts.q.ACheck", "ATest")
+                        .filter(build.surefire::selects)
+                        .toList());
+        assertEquals(List.of("slow", "staff"), build.surefire.excludedGroups());
+        assertEquals(Map.of("input", "./in", "size", "3"), build.properties);
+        assertEquals(Set.of("-Xmx4g", "the property user.language", "workingDirectory"), build.ignored);
     }
 
     @Test

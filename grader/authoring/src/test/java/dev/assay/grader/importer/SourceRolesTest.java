@@ -65,6 +65,24 @@ class SourceRolesTest {
         assertFalse(starter.contains("Cache") || starter.contains("42"), starter);
     }
 
+    @Test
+    void withoutAFolderForTestsNeitherAnAssertionNorANestedTestMakesAClassATest() throws IOException {
+        Files.move(project.resolve("test/BagTest.java"), project.resolve("src/BagTest.java"));
+        Files.move(project.resolve("test/GradingTest.java"), project.resolve("src/GradingTest.java"));
+        write("src/Box.java", "import static org.junit.Assert.*; class Box { void check() { fail(); } }");
+        write("src/Book.java", "import junit.framework.*; class Book { static class Checks extends TestCase {} }");
+        write("src/AllChecks.java", "class AllChecks extends Book.Checks {}");
+
+        JUnitSources sources = sources();
+
+        assertEquals(
+                List.of("Bag", "Book", "Box"),
+                sources.reference().stream()
+                        .map(source -> source.path().replace(".java", ""))
+                        .toList());
+        assertTrue(sources.setup().project().usesTestLibraries());
+    }
+
     private JUnitSources sources() throws IOException {
         ImportOptions options = new ImportOptions(
                 project,
@@ -79,7 +97,10 @@ class SourceRolesTest {
                 List.of(),
                 List.of(),
                 Optional.empty());
-        return new SourceRoles(options, new ProjectFiles(project), EarlierImport.NONE, new ArrayList<>()).sources();
+        ProjectFiles files = new ProjectFiles(project);
+        JUnitSources lab =
+                new SourceRoles(options, files, Surefire.ALL, EarlierImport.NONE, new ArrayList<>()).sources();
+        return NamedFiles.in(lab, files).addTo(lab, files, options, EarlierImport.NONE, new ArrayList<>());
     }
 
     private static String test(String name, String resources) {

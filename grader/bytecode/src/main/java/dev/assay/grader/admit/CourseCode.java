@@ -10,6 +10,8 @@ import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.Lab;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.MethodModel;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -22,6 +24,10 @@ import java.util.stream.Stream;
 
 /** The code that a JUnit lab gives to students: its libraries and supplied sources. Names are internal names. */
 final class CourseCode {
+    /** Methods of the test frameworks with which student code could change what a test's own calls do, or run a method by name. */
+    private static final String INTERFERING =
+            "mock(Static|Construction|Singleton|itoSession|ingDetails).*|framework|withSettings|run.*|setName";
+
     private final JUnitSetup setup;
     private final Map<String, byte[]> library;
     private final List<String> studentClasses;
@@ -40,12 +46,33 @@ final class CourseCode {
         return library.containsKey(name);
     }
 
+    /** Whether students have to write this top-level class. */
+    boolean isForStudents(String name) {
+        return studentClasses.contains(ClassNameForms.binary(name));
+    }
+
     /** Whether student code may use a library class. One that comes with Assay cannot be metered. */
     boolean allows(String name) {
-        return has(name)
-                && setup.allows(name)
-                && !TestLibraries.FRAMEWORK_CLASS.matcher(name).matches()
-                && (setup.has(Capability.UNMODIFIED_LIBRARIES) || bundled.classFile(name) == null);
+        boolean isUnmodified = setup.has(Capability.UNMODIFIED_LIBRARIES);
+        if (TestLibraries.FRAMEWORK_CLASS.matcher(name).matches()) {
+            return isUnmodified
+                    && setup.project().usesTestLibraries()
+                    && setup.libraryClasses().contains(ClassNameForms.binary(TestLinkage.outermost(name)))
+                    && bundled.classFile(name) != null;
+        }
+        return has(name) && setup.allows(name) && (isUnmodified || bundled.classFile(name) == null);
+    }
+
+    /** A library class as student code sees it, or null. */
+    private byte[] visible(String name) {
+        byte[] framework = TestLibraries.FRAMEWORK_CLASS.matcher(name).matches() ? bundled.classFile(name) : null;
+        return framework == null
+                ? library.get(name)
+                : ClassFile.of()
+                        .transformClass(
+                                ClassFile.of().parse(framework),
+                                ClassTransform.dropping(part -> part instanceof MethodModel method
+                                        && method.methodName().stringValue().matches(INTERFERING)));
     }
 
     /** The allowed classes that a submission names, and their supertypes. */
@@ -55,8 +82,10 @@ final class CourseCode {
                 new ArrayDeque<>(named(submission).stream().filter(this::allows).toList());
         while (!next.isEmpty()) {
             String name = next.pop();
-            if (has(name) && allowed.put(name, library.get(name)) == null) {
-                ClassModel type = ClassFile.of().parse(library.get(name));
+            byte[] bytes = allowed.containsKey(name) ? null : visible(name);
+            if (bytes != null) {
+                allowed.put(name, bytes);
+                ClassModel type = ClassFile.of().parse(bytes);
                 Stream.concat(type.superclass().stream(), type.interfaces().stream())
                         .forEach(parent -> next.add(parent.asInternalName()));
             }
@@ -74,7 +103,7 @@ final class CourseCode {
     }
 
     private List<String> named(Collection<byte[]> classes) {
-        return library.isEmpty()
+        return library.isEmpty() && !setup.project().usesTestLibraries()
                 ? List.of()
                 : classes.stream()
                         .flatMap(bytes -> ClassReferences.of(bytes).stream())

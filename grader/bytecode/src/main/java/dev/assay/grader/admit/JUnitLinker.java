@@ -5,6 +5,7 @@ import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.intake.Diagnostic;
 import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.intake.SourceOutline;
 import dev.assay.grader.junit.ClassReferences;
 import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.junit.TestLibraries;
@@ -171,16 +172,44 @@ public final class JUnitLinker {
                                                 : ExaminationOrder.RESOURCE)
                                         + path,
                                 bytes));
+                addProjectSettings(compiled, entries);
                 return new Admission.Admitted(entries, entries, findings.sorted());
             }
         };
+    }
+
+    /** Adds the system properties, and the submitted sources where the tests read them, each in its package's folder. */
+    private void addProjectSettings(Compiled.Classes compiled, SortedMap<String, byte[]> entries) {
+        setup.project()
+                .properties()
+                .forEach((name, value) ->
+                        entries.put(ExaminationOrder.PROPERTY + name, value.getBytes(StandardCharsets.UTF_8)));
+        for (String folder : setup.project().sourceFolders()) {
+            for (SourceFile file : compiled.files()) {
+                String path = "%s/%s/%s"
+                        .formatted(
+                                folder,
+                                SourceOutline.of(file.text()).packageName().replace('.', '/'),
+                                file.path().substring(file.path().lastIndexOf('/') + 1));
+                byte[] text = file.text().getBytes(StandardCharsets.UTF_8);
+                // Of two files with one name, neither may hide the other from the tests.
+                entries.merge(
+                        ExaminationOrder.RESOURCE
+                                + ExaminationOrder.WORKING_FILE
+                                + path.replaceAll("^\\./+|(?<=/)/", ""),
+                        text,
+                        (other, _) -> (new String(other, StandardCharsets.UTF_8) + "\n" + file.text())
+                                .getBytes(StandardCharsets.UTF_8));
+            }
+        }
     }
 
     /** Students submit the tests' helper classes along with their own. Those that they do not use are left out. */
     private Compiled.Classes withoutCopiesOfTests(Compiled.Classes compiled) {
         Map<String, byte[]> all = byInternalName(compiled.bytes());
         List<String> others = all.keySet().stream()
-                .filter(name -> !tests.classes().containsKey(TestLinkage.outermost(name)))
+                .filter(name -> !tests.classes().containsKey(TestLinkage.outermost(name))
+                        || course.isForStudents(TestLinkage.outermost(name)))
                 .toList();
         if (others.size() == all.size()) {
             return compiled;

@@ -1,6 +1,7 @@
 package dev.assay.grader.compile;
 
 import dev.assay.grader.intake.Diagnostic;
+import dev.assay.grader.intake.SourceFile;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -17,9 +18,10 @@ public sealed interface Compiled {
      * @param sources the path of the source that each class comes from, by the same names
      * @param warnings what the compiler would have said otherwise
      * @param given the paths of those sources that are the course's own, unchanged
+     * @param files the sources themselves, for tests that read them; empty for classes that were made otherwise
      */
     record Classes(SortedMap<String, byte[]> bytes, Map<String, String> sources, List<Diagnostic> warnings,
-            Set<String> given)
+            Set<String> given, List<SourceFile> files)
             implements Compiled {
         /** Copies the collections, not the class files. */
         public Classes {
@@ -27,11 +29,12 @@ public sealed interface Compiled {
             sources = Map.copyOf(sources);
             warnings = List.copyOf(warnings);
             given = Set.copyOf(given);
+            files = List.copyOf(files);
         }
 
         /** Classes that are all the student's. */
         public Classes(SortedMap<String, byte[]> bytes, Map<String, String> sources, List<Diagnostic> warnings) {
-            this(bytes, sources, warnings, Set.of());
+            this(bytes, sources, warnings, Set.of(), List.of());
         }
 
         /** Whether the class with this binary name comes from a source of the course. */
@@ -41,7 +44,7 @@ public sealed interface Compiled {
 
         /** The same compilation with only these class files. */
         public Classes only(SortedMap<String, byte[]> kept) {
-            return new Classes(kept, sources, warnings, given);
+            return new Classes(kept, sources, warnings, given, files);
         }
     }
 

@@ -7,6 +7,7 @@ import dev.assay.grader.intake.Diagnostic;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.junit.TestJar;
+import dev.assay.grader.junit.TestLibraries;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.JUnitSettings;
 import dev.assay.grader.lab.JUnitSetup;
@@ -130,11 +131,14 @@ public final class Compiler implements AutoCloseable {
         }
 
         /** The contract of a JUnit lab. */
-        private static Contract ofJUnit(Lab lab, JUnitSettings settings) {
+        private static Contract ofJUnit(Lab lab, JUnitSettings settings, Installation installation) {
             TestJar contract = TestJar.read(lab.contractJar());
             List<String> needed =
                     new String(contract.resources().getOrDefault(TestJar.NEEDED, new byte[0]), StandardCharsets.UTF_8).lines().toList();
-            return new Contract(Stream.of(lab.librariesJar()).filter(Files::exists).toList(), "", "", "",
+            List<Path> jars = Stream.of(lab.librariesJar()).filter(Files::exists).toList();
+            return new Contract(
+                    settings.setup().project().usesTestLibraries() ? new TestLibraries(installation, jars).classPath() : jars,
+                    "", "", "",
                     needed.isEmpty() ? settings.classes() : needed, contract.sourceFiles(), settings.setup());
         }
 
@@ -142,7 +146,7 @@ public final class Compiler implements AutoCloseable {
         public static Contract of(Lab lab, Installation installation) {
             LabManifest manifest = lab.manifest();
             return manifest.junit()
-                    .map(junit -> ofJUnit(lab, junit))
+                    .map(junit -> ofJUnit(lab, junit, installation))
                     .orElseGet(() -> new Contract(
                             List.of(lab.contractJar(), installation.kitJar()), manifest.studentPackage(),
                             manifest.entry(), manifest.solution()));
@@ -198,7 +202,7 @@ public final class Compiler implements AutoCloseable {
             case Compiled.Classes made -> new Compiled.Classes(made.bytes(), made.sources(),
                     Stream.concat(made.warnings().stream().filter(one -> !all.unchanged().contains(one.file())),
                             all.notes().stream()).toList(),
-                    all.unchanged());
+                    all.unchanged(), all.files());
             case Compiled.Diagnostics(List<Diagnostic> errors) ->
                 new Compiled.Diagnostics(Stream.concat(errors.stream(), all.notes().stream()).toList());
         };

@@ -74,7 +74,7 @@ public final class IncrementalCompiler {
         sources.putAll(made.sources());
         return Optional.of(new Compiled.Classes(kept, sources, Stream.concat(
                         first.warnings().stream().filter(one -> !paths.contains(one.file())), made.warnings().stream())
-                .toList()));
+                .toList(), Set.of(), program.files()));
     }
 
     private static Set<String> paths(List<SourceFile> files) {

@@ -49,10 +49,13 @@ final class CourseLibraries implements AutoCloseable {
         }
     }
 
-    /** The classes of these libraries that the tests need, and the small resources in their packages. */
-    TestJar neededBy(Map<String, byte[]> tests, TestLibraries bundled) {
+    /** The classes of these libraries that the tests need, and the small resources in their packages. A jar's copy of one of the solution's classes, given by binary name, must not take the place of the submitted one. */
+    TestJar neededBy(Map<String, byte[]> tests, Set<String> solution, TestLibraries bundled) {
         SortedMap<String, byte[]> classes = ClassReferences.closure(
-                tests.keySet(), name -> tests.containsKey(name) ? tests.get(name) : classFile(name, bundled));
+                tests.keySet(),
+                name -> tests.containsKey(name) || solution.contains(name.replace('/', '.'))
+                        ? tests.get(name)
+                        : classFile(name, bundled));
         classes.keySet().removeAll(tests.keySet());
         Set<String> folders =
                 classes.keySet().stream().map(CourseLibraries::folder).collect(Collectors.toSet());

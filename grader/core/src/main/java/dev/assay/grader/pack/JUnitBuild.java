@@ -50,7 +50,7 @@ public record JUnitBuild(
         List<Path> usedLibraries,
         SortedMap<String, byte[]> libraries,
         Map<String, byte[]> reference) {
-    private static final Pattern IMPORT = Pattern.compile("(?m)^\\s*import\\s+([\\w.]+);");
+    private static final Pattern IMPORT = Pattern.compile("(?m)^\\s*import\\s+(?:static\\s+)?([\\w.*]+);");
 
     /** Resources are sent to the test process with each submission. */
     public static final int MAX_RESOURCE_BYTES = 8 << 20;
@@ -62,8 +62,9 @@ public record JUnitBuild(
      */
     public static JUnitBuild of(JUnitSources sources, Installation installation, Compiler compiler) throws IOException {
         int release = sources.setup().release();
+        List<Path> forSolution = sources.solutionClassPath(installation);
         Map<String, byte[]> reference = classes(
-                compiler.compileLab(files(sources.reference()), sources.libraries(), Map.of(), release),
+                compiler.compileLab(files(sources.reference()), forSolution, Map.of(), release),
                 "The solution does not compile.");
         if (reference.isEmpty()) {
             throw new InvalidLab(List.of("the solution declares no class; name its folder with --solution"));
@@ -79,13 +80,19 @@ public record JUnitBuild(
             Compilation compilation = new Compilation(compiler, classPath, reference, release);
             TestJar open = compilation.jar(sources.publicTests(), Map.of());
             TestJar hidden = compilation.jar(sources.hiddenTests(), open.classes());
-            TestJar forOpen = libraries.neededBy(open.classes(), bundled);
-            TestJar forAll = libraries.neededBy(open.with(hidden).classes(), bundled);
+            TestJar forOpen = libraries.neededBy(open.classes(), reference.keySet(), bundled);
+            TestJar forAll = libraries.neededBy(open.with(hidden).classes(), reference.keySet(), bundled);
             Set<Path> whole = wholeLibraries(sources, reference, forOpen, libraries);
             SortedMap<String, byte[]> merged = libraries.merged(whole, bundled);
             whole.addAll(libraries.providing(forAll.classes().keySet()));
-            String list =
-                    bundled.listFor(open.with(hidden).with(forAll).classes().values());
+            List<byte[]> code =
+                    new ArrayList<>(open.with(hidden).with(forAll).classes().values());
+            List<String> imported = List.of();
+            if (sources.setup().project().usesTestLibraries()) {
+                code.addAll(reference.values());
+                imported = imports(sources).map(name -> name.replace('.', '/')).toList();
+            }
+            String list = bundled.listFor(code, imported);
             String needed = neededClasses(open.with(hidden), reference);
             if (sources.setup().has(Capability.UNMODIFIED_LIBRARIES)) {
                 TestJar linked = linkedTo(reference, merged, libraries, bundled);
@@ -105,7 +112,8 @@ public record JUnitBuild(
                             TestLibraries.LIST,
                             list.getBytes(StandardCharsets.UTF_8),
                             SkeletonStubs.STARTER,
-                            starterStubs(sources, reference, compiler).getBytes(StandardCharsets.UTF_8),
+                            starterStubs(sources, forSolution, reference, compiler)
+                                    .getBytes(StandardCharsets.UTF_8),
                             TestJar.NEEDED,
                             needed.getBytes(StandardCharsets.UTF_8))));
             return new JUnitBuild(contract, open, hidden, List.copyOf(whole), merged, reference);
@@ -113,11 +121,12 @@ public record JUnitBuild(
     }
 
     /** Starter code need not compile. Its stubs are then recognized only if they look like those that Assay writes. */
-    private static String starterStubs(JUnitSources sources, Map<String, byte[]> reference, Compiler compiler) {
+    private static String starterStubs(
+            JUnitSources sources, List<Path> classPath, Map<String, byte[]> reference, Compiler compiler) {
         return !sources.starter().isEmpty()
                         && compiler.compileLab(
                                         files(sources.starter()),
-                                        sources.libraries(),
+                                        classPath,
                                         reference,
                                         sources.setup().release())
                                 instanceof Compiled.Classes starter
@@ -153,9 +162,7 @@ public record JUnitBuild(
                         named, name -> reference.containsKey(name.replace('/', '.')) ? null : libraries.classFile(name))
                 .keySet()));
         // Annotations that the compiler discards leave no trace in class files.
-        whole.addAll(libraries.providing(sources.reference().stream()
-                .flatMap(source -> IMPORT.matcher(source.text()).results())
-                .map(found -> found.group(1))
+        whole.addAll(libraries.providing(imports(sources)
                 .filter(name -> !reference.containsKey(name))
                 .map(name -> name.replace('.', '/'))
                 .collect(Collectors.toSet())));
@@ -175,6 +182,12 @@ public record JUnitBuild(
                             .formatted(leaking.getFirst())));
         }
         return whole;
+    }
+
+    private static Stream<String> imports(JUnitSources sources) {
+        return sources.reference().stream()
+                .flatMap(source -> IMPORT.matcher(source.text()).results())
+                .map(found -> found.group(1));
     }
 
     /** The classes of the jars that name a class of the solution or share its package. They need the submission's loader. */
@@ -278,15 +291,19 @@ public record JUnitBuild(
         return switch (compiled) {
             case Compiled.Classes classes -> classes.bytes();
             case Compiled.Diagnostics(List<Diagnostic> errors) -> {
-                List<String> problems =
-                        new ArrayList<>(errors.stream().map(LabBuild::text).toList());
-                boolean lacksCode =
-                        errors.stream().anyMatch(error -> error.message().matches("package .* does not exist"));
-                problems.add(advice
-                        + (lacksCode
-                                ? " Add what is missing with --lib JAR, --dependency GROUP:ARTIFACT:VERSION or --shared DIR, or choose other tests with --tests."
-                                : ""));
-                throw new InvalidLab(problems);
+                // A missing package causes many other errors.
+                List<String> missing = errors.stream()
+                        .filter(error -> error.message().matches("package .* does not exist"))
+                        .map(LabBuild::text)
+                        .toList();
+                throw new InvalidLab(
+                        missing.isEmpty()
+                                ? Stream.concat(errors.stream().map(LabBuild::text), Stream.of(advice))
+                                        .toList()
+                                : List.of(
+                                        missing.getFirst(),
+                                        advice
+                                                + " Add what is missing with --lib JAR, --dependency GROUP:ARTIFACT:VERSION or --shared DIR, or choose other tests with --tests."));
             }
         };
     }

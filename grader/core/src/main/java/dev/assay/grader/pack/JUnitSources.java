@@ -4,7 +4,9 @@ import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SourceOutline;
 import dev.assay.grader.junit.TestJar;
+import dev.assay.grader.junit.TestLibraries;
 import dev.assay.grader.lab.Capability;
+import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.Lab;
@@ -93,6 +95,16 @@ public record JUnitSources(
         };
         return new JUnitSources(
                 reference, starter, fitted.apply(publicTests), fitted.apply(hiddenTests), otherLibraries, other);
+    }
+
+    /** The same lab with other tests. */
+    public JUnitSources with(Tests otherPublic, Tests otherHidden) {
+        return new JUnitSources(reference, starter, otherPublic, otherHidden, libraries, setup);
+    }
+
+    /** The jars that the solution is compiled against. */
+    public List<Path> solutionClassPath(Installation installation) {
+        return setup.project().usesTestLibraries() ? new TestLibraries(installation, libraries).classPath() : libraries;
     }
 
     /** Whether Maven has resolved this jar. */

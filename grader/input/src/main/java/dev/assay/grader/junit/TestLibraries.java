@@ -30,7 +30,7 @@ public final class TestLibraries {
 
     private static final Pattern JUNIT_5 = Pattern.compile("(junit-|opentest4j-|apiguardian-|jqwik-).*");
 
-    /** Classes that run tests or change other classes. Student code may never use them. */
+    /** Classes that run tests or change other classes. Student code may use only those that a lab lists by name. */
     public static final Pattern FRAMEWORK_CLASS =
             Pattern.compile("(junit|org/(junit|opentest4j|apiguardian|hamcrest|assertj"
                     + "|mockito|objenesis)|net/(jqwik|bytebuddy)|com/google/common/truth)/.*");
@@ -92,9 +92,9 @@ public final class TestLibraries {
         }
     }
 
-    /** The text of the {@link #LIST} for tests with these class files. */
-    public String listFor(Collection<byte[]> tests) {
-        Set<String> named = new TreeSet<>();
+    /** The text of the {@link #LIST} for code with these class files, which also imports these internal names. */
+    public String listFor(Collection<byte[]> tests, Collection<String> imported) {
+        Set<String> named = new TreeSet<>(imported);
         tests.forEach(bytes -> named.addAll(ClassReferences.of(bytes)));
         Set<String> artifacts = NEEDS.entrySet().stream()
                 .filter(need -> named.stream().anyMatch(need.getKey().asMatchPredicate()))

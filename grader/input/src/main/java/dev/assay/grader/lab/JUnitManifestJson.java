@@ -13,6 +13,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Reads and writes the lab.json of a JUnit lab. Instructors edit it, so it has no field that follows from others. */
 final class JUnitManifestJson {
@@ -20,6 +23,9 @@ final class JUnitManifestJson {
 
     /** Keeps the memory budget that follows from it within a long. */
     private static final long MAX_FUEL = 1_000_000_000_000L;
+
+    /** A relative path that stays within the working folder. */
+    private static final Pattern FOLDER = Pattern.compile("(?!/|(.*/)?\\.\\.(/|$))[^:\\\\]+");
 
     private JUnitManifestJson() {}
 
@@ -35,6 +41,9 @@ final class JUnitManifestJson {
                 "release",
                 "supplied",
                 "libraryClasses",
+                "usesTestLibraries",
+                "properties",
+                "sourceFolders",
                 "schedules",
                 "racesAreAdvice",
                 "racyTests",
@@ -92,7 +101,20 @@ final class JUnitManifestJson {
                                 .ifPresent()
                                 .map(JsonValue::bool)
                                 .orElse(false),
-                        strings(lab.get("racyTests"))));
+                        strings(lab.get("racyTests"))),
+                project(lab));
+    }
+
+    private static ProjectSettings project(JsonValue lab) {
+        SortedMap<String, String> properties = new TreeMap<>();
+        lab.get("properties")
+                .ifPresent()
+                .ifPresent(all -> all.fields().forEach((name, value) -> properties.put(name, value.string())));
+        return new ProjectSettings(
+                properties,
+                ManifestReader.optionalList(
+                        lab.get("sourceFolders"), folder -> folder.string(FOLDER, "a folder such as src/main/java")),
+                lab.get("usesTestLibraries").ifPresent().map(JsonValue::bool).orElse(false));
     }
 
     private static Part part(JsonValue part) {
@@ -162,6 +184,15 @@ final class JUnitManifestJson {
         }
         addUnlessEmpty(json, "supplied", setup.supplied());
         addUnlessEmpty(json, "libraryClasses", setup.libraryClasses());
+        if (setup.project().usesTestLibraries()) {
+            json.addProperty("usesTestLibraries", true);
+        }
+        if (!setup.project().properties().isEmpty()) {
+            json.add(
+                    "properties",
+                    ManifestWriter.PRETTY.toJsonTree(setup.project().properties()));
+        }
+        addUnlessEmpty(json, "sourceFolders", setup.project().sourceFolders());
         if (setup.has(Capability.SIMULATED_THREADS)) {
             json.addProperty("schedules", setup.threads().schedules());
             json.addProperty("racesAreAdvice", setup.threads().racesAreAdvice());

@@ -40,9 +40,14 @@ public record JUnitSettings(
         return new JUnitSettings(classes, otherFuel, otherRunWithClass, skipped, setup);
     }
 
+    /** The same settings with other skipped methods. */
+    public JUnitSettings skipping(List<String> methods) {
+        return new JUnitSettings(classes, fuel, runWithClass, methods, setup);
+    }
+
     /** The same settings without the names of skipped methods, which may be those of hidden tests. */
     JUnitSettings forStudents() {
-        return new JUnitSettings(classes, fuel, runWithClass, List.of(), setup);
+        return skipping(List.of());
     }
 
     public JUnitSettings with(ThreadOptions threads) {
@@ -51,6 +56,12 @@ public record JUnitSettings(
                 fuel,
                 runWithClass,
                 skipped,
-                new JUnitSetup(setup.runtime(), setup.release(), setup.supplied(), setup.libraryClasses(), threads));
+                new JUnitSetup(
+                        setup.runtime(),
+                        setup.release(),
+                        setup.supplied(),
+                        setup.libraryClasses(),
+                        threads,
+                        setup.project()));
     }
 }

@@ -11,7 +11,12 @@ import java.util.Optional;
  * @param libraryClasses what student code may use of the lab's libraries: binary names, or packages followed by ".*"
  */
 public record JUnitSetup(
-        JUnitRuntime runtime, int release, List<String> supplied, List<String> libraryClasses, ThreadOptions threads) {
+        JUnitRuntime runtime,
+        int release,
+        List<String> supplied,
+        List<String> libraryClasses,
+        ThreadOptions threads,
+        ProjectSettings project) {
     /** The setup of a lab whose manifest states none. */
     public static final JUnitSetup DEFAULT = new JUnitSetup(JUnitRuntime.DETERMINISTIC, 0, List.of(), List.of());
 
@@ -29,25 +34,20 @@ public record JUnitSetup(
 
     /** A setup with the default options for threads. */
     public JUnitSetup(JUnitRuntime runtime, int release, List<String> supplied, List<String> libraryClasses) {
-        this(runtime, release, supplied, libraryClasses, ThreadOptions.DEFAULT);
+        this(runtime, release, supplied, libraryClasses, ThreadOptions.DEFAULT, ProjectSettings.NONE);
     }
 
     public JUnitSetup in(JUnitRuntime other) {
-        return new JUnitSetup(other, release, supplied, libraryClasses, threads);
+        return new JUnitSetup(other, release, supplied, libraryClasses, threads, project);
+    }
+
+    public JUnitSetup with(ProjectSettings other) {
+        return new JUnitSetup(runtime, release, supplied, libraryClasses, threads, other);
     }
 
     /** Whether JUnit labs in this runtime have a capability. */
     public boolean has(Capability capability) {
         return capability.isOf(Optional.of(runtime));
-    }
-
-    /** Whether threads are simulated. */
-    public boolean hasThreads() {
-        return runtime == JUnitRuntime.THREADS;
-    }
-
-    public boolean isStandard() {
-        return runtime == JUnitRuntime.STANDARD;
     }
 
     /** Whether student code may use the library class with this internal name. */

@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 final class ChildFactory implements ChildProcess.Source {
     private static final String MAIN = "dev.assay.exam.child.ChildMain";
     private static final String PLAY_MAIN = "dev.assay.exam.child.PlayMain";
+    private static final String PLAIN_MAIN = "dev.assay.exam.child.PlainRun";
     private static final String FOLDER_TRIAL_MAIN = "dev.assay.exam.child.FolderTrialMain";
     private static final String FLAGS_PROPERTY = "assay.child.flags";
     private static final String FLAGS_ALIAS = "assay.box.flags";
@@ -68,16 +69,32 @@ final class ChildFactory implements ChildProcess.Source {
     /** Extends the command line of the deterministic runtime, so that both use the same start-up cache. */
     private JvmStart standard(Lab lab) throws IOException {
         JvmStart usual = start(lab);
-        List<String> flags = new ArrayList<>(usual.flags());
+        return new JvmStart(standardFlags(usual.flags(), TestLibraries.neededBy(lab, installation)),
+                Stream.concat(usual.classPath().stream(), Stream.of(lab.librariesJar()).filter(Files::exists)).toList(), MAIN);
+    }
+
+    @Override
+    public ChildProcess startPlainRun(boolean usesMockito) throws IOException {
+        List<String> flags = standardFlags(JvmChildProcess.FLAGS, usesMockito ? installation.testLibraries() : List.of());
+        flags.add("--add-opens=java.base/jdk.internal.loader=ALL-UNNAMED");
+        Path agent = installation.childJars().stream()
+                .filter(jar -> jar.getFileName().toString().startsWith("assay-exam-")).findFirst().orElseThrow();
+        flags.add("-javaagent:" + agent.toAbsolutePath());
+        List<Path> classPath = Stream.concat(installation.childJars().stream(), installation.testLibraries().stream()).toList();
+        return JvmChildProcess.startWriting(sandbox, Optional.of(confinement().orElseThrow()),
+                new JvmStart(flags, classPath, PLAIN_MAIN), CacheUse.none("different class path"));
+    }
+
+    private static List<String> standardFlags(List<String> usual, List<Path> testLibraries) {
+        List<String> flags = new ArrayList<>(usual);
         flags.removeIf(flag -> flag.matches("-XX:hashCode=.*|-Xss.*|-Xmn.*"));
         flags.addAll(List.of("-Dassay.runtime=standard", "-Djava.awt.headless=true", "-Dstdout.encoding=UTF-8", "-Xss2m",
                 "-XX:+ExitOnOutOfMemoryError", "-XX:ActiveProcessorCount=4", "-XX:MaxJavaStackTraceDepth=256",
                 "-XX:MaxMetaspaceSize=512m", "-XX:MaxDirectMemorySize=256m"));
-        TestLibraries.neededBy(lab, installation).stream()
+        testLibraries.stream()
                 .filter(jar -> jar.getFileName().toString().startsWith("mockito-core-"))
                 .forEach(jar -> flags.add("-javaagent:" + jar.toAbsolutePath()));
-        return new JvmStart(
-                flags, Stream.concat(usual.classPath().stream(), Stream.of(lab.librariesJar()).filter(Files::exists)).toList(), MAIN);
+        return flags;
     }
 
     @Override

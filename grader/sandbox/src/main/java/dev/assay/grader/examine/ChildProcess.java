@@ -68,6 +68,11 @@ interface ChildProcess extends AutoCloseable {
             return Optional.of("there is no such child");
         }
 
+        /** Starts a confined child for the comparison run of an import. */
+        default ChildProcess startPlainRun(boolean usesMockito) throws IOException {
+            throw new IOException("there is no such child");
+        }
+
         /** Ends the children that wait for another submission, if any are kept. */
         default void endIdle() {}
     }

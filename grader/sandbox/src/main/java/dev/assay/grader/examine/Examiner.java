@@ -29,7 +29,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -257,7 +256,7 @@ public final class Examiner {
         LabManifest manifest = lab.manifest();
         ExaminationOrder order = new ExaminationOrder(
                 ExaminationOrder.Mode.DISCOVER, manifest.id(), manifest.solution(), manifest.entry(), 0, 1, 1, List.of(),
-                existing(lab.publicJar()), existing(lab.hiddenJar()), new TreeMap<>(), new TreeMap<>());
+                searched(lab, lab.publicJar()), searched(lab, lab.hiddenJar()), new TreeMap<>(), new TreeMap<>());
         Result<Discovered> result =
                 talk(lab, 1, ExaminationProgress.NONE, (child, patience) -> discovered(child, patience, order));
         return switch (result) {
@@ -290,24 +289,21 @@ public final class Examiner {
     }
 
     /**
-     * Runs whole test classes in the standard runtime, for at most a minute of CPU time.
+     * Runs JUnit's launcher on a copy of a project. Requires {@link #confinesStandardRuntime}.
      *
-     * @param entries unrewritten classes by binary name, and resources
-     * @return each test method with its cases as its schedules; the problems are the methods that did not pass
+     * @param usesMockito whether Mockito's agent is needed
+     * @return how the process ended, if it did not run all tests
+     * @throws IOException if it cannot be started or given its files
      */
-    public Discovered runPlainly(Lab lab, List<String> testClasses, SortedMap<String, byte[]> entries) throws DiscoveryFailed {
-        ExaminationOrder order = new ExaminationOrder(
-                ExaminationOrder.Mode.DISCOVER, lab.manifest().id(), "", "", 0, 1, Duration.ofMinutes(1).toNanos(),
-                testClasses.stream().map(name -> new ExaminationOrder.Test(name, "", name, false, List.of())).toList(),
-                "", "", entries, new TreeMap<>());
-        return switch (talk(lab, 1, ExaminationProgress.NONE, (child, patience) -> discovered(child, patience, order))) {
-            case Result.Nothing<Discovered> nothing -> throw new DiscoveryFailed(nothing.why() + "\n" + nothing.facts().errors());
-            case Result.Answer<Discovered> answer -> answer.value();
-        };
+    public Optional<String> runPlainly(PlainExamination examination, boolean usesMockito) throws IOException {
+        try (ChildProcess child = children.startPlainRun(usesMockito)) {
+            return examination.run(child, patience);
+        }
     }
 
-    private static String existing(Path jar) {
-        return Files.exists(jar) ? jar.toAbsolutePath().toString() : "";
+    /** Only the manifest lists tests that are linked to a submission, so the child finds none of those. */
+    private static String searched(Lab lab, Path jar) {
+        return Files.exists(jar) && !lab.manifest().has(Capability.LINKED_TESTS) ? jar.toAbsolutePath().toString() : "";
     }
 
     private static Discovered discovered(ChildProcess child, SilenceTimeout patience,
@@ -320,9 +316,6 @@ public final class Examiner {
                 patience.sign();
                 next = FrameCodec.read(child.answers());
             } while (next instanceof Working);
-            if (next instanceof Finished stopped && order.isJUnit()) {
-                throw new ExaminationTranscript.GivenUp("it exceeded the limit " + PrintableText.line(stopped.rule(), 60));
-            }
             Discovered discovered = expect(Discovered.class, next);
             expect(Done.class, FrameCodec.read(child.answers()));
             return discovered;

@@ -80,6 +80,11 @@ final class ReusedChildren implements ChildProcess.Source {
     }
 
     @Override
+    public ChildProcess startPlainRun(boolean usesMockito) throws IOException {
+        return source.startPlainRun(usesMockito);
+    }
+
+    @Override
     public Optional<String> whyUnconfined() {
         return source.whyUnconfined();
     }

@@ -72,8 +72,7 @@ public final class ChildMain {
                     }
                     channel.send(capture.printed());
                 }
-                case DISCOVER -> channel.send(
-                        RunningTest.IS_STANDARD ? new StandardTests(order, channel).runPlainly() : discover(order));
+                case DISCOVER -> channel.send(discover(order));
             }
             isBusy.set(false);
             channel.send(new Done());

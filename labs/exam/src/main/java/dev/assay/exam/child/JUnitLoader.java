@@ -9,6 +9,7 @@ import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLConnection;
 import java.net.URLStreamHandler;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
@@ -48,8 +49,11 @@ final class JUnitLoader extends ClassLoader {
         setDefaultAssertionStatus(true);
     }
 
-    /** Lets probes take {@code System.out} before a test can replace it. */
-    void initializeProbes() throws ClassNotFoundException {
+    /** Sets the lab's system properties, and lets probes take {@code System.out} before a test can replace it. */
+    void prepareTest() throws ClassNotFoundException {
+        entries.subMap(ExaminationOrder.PROPERTY, ExaminationOrder.PROPERTY + Character.MAX_VALUE)
+                .forEach((key, value) -> System.setProperty(
+                        key.substring(ExaminationOrder.PROPERTY.length()), new String(value, StandardCharsets.UTF_8)));
         for (String name : entries.subMap(GRADER, GRADER + Character.MAX_VALUE).keySet()) {
             Class.forName(name, true, this);
         }

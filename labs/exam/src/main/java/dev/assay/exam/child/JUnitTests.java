@@ -135,7 +135,7 @@ final class JUnitTests {
         Thread.currentThread().setContextClassLoader(loader);
         listener.refill();
         RunningTest.begin(loader, order.submission().keySet());
-        loader.initializeProbes();
+        loader.prepareTest();
         String[] typesAndName = test.method().split("#", 2);
         List<Class<?>> types = new ArrayList<>();
         for (String name : typesAndName[0].split("/", -1)) {

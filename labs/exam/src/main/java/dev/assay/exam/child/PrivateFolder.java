@@ -58,6 +58,8 @@ final class PrivateFolder {
             Stream.iterate(file.getParent(), folder -> !folder.equals(root), Path::getParent)
                     .forEach(folders::add);
         }
+        files.entrySet()
+                .removeIf(file -> file.getKey().endsWith(ExaminationOrder.FOLDER_MARK) && file.getValue().length == 0);
         try (Stream<Path> present = Files.walk(root)) {
             for (Path path : present.sorted(Comparator.reverseOrder()).toList()) {
                 if (!isUnchanged(path)) {

@@ -1,6 +1,5 @@
 package dev.assay.exam.child;
 
-import dev.assay.exam.protocol.Discovered;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Finished;
 import dev.assay.exam.protocol.Skipped;
@@ -64,14 +63,6 @@ final class StandardTests {
             if (finished.message().contains("Too many open files") || hasOtherThreads(ownThreads)) {
                 return;
             }
-        }
-    }
-
-    /** Runs whole classes as a build would. */
-    Discovered runPlainly() throws IOException {
-        folder.reset(order.submission(), true);
-        try (var _ = new TestWatchdog("", order.fuelPerTest(), channel, folder)) {
-            return PlainRun.of(order, new JUnitLoader(order.submission(), false, Optional.of(folder)));
         }
     }
 

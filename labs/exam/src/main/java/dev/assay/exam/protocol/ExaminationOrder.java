@@ -68,6 +68,12 @@ public record ExaminationOrder(
     /** The path of a resource starts with this if it is a file of the tests' working folder. */
     public static final String WORKING_FILE = "ASSAY-FILES/";
 
+    /** An empty working file of this name only stands for its folder. */
+    public static final String FOLDER_MARK = ".keep";
+
+    /** In a JUnit lab, marks a system property of the tests, by its name. Its bytes are the value, in UTF-8. */
+    public static final String PROPERTY = "property:";
+
     /** In a JUnit lab, marks a test class that cannot be used with this submission. Its bytes say why, in UTF-8. */
     public static final String UNUSABLE_CLASS = "unusable:";
 

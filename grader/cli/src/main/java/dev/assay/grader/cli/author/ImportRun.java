@@ -9,8 +9,11 @@ import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.importer.ImportOptions;
 import dev.assay.grader.importer.ProjectImport;
+import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.LabPack;
 import dev.assay.grader.pack.PackBuild;
@@ -19,11 +22,17 @@ import dev.assay.grader.verify.Verifier;
 import dev.assay.grader.verify.VerifyOptions;
 import dev.assay.grader.verify.VerifyReport;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /** {@code assay new-lab --from}: imports a project, then builds and verifies the lab. */
 record ImportRun(Installation program, Terminal terminal, Path pack) {
+    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(15);
+
     /**
      * Returns the exit code.
      *
@@ -34,10 +43,10 @@ record ImportRun(Installation program, Terminal terminal, Path pack) {
         AotCaches caches = AotCaches.in(program.cache(), line::announce);
         Examiner examiner = Examiner.forEditedLabs(program, caches, line::announce);
         try (Compiler compiler = new Compiler(caches)) {
-            line.show("running the tests of " + options.project());
+            Consumer<String> progress = progress(line);
             ProjectImport.Result result;
             try {
-                result = new ProjectImport(program, compiler, examiner, options).into(pack, start);
+                result = new ProjectImport(program, compiler, examiner, options, progress).into(pack, start);
             } catch (InvalidLab e) {
                 line.clear();
                 terminal.err().println(e.getMessage());
@@ -49,15 +58,28 @@ record ImportRun(Installation program, Terminal terminal, Path pack) {
             result.notes().forEach(note -> terminal.out().println("\n" + note.replace("\n", "\n  ")));
             terminal.out().println();
             terminal.out().flush();
-            return verify(start.id(), compiler, examiner, line);
+            progress.accept("verifying " + start.id());
+            return verify(start.id(), compiler, examiner, caches, line);
         } finally {
             line.clear();
             examiner.endIdleChildren();
         }
     }
 
-    private int verify(String id, Compiler compiler, Examiner examiner, ProgressLine line) throws IOException {
-        line.show("verifying " + id);
+    /** Where no terminal shows the current step, a long import prints it now and then. */
+    private Consumer<String> progress(ProgressLine line) {
+        AtomicLong printedNanos = new AtomicLong(System.nanoTime());
+        return step -> {
+            line.show(step);
+            if (!terminal.live() && System.nanoTime() - printedNanos.get() > PROGRESS_INTERVAL.toNanos()) {
+                printedNanos.set(System.nanoTime());
+                line.announce(PrintableText.line(step, 200));
+            }
+        };
+    }
+
+    private int verify(String id, Compiler compiler, Examiner used, AotCaches caches, ProgressLine line)
+            throws IOException {
         LabPack labs = LabPack.in(pack).orElseThrow();
         new PackBuild(program, compiler, line::announce).update(labs);
         Installation withPack = program.with(List.of(labs));
@@ -65,8 +87,12 @@ record ImportRun(Installation program, Terminal terminal, Path pack) {
         // One solution at a time, so that all use the test process that is running already.
         VerifyOptions options =
                 new VerifyOptions(false, false, List.of(), VerifyOptions.QUICK.rootSeeds(), 1, 1, List.of());
-        VerifyReport report = new Verifier(withPack, compiler, examiner)
-                .verify(withPack.labFolders().lab(id), options, (_, _, _) -> {});
+        Lab lab = withPack.labFolders().lab(id);
+        // The sandbox was chosen before the pack existed, and its separate user may be unable to read the libraries
+        // there.
+        boolean readsPack = lab.manifest().has(Capability.UNMODIFIED_LIBRARIES) && Files.exists(lab.librariesJar());
+        Examiner examiner = readsPack ? Examiner.on(withPack, caches, line::announce) : used;
+        VerifyReport report = new Verifier(withPack, compiler, examiner).verify(lab, options, (_, _, _) -> {});
         line.clear();
         terminal.out().print(report.text());
         terminal.out().flush();

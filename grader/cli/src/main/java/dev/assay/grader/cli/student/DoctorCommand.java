@@ -19,7 +19,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import picocli.CommandLine.Command;
 
 /** {@code assay doctor}: looks at everything that grading stands on, and says what to do where it does not hold. */
@@ -156,9 +155,7 @@ public final class DoctorCommand extends AssayCommand {
             Examiner examiner = Examiner.on(program, AotCaches.none(), text -> {});
             // Only its manifest lists the tests of a JUnit lab, so the process gets an empty test run.
             boolean isListedByManifest = lab.manifest().has(Capability.LINKED_TESTS);
-            int tests = isListedByManifest
-                    ? examiner.runPlainly(lab, List.of(), new TreeMap<>()).tests().size()
-                    : examiner.discover(lab).tests().size();
+            int tests = examiner.discover(lab).tests().size();
             String done = isListedByManifest ? "for" : "and listed the %d tests of".formatted(tests);
             return Finding.good("test process", "started %s %s in %d ms".formatted(
                     done, lab.manifest().id(), (System.nanoTime() - start) / 1_000_000));

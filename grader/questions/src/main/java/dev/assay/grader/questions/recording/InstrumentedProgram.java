@@ -85,7 +85,7 @@ public final class InstrumentedProgram {
         Map<String, String> sources = new HashMap<>(original.sources());
         bytes.put(CallProbe.class.getName(), ProbeClasses.stub());
         sources.put(CallProbe.class.getName(), "CallProbe.java");
-        this.classes = new Compiled.Classes(bytes, sources, original.warnings());
+        this.classes = new Compiled.Classes(bytes, sources, original.warnings(), Set.of(), original.files());
     }
 
     /** Leaves out generated code, and the constructors of records and enums, which are treated as values. */

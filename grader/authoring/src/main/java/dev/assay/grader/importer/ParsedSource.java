@@ -1,0 +1,45 @@
+package dev.assay.grader.importer;
+
+import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.util.JavacTask;
+import com.sun.source.util.SourcePositions;
+import com.sun.source.util.Trees;
+import dev.assay.grader.pack.JUnitSources.Source;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.tools.Diagnostic;
+import javax.tools.DiagnosticCollector;
+import javax.tools.JavaFileObject;
+import javax.tools.SimpleJavaFileObject;
+import javax.tools.ToolProvider;
+
+/** The syntax tree of a source. */
+record ParsedSource(CompilationUnitTree unit, SourcePositions positions) {
+    /** Empty if the source has syntax errors in old and new releases of Java. */
+    static Optional<ParsedSource> of(Source source) {
+        return Stream.of("25", "17", "8")
+                .flatMap(release -> of(source, release).stream())
+                .findFirst();
+    }
+
+    private static Optional<ParsedSource> of(Source source, String release) {
+        JavaFileObject file = SimpleJavaFileObject.forSource(URI.create("source:///Source.java"), source.text());
+        DiagnosticCollector<JavaFileObject> messages = new DiagnosticCollector<>();
+        List<String> options = List.of("-proc:none", "-source", release);
+        JavacTask task = (JavacTask) ToolProvider.getSystemJavaCompiler()
+                .getTask(Writer.nullWriter(), null, messages, options, null, List.of(file));
+        try {
+            return Optional.of(new ParsedSource(
+                            task.parse().iterator().next(), Trees.instance(task).getSourcePositions()))
+                    .filter(_ -> messages.getDiagnostics().stream()
+                            .noneMatch(message -> message.getKind() == Diagnostic.Kind.ERROR));
+        } catch (IOException e) {
+            throw new UncheckedIOException("a source in memory cannot be read", e);
+        }
+    }
+}

@@ -1,0 +1,200 @@
+package dev.assay.grader.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.examine.Examiner;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.report.ScoreJson;
+import dev.assay.grader.score.Scorecard;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An import takes a project's tests and files from what JUnit does with it, and not from what its sources say. */
+@Tag("slow")
+class ObservedImportIT {
+    private static final String TILL = """
+            //// src/main/java/shop/Till.java
+            package shop;
+            import static org.junit.jupiter.api.Assertions.assertTrue;
+            import java.nio.file.*;
+            public class Till {
+                static int add(int a, int b) { assertTrue(a >= 0); course.Log.note(); return a + b; }
+                static Object fake() { return org.mockito.Mockito.mock(Runnable.class); }
+                static void save() throws Exception { Files.writeString(Path.of("slips/slip.txt"), "due"); }
+                static void log() throws Exception { try (var out = new java.io.FileWriter("till.log", true)) { out.write("sold"); } }
+            }
+            """;
+
+    private static final String PROJECT = TILL + """
+            //// pom.xml
+            <project>
+            <build><plugins><plugin><artifactId>maven-surefire-plugin</artifactId><configuration>
+            <excludes><exclude>**/Staff*</exclude></excludes><excludedGroups>staff</excludedGroups>
+            <systemPropertyVariables><prices>tables/prices</prices></systemPropertyVariables>
+            </configuration></plugin></plugins></build></project>
+            //// tables/prices.csv
+            7
+            //// tables/secret.csv
+            8
+            //// tables/unused.csv
+            9
+            //// stock.txt
+            3
+            //// slips/slip.txt
+            due
+            //// till.log
+            sold
+            //// src/test/java/shop/TillTest.java
+            package shop;
+            import static org.junit.jupiter.api.Assertions.*;
+            import java.nio.file.*;
+            import org.junit.jupiter.api.*;
+            class TillTest {
+                static String read(String path) throws Exception { return Files.readString(Path.of(path)).strip(); }
+                @Test void adds() throws Exception { assertEquals(read(System.getProperty("prices") + ".csv"), "" + Till.add(3, 4)); }
+                @Test void fakes() { assertNotNull(Till.fake()); }
+                @Test void saves() throws Exception { Till.save(); assertEquals("due", read("slips/slip.txt")); }
+                @Test void logs() throws Exception { Till.log(); assertTrue(read("till.log").endsWith("sold")); }
+                @Test void stock() throws Exception { Files.writeString(Path.of("stock.txt"), read("stock.txt") + "0"); assertEquals("" + Till.add(30, 0), read("stock.txt")); }
+                @Test void rules() throws Exception { assertFalse(read("src/main/java/shop/Till.java").contains("BigInteger")); }
+                /** For staff only. */
+                @Test @Tag("staff") void tagged() { assertEquals(86753, Till.add(86753, 0)); }
+                @Test @Disabled void later() { fail(); }
+            }
+            //// src/test/java/shop/GradingTest.java
+            package shop;
+            class GradingTest { @org.junit.jupiter.api.Test void secret() throws Exception { assert TillTest.read("tables/secret.csv").equals("" + Till.add(4, 4)); } }
+            //// src/test/java/shop/StaffTest.java
+            package shop;
+            class StaffTest { @org.junit.jupiter.api.Test void excluded() {} }
+            //// src/test/java/shop/Scratch.java
+            package shop;
+            class Scratch { @org.junit.jupiter.api.Test void unnamed() {} }
+            """;
+
+    @TempDir
+    Path folder;
+
+    @BeforeAll
+    static void requireSandbox() {
+        Assumptions.assumeTrue(
+                Examiner.on(Installation.fromSystemProperties(), _ -> {}).confinesStandardRuntime(),
+                "there is no sandbox");
+    }
+
+    @Test
+    void theLabHasSurefiresTestsAndTheirDataAndGradesTheSubmission() throws Exception {
+        // The jar also has a copy of the solution, and the pack is in a folder that the sandbox's user cannot enter.
+        JUnitProject.write(
+                folder.resolve("library"),
+                Map.of(
+                        "Log.java", "package course; public class Log { public static void note() {} }",
+                        "Till.java",
+                                "package shop; public class Till { static int add(int a, int b) { return a + b; } }"));
+        String classes = folder.resolve("classes").toString();
+        JUnitProject.run("javac", "-d", classes, folder + "/library/Log.java", folder + "/library/Till.java");
+        JUnitProject.run("jar", "--create", "--file", folder + "/course.jar", "-C", classes, ".");
+        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+
+        Program.Result imported = importProject(PROJECT, "--hidden", "Grading*", "--lib", "course.jar");
+
+        assertEquals(0, imported.exitCode(), imported.out() + imported.err());
+        assertTrue(imported.out().contains("6 public tests and 1 hidden test"), imported.out());
+        assertTrue(imported.out().contains("Surefire would not run them: shop.TillTest#tagged"), imported.out());
+        assertEquals(
+                Set.of(
+                        "test/files/slips/.keep",
+                        "test/files/src/main/java/shop/.keep",
+                        "test/files/stock.txt",
+                        "test/files/tables/prices.csv",
+                        "test/java/shop/TillTest.java",
+                        "hidden/files/tables/secret.csv",
+                        "hidden/java/shop/GradingTest.java",
+                        "starter/java/shop/Till.java"),
+                files(folder.resolve("pack/labs/till/src")));
+        Path skeleton = folder.resolve("pack/skeletons/till");
+        for (String file : files(skeleton)) {
+            String text = Files.readString(skeleton.resolve(file), StandardCharsets.ISO_8859_1);
+            assertFalse(text.matches("(?s).*(a \\+ b|86753|For staff).*"), file + "\n" + text);
+        }
+        assertTrue(Files.readString(skeleton.resolve("pom.xml")).contains("<prices>tables/prices</prices>"));
+
+        String wrong = TILL.replace("a + b", "a - b")
+                .replace("Mockito.mock(Runnable.class)", "Mockito.mockStatic(java.util.Objects.class)")
+                .replaceFirst("Files.writeString.*;", "/* BigInteger */")
+                .replace("out.write(\"sold\");", "");
+        JUnitProject.write(folder.resolve("student"), JUnitProject.files(wrong));
+        Program.Result graded = new Program(folder).run("grade", "till", "student", "--labs", "pack");
+        assertEquals(0, graded.exitCode(), graded.out() + graded.err());
+        assertEquals(
+                Set.of("adds", "fakes", "saves", "logs", "rules", "secret"),
+                ScoreJson.read(Files.readAllBytes(folder.resolve("assay-out/score.json"))).tests().stream()
+                        .filter(Scorecard.TestScore::hasFailed)
+                        .map(Scorecard.TestScore::title)
+                        .collect(Collectors.toSet()));
+    }
+
+    @Test
+    void aRefusalSaysWhatPlainJUnitDidAndNamesTheSandbox() throws Exception {
+        Program.Result refused = importProject("""
+                //// src/Till.java
+                public class Till { public int sum() { return 0; } }
+                //// test/TillTest.java
+                import java.net.*;
+                import org.junit.jupiter.api.*;
+                class TillTest {
+                    @Test void sum() { assert new Till().sum() == 0; }
+                    @Test void exits() { System.exit(0); }
+                    @Test void environment() { assert System.getenv("HOME") != null; }
+                    @Test void reloads() throws Exception {
+                        var places = new java.util.ArrayList<URL>();
+                        for (String place : System.getProperty("java.class.path").split(":")) {
+                            places.add(new java.io.File(place).toURI().toURL());
+                        }
+                        new URLClassLoader(places.toArray(URL[]::new), null).loadClass(Till.class.getName());
+                    }
+                }
+                """, "--runtime", "standard");
+
+        assertEquals(1, refused.exitCode(), refused.out());
+        for (String part : List.of(
+                "add --runtime standard --skip-failing to import the other 1 test",
+                "This passes in plain JUnit, where it loads classes again",
+                "This also fails when JUnit runs the unchanged project in the sandbox",
+                "no network, display, environment variables",
+                "did not get past TillTest#exits")) {
+            assertTrue(refused.err().contains(part), part + "\n" + refused.err());
+        }
+    }
+
+    private Program.Result importProject(String files, String... options) throws Exception {
+        JUnitProject.write(folder.resolve("project"), JUnitProject.files(files));
+        return new Program(folder)
+                .run(Stream.concat(
+                                Stream.of("new-lab", "till", "--from", "project", "--dir", "pack"), Stream.of(options))
+                        .toArray(String[]::new));
+    }
+
+    private static Set<String> files(Path root) throws IOException {
+        try (Stream<Path> all = Files.walk(root)) {
+            return all.filter(Files::isRegularFile)
+                    .map(file -> root.relativize(file).toString())
+                    .collect(Collectors.toSet());
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package dev.assay.exam.protocol;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+
+/**
+ * Something that has happened while a {@link PlainOrder} ran.
+ *
+ * @param subject a class, a method as {@code Type#method}, or a path in the private folder, depending on the kind
+ */
+public record PlainEvent(Kind kind, String subject) {
+    /** What has happened. */
+    public enum Kind {
+        /** A class of the order begins. */
+        CLASS,
+        /** A method begins. */
+        STARTED,
+        /** One case of a method has ended. */
+        CASE,
+        /** A method has ended. */
+        FINISHED,
+        /** A method, one of its cases, or the class around it has failed. */
+        FAILED,
+        /** JUnit has ignored a method, or one of its assumptions has failed. */
+        SKIPPED,
+        /** The tags of a method do not match the order's groups. */
+        UNSELECTED,
+        /** The code has asked whether a file exists, or for its attributes. */
+        INSPECTED,
+        /** A file was opened for reading, or a folder was listed. */
+        READ,
+        /** A file was moved, appended to, or opened for writing in another way that keeps its contents. */
+        UPDATED,
+        /** A file was overwritten or deleted, or a folder was created. */
+        REPLACED,
+        /** A class file was read a second time. */
+        RELOADED,
+        /** The process is alive. */
+        WORKING,
+        /** The current test has used too much CPU time, so the process ends. */
+        TOO_SLOW,
+        /** All classes have run. */
+        DONE
+    }
+
+    /** Writes and flushes the event. */
+    public void write(DataOutputStream out) throws IOException {
+        out.writeByte(kind.ordinal());
+        out.writeUTF(subject);
+        out.flush();
+    }
+
+    /** Reads an event, and throws if the stream ends or contains something else. */
+    public static PlainEvent read(DataInputStream in) throws IOException {
+        int kind = in.readUnsignedByte();
+        if (kind >= Kind.values().length) {
+            throw new MalformedFrame("there is no event of kind " + kind);
+        }
+        return new PlainEvent(Kind.values()[kind], in.readUTF());
+    }
+}
