@@ -63,7 +63,8 @@ final class ThreadVerdicts {
                         text
                                 + list
                                 + (result.line() > 0
-                                        ? "\nThe instruction budget ended at " + result.file() + ":" + result.line() + "."
+                                        ? "\nThe instruction budget ended at " + result.file() + ":" + result.line()
+                                                + "."
                                         : ""),
                         site.isTest() ? result.file() : site.file(),
                         site.isTest() ? result.line() : site.line(),
