@@ -52,6 +52,7 @@ record ProblemScenarios(FakeCourse course) {
                     roster(ON_TIME);
                 };
             case UPLOAD_MISSING -> () -> roster("ada,typo,2020-10-09 22:00");
+            case DOUBTFUL_ROW -> () -> roster("ada,full,2020-10-09 22:00\nbo,partial,yesterday");
             case UNFINISHED_RUN ->
                 () -> {
                     roster(ON_TIME);

@@ -7,6 +7,7 @@ import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.model.Wording;
 import dev.assay.grader.course.read.table.DelimitedTable;
+import dev.assay.grader.course.read.table.TableFile;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.questions.marking.AnswerKey;
 import dev.assay.grader.questions.marking.Marking;
@@ -85,7 +86,7 @@ final class ClassAnswersCommand extends AssayCommand {
     }
 
     private void check(Path keyFile) throws IOException {
-        if (!Files.isRegularFile(responses)) {
+        if (!TableFile.of(responses).exists()) {
             throw usage("there is no file " + responses);
         }
         if (!Files.isRegularFile(keyFile)) {
@@ -98,7 +99,8 @@ final class ClassAnswersCommand extends AssayCommand {
         if (Files.isDirectory(out)) {
             throw usage("--out: %s is a folder; specify a file".formatted(out));
         }
-        if (Files.exists(out) && (Files.isSameFile(out, responses) || Files.isSameFile(out, keyFile))) {
+        if (Files.exists(out)
+                && (Files.isSameFile(out, TableFile.of(responses).file()) || Files.isSameFile(out, keyFile))) {
             throw usage("the results would overwrite %s; choose another file with --out".formatted(out));
         }
     }

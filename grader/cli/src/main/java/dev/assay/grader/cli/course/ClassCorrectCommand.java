@@ -1,7 +1,7 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.ReportedGrade;
 import dev.assay.grader.course.model.StoredScore;
@@ -43,7 +43,7 @@ import picocli.CommandLine.Parameters;
             "  assay class correct student-1 --lab chat --points 80 --reason \"Shown to work in the oral exam.\"",
             "  assay class correct student-1 --lab chat --computed --reason \"Meant for another student.\""
         })
-final class ClassCorrectCommand extends AssayCommand {
+final class ClassCorrectCommand extends LabCommand {
     private static final int MOST_REASON_CHARS = 250;
 
     @Parameters(paramLabel = "STUDENT", description = "The student's id, as listed by `assay class status`.")

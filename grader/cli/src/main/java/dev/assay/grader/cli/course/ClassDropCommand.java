@@ -1,7 +1,7 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.people.Person;
 import dev.assay.grader.course.update.Gradebook;
@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
             "The student no longer appears in exports, reports or feedback. Their data stays in the grade database."
         },
         footer = "  assay class drop student-1 --reason \"Left the course in week 4.\"")
-final class ClassDropCommand extends AssayCommand {
+final class ClassDropCommand extends LabCommand {
     @Parameters(paramLabel = "STUDENT", description = "The student's id, email address or name.")
     private String student;
 

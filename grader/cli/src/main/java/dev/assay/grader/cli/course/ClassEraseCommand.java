@@ -1,7 +1,7 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Identifier;
@@ -10,6 +10,7 @@ import dev.assay.grader.course.model.Wording;
 import dev.assay.grader.course.people.Mentions;
 import dev.assay.grader.course.people.Person;
 import dev.assay.grader.course.read.table.DelimitedTable;
+import dev.assay.grader.course.read.table.TableFile;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.lab.TextFile;
@@ -36,7 +37,7 @@ import picocli.CommandLine.Parameters;
                     + " unconfirmed, and lists what it could not remove."
         },
         footer = "  assay class erase student-1 --reason \"Deletion request of 3 November.\"")
-final class ClassEraseCommand extends AssayCommand {
+final class ClassEraseCommand extends LabCommand {
     @Parameters(paramLabel = "STUDENT", description = "The student's id, email address or name.")
     private String student;
 
@@ -105,8 +106,14 @@ final class ClassEraseCommand extends AssayCommand {
                                 lab.submissions(),
                                 lab.worksheet().stream().toList())
                         .forEach(files::addAll));
-        for (Path file : files.stream().filter(Files::exists).toList()) {
-            boolean isText = file.equals(course.file()) || DelimitedTable.isNamedLikeOne(file);
+        for (Path file : files.stream()
+                .map(path -> TableFile.of(path).file())
+                .distinct()
+                .filter(Files::exists)
+                .toList()) {
+            boolean isText = file.equals(course.file())
+                    || (DelimitedTable.isNamedLikeOne(file)
+                            && !TableFile.of(file).isWorkbook());
             if (!isText || mentions.areIn(TextFile.read(file).text())) {
                 store.say("not removed: %s %s the student, who is imported again when it changes"
                         .formatted(file, isText ? "still names" : "may still contain"));

@@ -1,7 +1,7 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.calculate.Problem;
 import dev.assay.grader.course.calculate.Term;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
                     + " its arrow."
         },
         footer = {"  assay class explain student-1", "  assay class explain student-1 --lab chat"})
-final class ClassExplainCommand extends AssayCommand {
+final class ClassExplainCommand extends LabCommand {
     @Parameters(paramLabel = "STUDENT", description = "The student's id, email address or name.")
     private String student;
 

@@ -1,7 +1,7 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.calculate.Mark;
@@ -12,6 +12,8 @@ import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Wording;
 import dev.assay.grader.course.read.MoodleWorksheet;
+import dev.assay.grader.course.read.table.DelimitedTable;
+import dev.assay.grader.course.read.table.TableFile;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.write.CanvasColumn;
 import dev.assay.grader.course.write.FilledWorksheet;
@@ -19,7 +21,6 @@ import dev.assay.grader.course.write.MarkTable;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -58,7 +59,7 @@ import picocli.CommandLine.Option;
             "  assay class export --into worksheet.csv",
             "  assay class export --lab chat --into canvas.csv --column \"Chat lab\" --out for-canvas.csv"
         })
-final class ClassExportCommand extends AssayCommand {
+final class ClassExportCommand extends LabCommand {
     private static final int MAX_PRINTED_REMARKS = 10;
     private static final BigDecimal HUNDRED = new BigDecimal(100);
     private static final Pattern ADDRESS = Pattern.compile("[\\w.+'%&/=~!#$*?^{|}-]+@[\\w.-]+");
@@ -194,11 +195,15 @@ final class ClassExportCommand extends AssayCommand {
         if (participants == null) {
             return Set.of();
         }
-        if (!Files.isRegularFile(participants)) {
+        if (!TableFile.of(participants).exists()) {
             throw usage("--participants %s: there is no such file".formatted(participants));
         }
-        // Addresses are ASCII, and so are the zeros between their letters in UTF-16.
-        String text = new String(Files.readAllBytes(participants), StandardCharsets.ISO_8859_1).replace("\0", "");
+        String text;
+        try {
+            text = DelimitedTable.read(participants).fromHeader(_ -> true).orElseThrow().text().csv();
+        } catch (UnusableDataException unfit) {
+            throw usage("--participants " + unfit.getMessage());
+        }
         Set<String> known = ADDRESS.matcher(text).results()
                 .map(one -> one.group().toLowerCase(Locale.ROOT))
                 .collect(Collectors.toSet());
@@ -209,11 +214,17 @@ final class ClassExportCommand extends AssayCommand {
     }
 
     private void fill(Path file, Ledger ledger, Term term, List<String> labs) throws IOException, UnusableDataException {
-        if (!Files.isRegularFile(file)) {
+        if (!TableFile.of(file).exists()) {
             throw usage("--into %s: there is no such file".formatted(file));
         }
         if (labs.isEmpty()) {
             throw usage("the grade database has no scores yet; run `assay class grade` first");
+        }
+        if (TableFile.of(file).isWorkbook()) {
+            if (out != null && TableFile.of(out).isNamedLikeWorkbook()) {
+                throw usage("--out %s: the result is CSV, which is what platforms import; name a .csv file".formatted(out));
+            }
+            store.say("%s is a workbook, so it stays as it is, and the result is CSV".formatted(file));
         }
         if (MoodleWorksheet.isOne(file)) {
             fillWorksheet(MoodleWorksheet.read(file), ledger, term);
@@ -235,8 +246,9 @@ final class ClassExportCommand extends AssayCommand {
                 FilledWorksheet.of(worksheet, released(term, labId == null ? fitting.getFirst() : labId), ledger.classList());
         filled.notes().forEach(store::say);
         if (out == null) {
-            OutputFolder.writeFile(worksheet.file(), filled.file());
-            terminal.say("wrote " + worksheet.file());
+            Path target = TableFile.of(worksheet.file()).isWorkbook() ? Path.of(worksheet.file() + ".csv") : worksheet.file();
+            OutputFolder.writeFile(target, filled.file());
+            terminal.say("wrote " + target);
         }
         // As for every other export, `> FILE` must not leave an empty file.
         if (out != null || (into.size() == 1 && terminal.isRedirected())) {

@@ -146,6 +146,7 @@ final class ClassGradeCommand extends LabCommand {
             Imports imports = new Imports(
                     grades, labId, new Intake().forLab(lab.manifest()), uploads -> grading.receive(uploads, atOnce));
             try (UploadFinder finder = find(imports, grades, lab)) {
+                finder.requireAllRows();
                 Ledger before = grades.ledger();
                 GradeEffect effect = new GradeEffect(store, grades);
                 prepare(grades, finder);

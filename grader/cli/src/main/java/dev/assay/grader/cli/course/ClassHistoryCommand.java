@@ -1,7 +1,7 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Entry;
@@ -36,7 +36,7 @@ import picocli.CommandLine.Mixin;
                     + " take the numbers shown here."
         },
         footer = {"  assay class history"})
-final class ClassHistoryCommand extends AssayCommand {
+final class ClassHistoryCommand extends LabCommand {
     @Mixin
     private StoreOption store;
 

@@ -1,7 +1,7 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.Reading;
@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
                     + " submissions to students in either case."
         },
         footer = {"  assay class import canvas-gradebook.csv classroom_roster.csv"})
-final class ClassImportCommand extends AssayCommand {
+final class ClassImportCommand extends LabCommand {
     @Parameters(paramLabel = "FILE", arity = "1..*", description = "One or more class lists.")
     private List<Path> files;
 

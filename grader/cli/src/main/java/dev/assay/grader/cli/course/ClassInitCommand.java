@@ -5,14 +5,15 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
-import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Place;
 import dev.assay.grader.course.read.CourseJson;
 import dev.assay.grader.course.read.PolicyJson;
+import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.lab.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +42,7 @@ import picocli.CommandLine.Option;
             "  assay class init --time-zone Europe/Berlin --lab \"chat=2026-10-23 23:59\" --percent-per-day 10",
             "  assay class init --policy policy.json"
         })
-final class ClassInitCommand extends AssayCommand {
+final class ClassInitCommand extends LabCommand {
     private static final int KEY_BYTES = 32;
 
     @Option(
@@ -168,20 +169,21 @@ final class ClassInitCommand extends AssayCommand {
             late.addProperty("percentPerDay", percentPerDay);
         }
         json.add("late", late);
+        LabFolders known = program().labFolders();
         JsonObject byLab = new JsonObject();
         object(rules, "due")
                 .entrySet()
                 .forEach(due -> object(byLab, due.getKey()).add("due", due.getValue()));
         for (String lab : labs) {
             String[] parts = lab.split("=", 2);
-            installation.get().labFolders().lab(parts[0]);
+            known.lab(parts[0]);
             JsonObject settings = object(byLab, parts[0]);
             if (parts.length > 1 || !settings.has("due")) {
                 settings.addProperty("due", parts.length > 1 ? parts[1] : null);
             }
         }
         submissions.forEach((lab, path) -> {
-            installation.get().labFolders().lab(lab);
+            known.lab(lab);
             object(byLab, lab).addProperty("submissions", Place.name(folder, path));
         });
         json.add("labs", byLab);

@@ -1,7 +1,7 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Identifier;
 import dev.assay.grader.course.people.ClassList;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
             "  assay class link github:kv-fan student-1",
             "  assay class merge 417 00417 --reason \"A spreadsheet dropped the zeros.\""
         })
-final class ClassLinkCommand extends AssayCommand {
+final class ClassLinkCommand extends LabCommand {
     @Parameters(index = "0", paramLabel = "FROM", description = "The unmatched or duplicate id.")
     private String from;
 

@@ -1,13 +1,13 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.model.Wording;
+import dev.assay.grader.course.read.table.TableFile;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.update.PointsImport;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
                     + " row for the same student and item replaces the earlier one."
         },
         footer = {"  assay class points reports.csv --lab chat"})
-final class ClassPointsCommand extends AssayCommand {
+final class ClassPointsCommand extends LabCommand {
     @Parameters(
             paramLabel = "FILE",
             description = "A CSV file with the columns `student`, `item`, `points` and `reason`. The `student` column"
@@ -43,7 +43,7 @@ final class ClassPointsCommand extends AssayCommand {
 
     @Override
     public Integer call() throws IOException {
-        if (!Files.isRegularFile(file)) {
+        if (!TableFile.of(file).exists()) {
             throw usage("there is no file " + file);
         }
         try (Gradebook grades = store.openExisting()) {

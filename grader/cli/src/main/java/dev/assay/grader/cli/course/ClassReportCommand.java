@@ -1,7 +1,8 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.LabCommand;
+import dev.assay.grader.cli.support.LabPacks;
 import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.model.Attempt;
@@ -39,7 +40,7 @@ import picocli.CommandLine.Option;
             "  assay class report --lab raft-election",
             "  assay class report --anonymous --out course.html"
         })
-final class ClassReportCommand extends AssayCommand {
+final class ClassReportCommand extends LabCommand {
     @Option(names = "--lab", paramLabel = "LAB", description = "Report on this lab (default: the whole course).")
     private String labId;
 
@@ -84,7 +85,7 @@ final class ClassReportCommand extends AssayCommand {
 
     /** Where somebody has written down which test catches which known mistake. */
     private Optional<KillMatrix> matrix() throws IOException {
-        Optional<Path> table = installation.get().sources(labId).map(checkout -> KillMatrix.file(checkout, labId));
+        Optional<Path> table = LabPacks.asBuilt(spec).sources(labId).map(checkout -> KillMatrix.file(checkout, labId));
         return table.isPresent() && Files.isRegularFile(table.get())
                 ? KillMatrix.read(Files.readString(table.get()))
                 : Optional.empty();

@@ -1,7 +1,7 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Fact;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
             "The new time is kept if you grade the same download again."
         },
         footer = {"  assay class retime student-1 --lab chat --to \"2026-10-09 23:40\" --reason \"Sent by email.\""})
-final class ClassRetimeCommand extends AssayCommand {
+final class ClassRetimeCommand extends LabCommand {
     @Parameters(paramLabel = "STUDENT", description = "The student's id, email address or name.")
     private String student;
 

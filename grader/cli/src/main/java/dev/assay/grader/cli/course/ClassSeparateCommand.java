@@ -1,7 +1,7 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Identifier;
 import dev.assay.grader.course.people.ClassList;
@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
             ExitCode.USAGE_HELP,
             ExitCode.ERROR_HELP
         })
-final class ClassSeparateCommand extends AssayCommand {
+final class ClassSeparateCommand extends LabCommand {
     @Parameters(index = "0", paramLabel = "ONE", description = "One account, as shown in the warning about the match.")
     private String one;
 

@@ -1,7 +1,7 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.calculate.ledger.Ledger;
@@ -41,7 +41,7 @@ import picocli.CommandLine.Option;
         },
         exitCodeList = {"0:The grades were listed.", "2:The grade database does not exist.", ExitCode.ERROR_HELP},
         footer = {"  assay class status", "  assay class status --lab raft-election"})
-final class ClassStatusCommand extends AssayCommand {
+final class ClassStatusCommand extends LabCommand {
     private static final int MOST_CHARS = 90;
     private static final int DETAIL_INDENT = 37;
 

@@ -1,7 +1,7 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Entry;
 import dev.assay.grader.course.update.Gradebook;
@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
             "The history keeps both the original action and the undo."
         },
         footer = {"  assay class undo 3 --reason \"It was the wrong student.\""})
-final class ClassUndoCommand extends AssayCommand {
+final class ClassUndoCommand extends LabCommand {
     @Parameters(paramLabel = "ACTION", description = "The action's number, as listed by `assay class history`.")
     private long number;
 

@@ -1,7 +1,7 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Entry;
@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
             "  assay class withdraw student-1 --lab chat --reason \"Uploaded for the wrong lab.\"",
             "  assay class withdraw --run last --reason \"Graded with the wrong --lab.\""
         })
-final class ClassWithdrawCommand extends AssayCommand {
+final class ClassWithdrawCommand extends LabCommand {
     @Parameters(
             paramLabel = "STUDENT",
             arity = "0..1",

@@ -8,9 +8,7 @@ import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.read.PolicyJson;
 import dev.assay.grader.course.store.StoreException;
 import dev.assay.grader.course.update.Gradebook;
-import dev.assay.grader.lab.Installation;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -39,7 +37,7 @@ final class MarksOption {
             forgottenPolicy(store).ifPresent(earlier -> options.say(
                     ("no policy is in effect, but an earlier command used --policy %s; run `assay class init"
                             + " --policy` to apply it to every command").formatted(earlier)));
-            return underCourseFile(store);
+            return underCourseFile(options, store);
         }
         try {
             Term term = under(policy, options, store);
@@ -60,7 +58,7 @@ final class MarksOption {
         } catch (UnusableDataException unfit) {
             options.say("final grades are shown without a policy: " + unfit.getMessage());
         }
-        return underCourseFile(store);
+        return underCourseFile(options, store);
     }
 
     private static Optional<String> forgottenPolicy(Gradebook store) {
@@ -69,15 +67,11 @@ final class MarksOption {
 
     private static Term under(Path file, StoreOption options, Gradebook store) throws UnusableDataException {
         Policy rules = PolicyJson.policy(file, store.ledger().course().flatMap(CourseFile::zone));
-        return new Term(store.ledger(), rules, options.name(file), installedLabs());
+        return new Term(store.ledger(), rules, options.name(file), options.installedLabs());
     }
 
-    private static Term underCourseFile(Gradebook store) {
-        return Term.of(store.ledger(), store.ledger().course().isEmpty() ? List.of() : installedLabs());
-    }
-
-    private static Collection<String> installedLabs() {
-        return Installation.fromSystemProperties().labFolders().ids();
+    private static Term underCourseFile(StoreOption options, Gradebook store) {
+        return Term.of(store.ledger(), store.ledger().course().isEmpty() ? List.of() : options.installedLabs());
     }
 
     /**

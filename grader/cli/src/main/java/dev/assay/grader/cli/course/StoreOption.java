@@ -154,6 +154,11 @@ final class StoreOption {
         return store;
     }
 
+    /** The ids of the built-in labs and of those in the command's packs. */
+    List<String> installedLabs() {
+        return LabPacks.asBuilt(spec).labFolders().ids();
+    }
+
     private Gradebook withLists(Gradebook store) throws IOException {
         boolean isReady = false;
         try {
@@ -161,7 +166,7 @@ final class StoreOption {
                 CourseFolder folder = new CourseFolder(course, store, this::say);
                 List<GradeEffect> effect = new ArrayList<>();
                 folder.recordStatements(() -> effect.add(new GradeEffect(this, store)));
-                folder.checkIsCurrent(LabPacks.fromEnvironment());
+                folder.checkIsCurrent(LabPacks.places(spec));
                 effect.forEach(GradeEffect::printChanges);
             } else if (store.ledger().course().isPresent()) {
                 say("there is no course file here, so the course's settings are those that the grade database last"

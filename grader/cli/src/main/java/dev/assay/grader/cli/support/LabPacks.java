@@ -40,10 +40,8 @@ public final class LabPacks {
      * @throws ParameterException if there are no labs in one of the places
      */
     Installation on(Installation program, Compiler compiler, Terminal terminal) {
-        List<Path> places = new ArrayList<>(packs);
-        places.addAll(fromEnvironment());
         List<LabPack> found = new ArrayList<>();
-        for (Path place : places) {
+        for (Path place : places(spec)) {
             if (program.root().equals(Optional.of(place.toAbsolutePath().normalize()))) {
                 // The checkout is no pack: its labs are here already, and to build it would take our own jars away.
                 continue;
@@ -56,8 +54,22 @@ public final class LabPacks {
         return program.with(found);
     }
 
-    /** The folders that ASSAY_LABS names, in order. */
-    public static List<Path> fromEnvironment() {
+    /** The program with a command's packs as they were last built, for commands that run no lab. */
+    public static Installation asBuilt(CommandSpec command) {
+        return Installation.fromSystemProperties()
+                .with(places(command).stream().flatMap(place -> LabPack.in(place).stream()).toList());
+    }
+
+    /** The folders that a command's {@code --labs} and then ASSAY_LABS name, in order. */
+    public static List<Path> places(CommandSpec command) {
+        return Stream.concat(
+                        command.mixins().values().stream().map(CommandSpec::userObject)
+                                .flatMap(mixin -> mixin instanceof LabPacks own ? own.packs.stream() : Stream.empty()),
+                        fromEnvironment().stream())
+                .toList();
+    }
+
+    private static List<Path> fromEnvironment() {
         return Stream.of(System.getenv().getOrDefault(VARIABLE, "").split(File.pathSeparator))
                 .filter(place -> !place.isBlank())
                 .map(Path::of)

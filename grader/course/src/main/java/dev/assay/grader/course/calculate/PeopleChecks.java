@@ -31,6 +31,8 @@ record PeopleChecks(Ledger ledger, Problems problems) {
         List<Person> people = ledger.people();
         boolean hasList = people.stream().anyMatch(Person::isListed);
         for (Person person : people) {
+            Stream.concat(Stream.of(""), labs.stream())
+                    .forEach(lab -> ledger.doubtfulRows(lab, person).forEach(row -> addDoubtfulRow(lab, person, row)));
             ledger.disputedAccount(person)
                     .ifPresent(account -> problems.add(
                             ProblemType.DISPUTED_ACCOUNT,
@@ -51,6 +53,14 @@ record PeopleChecks(Ledger ledger, Problems problems) {
                 }
             }
         }
+    }
+
+    /** The row may have had an upload that counts for the student's teammates too. */
+    private void addDoubtfulRow(String labId, Person person, String row) {
+        Optional<String> group = ledger.group(labId, person);
+        ledger.people().stream()
+                .filter(one -> one.equals(person) || (group.isPresent() && group.equals(ledger.group(labId, one))))
+                .forEach(one -> problems.add(ProblemType.DOUBTFUL_ROW, labId, one.student(), row, Evidence.of(row)));
     }
 
     void checkGroups(String labId) {

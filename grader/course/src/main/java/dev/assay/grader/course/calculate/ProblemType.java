@@ -9,6 +9,10 @@ public enum ProblemType {
             Kind.INCOMPLETE,
             Reach.ATTEMPTS,
             "the submitted files do not exist or could not be read; fix the path, or delete the roster's" + " row"),
+    DOUBTFUL_ROW(
+            Kind.INCOMPLETE,
+            Reach.OWNER,
+            "a row of the roster, groups or class list is unusable or unclear; fix it, and run `assay class update`"),
     UNFINISHED_RUN(
             Kind.INCOMPLETE,
             Reach.LAB_ATTEMPTS,

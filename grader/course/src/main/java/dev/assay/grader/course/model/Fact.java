@@ -28,6 +28,8 @@ public record Fact(String account, Kind kind, String value) {
         TEAM,
         /** The number of the row that states the team. */
         TEAM_PLACE,
+        /** Why a row that may be about this student was not used, or may mean something else. */
+        DOUBTFUL_ROW,
         /** The platform's deadline for this student, as an ISO instant. */
         DEADLINE,
         /** A {@link PlatformStatus}. */

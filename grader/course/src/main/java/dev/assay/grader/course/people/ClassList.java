@@ -218,7 +218,8 @@ public final class ClassList {
         if (found.isEmpty() && wanted.kind() == Identifier.Kind.NAME) {
             found = List.copyOf(byName.getOrDefault(Names.key(text), List.of()));
         }
-        return found;
+        // Brightspace's exports put "#" before every id.
+        return found.isEmpty() && text.matches("#[^#]+") ? find(text.substring(1), labId) : found;
     }
 
     /** The person that {@link #find} returns; empty if the text is unknown or ambiguous. */

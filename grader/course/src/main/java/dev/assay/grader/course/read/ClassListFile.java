@@ -8,20 +8,21 @@ import dev.assay.grader.course.model.Reading;
 import dev.assay.grader.course.model.Source;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.model.Wording;
+import dev.assay.grader.course.read.table.Columns;
 import dev.assay.grader.course.read.table.CsvRow;
 import dev.assay.grader.course.read.table.DelimitedTable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -33,30 +34,7 @@ public final class ClassListFile {
     private static final Pattern STAFF =
             Pattern.compile("(?i).*(?:teacher|instructor|assistant|professor|lecturer|tutor|trainer|dozent).*"
                     + "|h?ta|head ta|reader|grader|staff|admin|owner|manager|designer|observer");
-    private static final List<String> IDS = List.of(
-            "student",
-            "id",
-            "student id",
-            "sid",
-            "sis user id",
-            "id number",
-            "id-nummer",
-            "matrikelnummer",
-            "user id",
-            "identifier",
-            "login",
-            "username",
-            "anmeldename",
-            "sis login id",
-            "login id");
-    /** The titles of a column with the name of a group. */
-    public static final List<String> GROUP =
-            List.of("group", "group name", "team", "team name", "groups", "gruppe", "gruppen");
-
-    private static final String[] EMAIL = {"email", "email address", "mail", "e-mail-adresse"};
-    private static final String[] NAME = {"name", "full name", "student name", "display name", "vollständiger name"};
-    private static final String[] FIRST_NAME = {"first name", "given name", "vorname"};
-    private static final String[] LAST_NAME = {"last name", "surname", "family name", "nachname"};
+    private static final Pattern POSSIBLE_ID = Pattern.compile("[\\w.-]*[a-z][\\w.-]*|[A-Z]*\\d{4,}");
 
     private final DelimitedTable table;
     private final List<Integer> ids = new ArrayList<>();
@@ -77,13 +55,13 @@ public final class ClassListFile {
         github = table.column("github id") >= 0
                 ? table.column("github username", "username", "github id")
                 : table.column("github", "github username", "github account");
-        email = table.column(EMAIL);
-        name = isGradebook ? table.column("student") : table.column(NAME);
-        firstName = table.column(FIRST_NAME);
-        lastName = table.column(LAST_NAME);
-        group = table.column(GROUP.toArray(String[]::new));
+        email = table.column(Columns.EMAIL);
+        name = isGradebook ? table.column("student") : table.column(Columns.NAME);
+        firstName = table.column(Columns.FIRST_NAME);
+        lastName = table.column(Columns.LAST_NAME);
+        group = table.column(Columns.GROUP);
         // A worksheet's identifier is valid in one assignment only.
-        IDS.stream()
+        Columns.IDS.stream()
                 .map(table::column)
                 .filter(column -> !isWorksheet
                         && column >= 0
@@ -94,38 +72,30 @@ public final class ClassListFile {
     /**
      * Reads a class list, or the groups of the source's lab if it has one.
      *
-     * @throws UnusableDataException if it identifies no student, gives two students the same id, or lacks the groups
+     * @throws UnusableDataException if it identifies no student or lacks the groups, or if it was named on the command
+     *     line and has a row that cannot be used
      */
     public static Reading read(Path file, Source source, Consumer<String> say)
             throws IOException, UnusableDataException {
-        return new Reading(source, source.labId().isEmpty() ? students(file, say) : groups(file, say), List.of());
-    }
-
-    private static List<Fact> students(Path file, Consumer<String> say) throws IOException, UnusableDataException {
-        List<Fact> facts = open(file).facts((key, row) -> List.of(new Fact(key, Fact.Kind.LISTED, "")), say);
-        if (facts.isEmpty()) {
-            throw new UnusableDataException("%s has only a header; add a row for each student".formatted(file));
-        }
-        return facts;
-    }
-
-    private static List<Fact> groups(Path file, Consumer<String> say) throws IOException, UnusableDataException {
         ClassListFile list = open(file);
-        if (list.group < 0) {
+        boolean isGroups = !source.labId().isEmpty();
+        if (isGroups && list.group < 0) {
             throw new UnusableDataException(
                     "%s has no column \"group\"; add one with each student's group".formatted(file));
         }
-        return list.facts(
-                (key, row) -> List.of(
-                        new Fact(key, Fact.Kind.TEAM, DelimitedTable.value(row, list.group)),
-                        new Fact(key, Fact.Kind.TEAM_PLACE, Long.toString(row.number()))),
-                say);
+        DoubtfulRows doubts = new DoubtfulRows(list.table, say);
+        List<Fact> facts = list.facts(isGroups, doubts, say);
+        if (source.role() == Source.Role.COMMAND && doubts.firstError().isPresent()) {
+            throw new UnusableDataException(doubts.firstError().get());
+        }
+        if (facts.isEmpty() && !isGroups) {
+            throw new UnusableDataException("%s has only a header; add a row for each student".formatted(file));
+        }
+        facts.addAll(doubts.facts());
+        return new Reading(source, facts, List.of());
     }
 
     private static ClassListFile open(Path file) throws IOException, UnusableDataException {
-        if (!Files.isRegularFile(file)) {
-            throw new UnusableDataException("the file %s does not exist".formatted(file));
-        }
         DelimitedTable table = DelimitedTable.read(file);
         boolean isWorksheet = MoodleWorksheet.isOne(file);
         return table.fromHeader(rest -> new ClassListFile(rest, isWorksheet).identifiesStudents())
@@ -139,37 +109,61 @@ public final class ClassListFile {
         return !ids.isEmpty() || email >= 0 || canvas >= 0 || github >= 0;
     }
 
-    private List<Fact> facts(BiFunction<String, CsvRow, List<Fact>> membership, Consumer<String> say)
-            throws UnusableDataException {
+    private List<Fact> facts(boolean isGroups, DoubtfulRows doubts, Consumer<String> say) {
         List<Fact> facts = new ArrayList<>();
         Map<String, Student> seen = new HashMap<>();
         int role = table.column("role", "roles", "rolle", "rollen");
         int staff = 0;
-        for (CsvRow row : table.body()) {
+        List<CsvRow> body = table.body();
+        List<Long> unidentified = new ArrayList<>();
+        for (CsvRow row : body) {
             if (Stream.of(DelimitedTable.cell(row, role).split(", *", -1)).allMatch(STAFF.asMatchPredicate())) {
                 staff++;
                 continue;
             }
             List<String> identifiers = identifiers(row);
             String fullName = fullName(row);
-            // Canvas has rows for the points possible, and for the account with which teachers try a course.
-            if (identifiers.isEmpty() || (canvas >= 0 && fullName.equals("Test Student"))) {
+            if (identifiers.isEmpty()
+                    && (!fullName.isEmpty()
+                            || DelimitedTable.formulaError(row, ids).isPresent())) {
+                unidentified.add(row.number());
+            }
+            if (identifiers.isEmpty() || (canvas >= 0 && isCanvasTestStudent(fullName))) {
                 continue;
             }
             String key = identifiers.getFirst();
             Student student = new Student(key, fullName.isEmpty() ? key : fullName, DelimitedTable.cell(row, email));
-            Student earlier = seen.put(key, student);
+            Student earlier = seen.putIfAbsent(key, student);
             if (earlier != null && !earlier.equals(student)) {
-                throw new UnusableDataException(
-                        "%s: row %d has the id %s, which an earlier row gives to %s; correct one of the two rows"
-                                .formatted(table.place(), row.number(), key, earlier.name()));
+                doubts.reject(
+                        key,
+                        row,
+                        "has the id %s, which an earlier row gives to %s; correct one of the two rows"
+                                .formatted(key, earlier.name()));
+                continue;
             }
             facts.addAll(Fact.of(student));
             identifiers.stream()
                     .skip(1)
                     .filter(alias -> !alias.equals(student.email()))
                     .forEach(alias -> facts.add(new Fact(key, Fact.Kind.ALIAS, alias)));
-            facts.addAll(membership.apply(key, row));
+            Optional<String> error = DelimitedTable.formulaError(row, List.of(group));
+            if (!isGroups) {
+                facts.add(new Fact(key, Fact.Kind.LISTED, ""));
+            } else if (error.isPresent()) {
+                doubts.reject(key, row, "has %s in place of a group".formatted(error.get()));
+            } else {
+                doubts.checkGroup(key, row);
+                facts.add(new Fact(key, Fact.Kind.TEAM, DelimitedTable.value(row, group)));
+                facts.add(new Fact(key, Fact.Kind.TEAM_PLACE, Long.toString(row.number())));
+            }
+        }
+        if (!unidentified.isEmpty()) {
+            say.accept("%s: skipped the rows %s, which have no id or email address"
+                    .formatted(table.place(), unidentified));
+        }
+        if (ids.isEmpty() && canvas < 0 && github < 0) {
+            reportPossibleIds(body, say);
         }
         if (staff > 0) {
             say.accept("%s: skipped %s with a staff role".formatted(table.place(), Wording.count(staff, "row")));
@@ -177,10 +171,31 @@ public final class ClassListFile {
         return facts;
     }
 
+    /** Whether a name is that of the account with which teachers try a Canvas course. */
+    public static boolean isCanvasTestStudent(String name) {
+        return Names.key(name).equals(Names.key("Test Student"));
+    }
+
+    /** Institutions have their own words for a login, and a title alone cannot show that a column has them. */
+    private void reportPossibleIds(List<CsvRow> body, Consumer<String> say) {
+        CsvRow header = table.rows().getFirst();
+        IntStream.range(0, body.size() > 1 ? header.size() : 0)
+                .filter(column -> !List.of(name, firstName, lastName, group).contains(column))
+                .filter(column -> body.stream()
+                                .map(row -> row.text(column))
+                                .filter(POSSIBLE_ID.asMatchPredicate())
+                                .distinct()
+                                .count()
+                        == body.size())
+                .forEach(column -> say.accept(
+                        "%s: the column \"%s\" is not used; if it has the students' ids, rename it to \"student\""
+                                .formatted(table.place(), header.text(column))));
+    }
+
     /** The best id first. */
     private List<String> identifiers(CsvRow row) {
         return Stream.of(
-                        ids.stream().map(column -> DelimitedTable.value(row, column)),
+                        ids.stream().flatMap(column -> nonEmpty(row, column)),
                         Stream.of(DelimitedTable.cell(row, email)).filter(Identifier::isAddress),
                         nonEmpty(row, github).map(Identifier::github),
                         nonEmpty(row, canvas).map(Identifier::canvas))
@@ -192,7 +207,9 @@ public final class ClassListFile {
     }
 
     private static Stream<String> nonEmpty(CsvRow row, int column) {
-        return Stream.of(DelimitedTable.value(row, column)).filter(text -> !text.isEmpty());
+        return Stream.of(DelimitedTable.value(row, column))
+                .filter(text -> !text.isEmpty()
+                        && DelimitedTable.formulaError(row, List.of(column)).isEmpty());
     }
 
     private String fullName(CsvRow row) {

@@ -6,7 +6,6 @@ import dev.assay.grader.course.model.Names;
 import dev.assay.grader.course.read.table.CsvRow;
 import dev.assay.grader.course.read.table.EditableTable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -154,9 +153,6 @@ public final class MoodleWorksheet {
      * @throws UnusableDataException if the file is none
      */
     public static MoodleWorksheet read(Path file) throws IOException, UnusableDataException {
-        if (!Files.isRegularFile(file)) {
-            throw new UnusableDataException("the file %s does not exist".formatted(file));
-        }
         return parse(file)
                 .orElseThrow(() -> new UnusableDataException(
                         ("%s is not a Moodle grading worksheet; enable \"Offline grading worksheet\" in the"

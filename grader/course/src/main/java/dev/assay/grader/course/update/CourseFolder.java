@@ -13,6 +13,7 @@ import dev.assay.grader.course.model.Wording;
 import dev.assay.grader.course.read.ClassListFile;
 import dev.assay.grader.course.read.CourseJson;
 import dev.assay.grader.course.read.RubricFile;
+import dev.assay.grader.course.read.table.TableFile;
 import dev.assay.grader.io.Sha256;
 import dev.assay.grader.lab.TextFile;
 import java.io.IOException;
@@ -141,7 +142,8 @@ public final class CourseFolder {
     }
 
     /** The imports of version 0.1.0 keep their meaning until a file changes or the lab uses a newer field. */
-    private boolean wereImportedByEarlierRelease(String labId, Source.Role role, List<Path> files) throws IOException {
+    private boolean wereImportedByEarlierRelease(String labId, Source.Role role, List<Path> files)
+            throws IOException, UnusableDataException {
         if (!revisions(labId, role).isEmpty()
                 || course.lab(labId)
                         .filter(CourseFile.LabSettings::withholdsDoubtful)
@@ -151,7 +153,7 @@ public final class CourseFolder {
         for (Path file : files) {
             if (!book.history()
                     .setting(labId, "imported " + file.getFileName())
-                    .equals(Optional.of(Sha256.hex(Files.readAllBytes(file))))) {
+                    .equals(Optional.of(Sha256.hex(TableFile.of(file).bytes())))) {
                 return false;
             }
         }
@@ -223,7 +225,7 @@ public final class CourseFolder {
                 && earlier.stream().anyMatch(one -> one.digest().equals(digest));
         for (Path file : Stream.concat(files.stream(), Stream.of(course.file())).toList()) {
             isOldCopy = isOldCopy
-                    && Files.getLastModifiedTime(file)
+                    && Files.getLastModifiedTime(TableFile.of(file).file())
                             .toInstant()
                             .isBefore(newest.orElseThrow().recordedAt());
         }
@@ -244,8 +246,9 @@ public final class CourseFolder {
 
     /** Reads files, and returns why that failed; empty if it did not. */
     String failure(List<Path> files, Read read) {
-        Optional<Path> missing =
-                files.stream().filter(file -> !Files.exists(file)).findFirst();
+        Optional<Path> missing = files.stream()
+                .filter(file -> !Files.exists(TableFile.of(file).file()))
+                .findFirst();
         if (missing.isPresent()) {
             return name(missing.get()) + " does not exist";
         }
@@ -275,10 +278,7 @@ public final class CourseFolder {
     String digest(List<Path> files) throws IOException, UnusableDataException {
         StringBuilder all = new StringBuilder();
         for (Path file : files) {
-            if (!Files.isRegularFile(file)) {
-                throw new UnusableDataException("the file %s does not exist".formatted(file));
-            }
-            all.append(name(file)).append(Sha256.hex(Files.readAllBytes(file)));
+            all.append(name(file)).append(Sha256.hex(TableFile.of(file).bytes()));
         }
         return digest(all.toString());
     }

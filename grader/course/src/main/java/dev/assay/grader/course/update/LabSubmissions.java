@@ -12,8 +12,10 @@ import dev.assay.grader.course.model.Source;
 import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.read.MoodleWorksheet;
 import dev.assay.grader.course.read.submissions.ContentDigest;
+import dev.assay.grader.course.read.submissions.Roster;
 import dev.assay.grader.course.read.submissions.UploadFinder;
 import dev.assay.grader.course.read.table.DelimitedTable;
+import dev.assay.grader.course.read.table.TableFile;
 import dev.assay.grader.course.write.SkippedStudents;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,7 +78,7 @@ public final class LabSubmissions {
                 .isPresent();
         if (isAhead
                 && runs.stream().allMatch(run -> run.submissions() == 0)
-                && lab.submissions().stream().noneMatch(Files::exists)) {
+                && lab.submissions().stream().noneMatch(LabSubmissions::exists)) {
             receiver.ifPresent(_ -> lab.submissions()
                     .forEach(path -> say.accept("%s: %s does not exist yet".formatted(labId, folder.name(path)))));
         } else if (!lab.submissions().isEmpty()) {
@@ -99,7 +101,7 @@ public final class LabSubmissions {
                 .findFirst()
                 .map(run -> run.source().digests());
         List<Path> files = Stream.concat(Stream.of(download), lab.worksheet().stream())
-                .filter(file -> last.isEmpty() || Files.exists(file))
+                .filter(file -> last.isEmpty() || exists(file))
                 .toList();
         if (files.isEmpty()) {
             return "";
@@ -108,7 +110,7 @@ public final class LabSubmissions {
             // What has been read may be deleted.
             boolean isDeleted = last.isPresent() && ContentDigest.isEmpty(download);
             Optional<MoodleWorksheet> sheet =
-                    lab.worksheet().filter(Files::exists).isPresent()
+                    lab.worksheet().filter(LabSubmissions::exists).isPresent()
                             ? Optional.of(MoodleWorksheet.read(lab.worksheet().get()))
                             : Optional.empty();
             Source.Digests now = new Source.Digests(
@@ -150,6 +152,10 @@ public final class LabSubmissions {
         });
     }
 
+    private static boolean exists(Path path) {
+        return Files.exists(TableFile.of(path).file());
+    }
+
     private String options() {
         return course.zone().map(ZoneId::getId).orElse("") + " "
                 + lab.repositoryPrefix().orElse("");
@@ -170,7 +176,7 @@ public final class LabSubmissions {
             List<Reading> readings = new ArrayList<>();
             for (Path roster : rosters) {
                 readings.add(
-                        DelimitedTable.read(roster).body().isEmpty()
+                        Roster.headed(roster).body().isEmpty()
                                         && lab.submissions().size() > 1
                                 ? new Reading(
                                         Source.of(labId, Source.Role.ROSTER, folder.name(roster), course.zone()),

@@ -2,6 +2,7 @@ package dev.assay.grader.questions.marking;
 
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.model.Identifier;
+import dev.assay.grader.course.read.table.Columns;
 import dev.assay.grader.course.read.table.CsvRow;
 import dev.assay.grader.course.read.table.DelimitedTable;
 import dev.assay.grader.questions.format.AnswerForm;
@@ -27,21 +28,9 @@ final class Responses {
     private static final Pattern NOT_A_RESPONSE =
             Pattern.compile("(?i).*\\[(score|feedback)]|(right answer|points|feedback)\\b.*");
 
-    private static final List<String> ID_TITLES = List.of(
-            "student",
-            "student id",
-            "id",
-            "id number",
-            "sis id",
-            "sis user id",
-            "sis login id",
-            "username",
-            "login",
-            "ID-Nummer",
-            "Anmeldename",
-            "Matrikelnummer");
-    private static final List<String> NAME_TITLES =
-            List.of("name", "full name", "student name", "your name", "student");
+    private static final List<String> NAME_TITLES = Stream.concat(
+                    Columns.NAME.stream(), Stream.of("your name", "student"))
+            .toList();
 
     /**
      * One row.
@@ -85,7 +74,7 @@ final class Responses {
             }
         }
         List<Response> all = new ArrayList<>();
-        for (CsvRow row : table.rows().subList(1, table.rows().size())) {
+        for (CsvRow row : table.body()) {
             // Moodle writes a hyphen for a question that was not answered.
             List<String> answers = IntStream.rangeClosed(1, count)
                     .mapToObj(number -> DelimitedTable.cell(row, columns.get(number)))
@@ -148,13 +137,15 @@ final class Responses {
                 .filter(column -> !answerColumns.containsValue(column))
                 .mapToObj(column -> DelimitedTable.cell(row, column))
                 .filter(Identifier::isAddress);
-        return Stream.concat(addresses, cells(table, row, ID_TITLES)).distinct().toList();
+        return Stream.concat(addresses, cells(table, row, Columns.IDS))
+                .distinct()
+                .toList();
     }
 
     /** Moodle starts with the last and the first name, under titles in the instructor's language. */
     private static List<String> names(DelimitedTable table, CsvRow row) {
-        int first = table.column("first name", "given name");
-        int last = table.column("last name", "surname", "family name");
+        int first = table.column(Columns.FIRST_NAME);
+        int last = table.column(Columns.LAST_NAME);
         String joined = first >= 0 && last >= 0
                 ? DelimitedTable.cell(row, first) + " " + DelimitedTable.cell(row, last)
                 : DelimitedTable.cell(row, 1) + " " + DelimitedTable.cell(row, 0);

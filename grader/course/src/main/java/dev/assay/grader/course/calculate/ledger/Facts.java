@@ -29,6 +29,7 @@ final class Facts {
     private final Set<String> groups = new HashSet<>();
     private final Set<String> formerlyListed = new HashSet<>();
     private final Map<LabAccount, List<Membership>> memberships = new HashMap<>();
+    private final Map<LabAccount, List<String>> doubtfulRows = new HashMap<>();
 
     private record LabAccount(String labId, String account) {}
 
@@ -77,6 +78,12 @@ final class Facts {
         for (Run run : runs) {
             List<Fact> facts = lists.contains(run) ? rowsOfLists.get(run) : byRun.get(run.number());
             facts.forEach(fact -> add(run.number(), run.labId(), fact));
+            // A file from the command line is never replaced, so its doubts were only reported when it was read.
+            facts.stream()
+                    .filter(fact -> fact.kind() == Fact.Kind.DOUBTFUL_ROW && !run.is(Source.Role.COMMAND))
+                    .forEach(fact -> doubtfulRows
+                            .computeIfAbsent(new LabAccount(run.labId(), fact.account()), _ -> new ArrayList<>())
+                            .add(run.source().name() + ": " + fact.value()));
             Map<String, Place> places = new HashMap<>();
             facts.stream()
                     .filter(fact -> fact.kind() == Fact.Kind.TEAM_PLACE)
@@ -131,6 +138,12 @@ final class Facts {
                 .toList();
     }
 
+    List<String> doubtfulRows(String labId, Person person) {
+        return person.accounts().stream()
+                .flatMap(account -> doubtfulRows.getOrDefault(new LabAccount(labId, account.key()), List.of()).stream())
+                .toList();
+    }
+
     private Draft draft(String key) {
         return drafts.computeIfAbsent(key, _ -> new Draft());
     }
@@ -151,7 +164,7 @@ final class Facts {
             case EMAIL -> draft.email = fact.value();
             case ALIAS -> draft.aliases.add(fact.value());
             case LISTED -> draft.isListed = true;
-            case TEAM_PLACE -> {}
+            case TEAM_PLACE, DOUBTFUL_ROW -> {}
             case GROUP, GROUP_ACCOUNT, TEAM, DEADLINE, STATUS, LOCAL_CLOCK -> {
                 Map<Fact.Kind, Stated> stated = byLab.computeIfAbsent(labId, _ -> new HashMap<>())
                         .computeIfAbsent(fact.account(), _ -> new EnumMap<>(Fact.Kind.class));

@@ -174,6 +174,11 @@ public final class Ledger {
         return Optional.ofNullable(enrollment.conflicts().get(person.key()));
     }
 
+    /** The messages about rows that put a person's grade in doubt. The lab is empty for the class list. */
+    public List<String> doubtfulRows(String labId, Person person) {
+        return facts.doubtfulRows(labId, person);
+    }
+
     /** Whether only an earlier version of the class list has a person. */
     public boolean hasLeftList(Person person) {
         return facts.hasLeftList(person);

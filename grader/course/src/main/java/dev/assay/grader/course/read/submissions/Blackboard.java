@@ -12,12 +12,17 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Blackboard writes {@code Raft Election_aberg_attempt_2026-10-09-20-15-33_raft.zip}: assignment, user, time of the
@@ -25,18 +30,21 @@ import java.util.regex.Pattern;
  * its own, with the name and, by its time zone, the time.
  */
 final class Blackboard implements Platform {
-    private static final Pattern FILE =
-            Pattern.compile("(.+?)_attempt_(\\d{4}(?:-\\d{2}){5})(?:_(.+)|\\.txt)", Pattern.CASE_INSENSITIVE);
+    private static final Pattern FILE = Pattern.compile(
+            "(?i)(.+?)_(?:attempt|poging|versuch|tentative|intento|tentativ[ao])_(\\d{4}(?:-\\d{2}){5})(?:_(.+)|\\.txt)");
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd-HH-mm-ss", Locale.ROOT);
-    private static final Pattern NAME = Pattern.compile("(?m)^\\s*Name:\\s*(.*?)\\s*\\(([^()]+)\\)\\s*$");
+    /** "Name: Anna Berg (aberg)", with a label in any language. */
+    private static final Pattern NAME =
+            Pattern.compile("(?m)^[^:\\uFF1A\\n]+[:\\uFF1A]\\h*(.*?)\\h*[(\\uFF08]([^()\\n]+)[)\\uFF09]\\h*$");
     private static final Pattern DATE = Pattern.compile("(?m)^\\s*Date Submitted:\\s*(.+?)\\s*$");
     private static final long MOST_BYTES = 1 << 20;
 
     private final Optional<ZoneId> zone;
+    private final DownloadOptions options;
 
-    /** @param zone of the university's clock; empty if nobody has said */
-    Blackboard(Optional<ZoneId> zone) {
-        this.zone = zone;
+    Blackboard(DownloadOptions options) {
+        this.options = options;
+        zone = options.zone();
     }
 
     @Override
@@ -47,27 +55,39 @@ final class Blackboard implements Platform {
             Matcher file = FILE.matcher(entry.getFileName().toString());
             if (file.matches() && file.group(3) == null && Files.isRegularFile(entry) && Files.size(entry) < MOST_BYTES) {
                 String summary = TextFile.read(entry).text();
-                Matcher name = NAME.matcher(summary);
-                if (name.find() && file.group(1).endsWith("_" + name.group(2))) {
-                    students.put(file.group(1), new Student(name.group(2), name.group(1), ""));
-                }
+                NAME.matcher(summary).results().filter(name -> file.group(1).endsWith("_" + name.group(2))).findFirst()
+                        .ifPresent(name -> students.put(file.group(1), new Student(name.group(2), name.group(1), "")));
                 Matcher date = DATE.matcher(summary);
                 if (date.find()) {
                     zoned(date.group(1)).ifPresent(time -> times.put(file.group(1) + file.group(2), time));
                 }
             }
         }
+        SortedSet<String> stems = folder.rest().stream().map(entry -> FILE.matcher(entry.getFileName().toString()))
+                .filter(Matcher::matches).map(file -> file.group(1)).collect(Collectors.toCollection(TreeSet::new));
         for (Path entry : folder.rest()) {
             Matcher file = FILE.matcher(entry.getFileName().toString());
             if (file.matches()) {
-                String user = file.group(1).substring(file.group(1).lastIndexOf('_') + 1);
-                Student student = students.getOrDefault(file.group(1), Student.of(user));
+                Student student = students.computeIfAbsent(file.group(1), stem -> Student.of(user(stem, stems)));
                 Optional<Instant> time = Optional.ofNullable(times.get(file.group(1) + file.group(2)))
                         .or(() -> local(file.group(2), folder.remarks()));
                 String name = file.group(3) == null ? DownloadFile.BY_PLATFORM : file.group(3);
                 folder.take(entry, new DownloadFile(student, entry, name, time, 0));
             }
         }
+    }
+
+    /**
+     * The login in "assignment_login" without a receipt. Both may contain underscores, so it is the longest ending that
+     * names a known student, or else what follows the part that all files share.
+     */
+    private String user(String stem, SortedSet<String> stems) {
+        int shared = Arrays.mismatch(stems.first().toCharArray(), stems.last().toCharArray());
+        int end = stem.lastIndexOf('_', shared - 1);
+        int start = end < 0 ? stem.lastIndexOf('_') : end;
+        return IntStream.rangeClosed(0, start).filter(at -> stem.charAt(at) == '_').mapToObj(at -> stem.substring(at + 1))
+                .filter(login -> !options.known().find(login, options.labId()).isEmpty())
+                .findFirst().orElse(stem.substring(start + 1));
     }
 
     private Optional<Instant> zoned(String text) {

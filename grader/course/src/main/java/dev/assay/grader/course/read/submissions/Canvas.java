@@ -5,6 +5,7 @@ import dev.assay.grader.course.model.Identifier;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.people.ClassList;
 import dev.assay.grader.course.people.Person;
+import dev.assay.grader.course.read.ClassListFile;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -61,7 +62,14 @@ final class Canvas implements Platform {
                         "several numbers in the file name could be the Canvas user id; import the Canvas gradebook"
                                 + " with `assay class import` to resolve this");
             }
-            take(folder, entry, file);
+            if (ClassListFile.isCanvasTestStudent(file.name())
+                    && known.people().stream().anyMatch(Person::isListed)
+                    && known.with(Identifier.parse(Identifier.canvas(file.user()))).stream().noneMatch(Person::isListed)) {
+                folder.take(entry);
+                folder.remarks().say(entry.getFileName().toString(), "skipped, because it is from Canvas's Test Student");
+            } else {
+                take(folder, entry, file);
+            }
         });
     }
 

@@ -3,6 +3,7 @@ package dev.assay.grader.course.read.submissions;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.read.MoodleWorksheet;
 import dev.assay.grader.course.read.table.DelimitedTable;
+import dev.assay.grader.course.read.table.TableFile;
 import dev.assay.grader.io.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,7 +44,7 @@ public final class ContentDigest {
      * @throws UnusableDataException if it is named like a roster but is none
      */
     public static String of(Path place) throws IOException, UnusableDataException {
-        List<Path> paths = new ArrayList<>(List.of(place));
+        List<Path> paths = new ArrayList<>(List.of(TableFile.of(place).file()));
         Matcher part = ClassArchive.PART.matcher(String.valueOf(place.getFileName()));
         if (DelimitedTable.isNamedLikeOne(place)) {
             paths.addAll(Roster.uploads(place));

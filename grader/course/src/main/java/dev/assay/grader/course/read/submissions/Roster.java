@@ -5,8 +5,9 @@ import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.model.Upload;
 import dev.assay.grader.course.people.Account;
-import dev.assay.grader.course.read.ClassListFile;
+import dev.assay.grader.course.read.DoubtfulRows;
 import dev.assay.grader.course.read.MoodleWorksheet;
+import dev.assay.grader.course.read.table.Columns;
 import dev.assay.grader.course.read.table.CsvRow;
 import dev.assay.grader.course.read.table.DelimitedTable;
 import dev.assay.grader.course.read.table.TimeText;
@@ -17,7 +18,6 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.text.Normalizer;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -38,29 +38,23 @@ import java.util.stream.Stream;
  * like {@code name}, {@code email}, {@code submitted_at} and {@code commit}, or what learning platforms call them. A
  * student may have several rows, one for each time, or one without a path: then nothing was handed in.
  */
-final class Roster {
-    private static final String[] STUDENT = {
-        "student", "id", "login", "username", "github username", "student id", "sid", "user id", "sis login id",
-        "email", "email address"
-    };
-    private static final String[] PATH = {
-        "path", "submission", "folder", "file", "directory", "repository", "student repository name"
-    };
-    private static final String[] NAME = {"name", "full name", "student name", "display name"};
-    private static final String[] FIRST_NAME = {"first name", "given name"};
-    private static final String[] LAST_NAME = {"last name", "surname", "family name"};
-    private static final String[] EMAIL = {"email", "email address", "mail"};
-    private static final String[] TIME = {
+public final class Roster {
+    private static final List<String> STUDENT = Stream.of(
+                    List.of("student", "id", "login", "username", "github username", "student id", "sid", "user id",
+                            "sis login id", "email", "email address"),
+                    Columns.IDS, Columns.EMAIL)
+            .flatMap(List::stream).toList();
+    private static final List<String> PATH = List.of(
+        "path", "submission", "folder", "file", "directory", "repository", "student repository name");
+    private static final List<String> TIME = List.of(
         "submitted_at", "time", "submitted", "submission time", "submission timestamp", "submission date",
-        "date submitted", "last modified (submission)"
-    };
-    private static final String[] COMMIT = {"commit", "revision", "commit id", "commit hash", "sha"};
+        "date submitted", "last modified (submission)");
+    private static final List<String> COMMIT = List.of("commit", "revision", "commit id", "commit hash", "sha");
     private static final List<String> COLUMNS =
             List.of("student", "path", "name", "email", "submitted_at", "commit", "group");
     private static final Pattern GIT_PATH = Pattern.compile("git:(.+?)((?:@[^@]*)?)");
 
     private final Path file;
-    private final Optional<ZoneId> zone;
     private final SubmissionChoice choice;
     private final Remarks remarks;
     private final Map<String, Student> students = new LinkedHashMap<>();
@@ -68,22 +62,27 @@ final class Roster {
     private final List<Fact> facts = new ArrayList<>();
     private final ClassArchive archives;
     private final Map<Path, Path> unpacked = new HashMap<>();
+    private final Map<Path, List<DownloadFile>> downloads = new HashMap<>();
+    private final Map<Path, String> assembled = new HashMap<>();
+    private final DownloadOptions options;
+    private final DoubtfulRows doubts;
 
     /**
      * Reads a roster.
      *
-     * @param zone of times without an offset; empty if they are to be refused
      * @param choice decides where a path leads to a folder with several files
-     * @throws UnusableDataException if it is none, or a row makes no sense
+     * @throws UnusableDataException if it is none, or no row with a submission can be used
      */
-    Roster(Path file, Optional<ZoneId> zone, SubmissionChoice choice, ClassArchive archives, Remarks remarks)
+    Roster(Path file, DownloadOptions options, SubmissionChoice choice, ClassArchive archives, Remarks remarks)
             throws IOException, UnusableDataException {
         this.archives = archives;
         this.file = file;
-        this.zone = zone;
+        this.options = options;
         this.choice = choice;
         this.remarks = remarks;
-        read(headed(file));
+        DelimitedTable table = headed(file);
+        doubts = new DoubtfulRows(table, remarks::say);
+        read(table);
     }
 
     Map<String, Student> students() {
@@ -96,6 +95,10 @@ final class Roster {
 
     List<Fact> facts() {
         return facts;
+    }
+
+    Optional<String> firstError() {
+        return doubts.firstError();
     }
 
     /** The files and folders that a roster points to, without unpacking anything. They need not exist. */
@@ -117,12 +120,21 @@ final class Roster {
         return uploads;
     }
 
+    /** The student's id and the path of each row, as they are written. */
+    public static List<Map.Entry<String, String>> paths(Path file) throws IOException, UnusableDataException {
+        DelimitedTable table = headed(file);
+        int id = table.column(STUDENT);
+        int path = table.column(PATH);
+        return table.body().stream().map(row -> Map.entry(DelimitedTable.cell(row, id), DelimitedTable.cell(row, path))).toList();
+    }
+
     /** A repository is looked up in the working directory first, and then next to the roster. */
     private static Path repository(Path file, String path) {
         return Files.exists(Path.of(path)) || !Files.exists(existing(file, path)) ? Path.of(path) : existing(file, path);
     }
 
-    private static DelimitedTable headed(Path file) throws IOException, UnusableDataException {
+    /** The table from its header on, or an {@link UnusableDataException} that says which column is missing. */
+    public static DelimitedTable headed(Path file) throws IOException, UnusableDataException {
         DelimitedTable table = DelimitedTable.read(file);
         Optional<DelimitedTable> found = table.fromHeader(rest -> rest.column(STUDENT) >= 0 && rest.column(PATH) >= 0);
         if (found.isPresent()) {
@@ -144,55 +156,90 @@ final class Roster {
     }
 
     private void read(DelimitedTable table) throws IOException, UnusableDataException {
-        if (table.isGuess()) {
+        if (table.text().isGuess()) {
             remarks.say(("%s is not valid UTF-8, so parts of it were read as windows-1252; if names look wrong, save"
                     + " it as \"CSV UTF-8\"").formatted(file.getFileName()));
         }
         Set<Integer> known = new HashSet<>();
         int id = known(table, known, STUDENT);
         int path = known(table, known, PATH);
-        int name = known(table, known, NAME);
-        int first = known(table, known, FIRST_NAME);
-        int last = known(table, known, LAST_NAME);
-        int email = known(table, known, EMAIL);
+        int name = known(table, known, Columns.NAME);
+        int first = known(table, known, Columns.FIRST_NAME);
+        int last = known(table, known, Columns.LAST_NAME);
+        int email = known(table, known, Columns.EMAIL);
         int time = known(table, known, TIME);
         int commit = known(table, known, COMMIT);
-        int group = known(table, known, ClassListFile.GROUP.toArray(String[]::new));
+        int group = known(table, known, Columns.GROUP);
         tellUnknown(table.rows().getFirst(), known);
         if (table.rows().size() == 1) {
             throw new UnusableDataException("%s has only a header; add a row for each student".formatted(file));
         }
-        for (CsvRow row : table.body()) {
+        List<CsvRow> body = table.body();
+        TimeText.Order order = TimeText.Order.of(body.stream().map(row -> row.text(time)));
+        String above = "";
+        for (CsvRow row : body) {
             String student = DelimitedTable.cell(row, id);
-            if (student.isEmpty()) {
-                throw new UnusableDataException("%s: row %d has no student id".formatted(file, row.number()));
+            if (student.isEmpty() || DelimitedTable.formulaError(row, List.of(id)).isPresent()) {
+                if (DelimitedTable.value(row, path).isEmpty()) {
+                    remarks.say("%s: skipped row %d, which has no student id and no path".formatted(file, row.number()));
+                } else {
+                    // It may be another attempt of the student above, whose id was in a merged cell.
+                    doubts.reject(above, row, "has no student id; add it, even if it is that of the row above");
+                }
+                continue;
             }
+            above = student;
             String called = !DelimitedTable.cell(row, name).isEmpty() ? DelimitedTable.cell(row, name)
                     : (DelimitedTable.cell(row, first) + " " + DelimitedTable.cell(row, last)).strip();
             Student stated = new Student(student, called.isEmpty() ? student : called, DelimitedTable.cell(row, email));
             if (students.containsKey(student) && Account.of(students.get(student)).contradicts(called, stated.email())) {
-                throw new UnusableDataException(("%s: row %d gives the id %s to %s, and an earlier row gives it to %s;"
-                        + " correct one of the two rows")
-                        .formatted(file, row.number(), student, called, students.get(student).name()));
+                doubts.reject(student, row, "gives the id %s to %s, and an earlier row gives it to %s; correct one of the two rows"
+                        .formatted(student, called, students.get(student).name()));
+                continue;
             }
+            boolean isFirstRow = !students.containsKey(student);
             Student whole = students.merge(student, stated, Roster::together);
+            Optional<String> error = DelimitedTable.formulaError(row, List.of(path, time, commit, group));
+            if (error.isPresent()) {
+                doubts.reject(student, row, "has " + error.get());
+                continue;
+            }
             if (!DelimitedTable.value(row, group).isEmpty()) {
                 facts.add(new Fact(student, Fact.Kind.TEAM_PLACE, Long.toString(row.number())));
                 facts.add(new Fact(student, Fact.Kind.TEAM, DelimitedTable.cell(row, group)));
+            } else if (isFirstRow) {
+                doubts.checkGroup(student, row);
             }
-            if (!DelimitedTable.value(row, path).isEmpty()
-                    || !DelimitedTable.cell(row, path).isEmpty() && Files.exists(existing(file, DelimitedTable.cell(row, path)))) {
-                String place = place(row, path, DelimitedTable.cell(row, commit));
-                Optional<Instant> submittedAt = time(row, DelimitedTable.cell(row, time));
-                String origin = DelimitedTable.cell(row, commit).isEmpty()
-                        ? DelimitedTable.cell(row, path)
-                        : "git:" + DelimitedTable.cell(row, path) + "@" + DelimitedTable.cell(row, commit);
-                deliveries.add(new Upload(whole, place, submittedAt, origin, 0, row.number()));
+            try {
+                if (!DelimitedTable.value(row, path).isEmpty()
+                        || !DelimitedTable.cell(row, path).isEmpty() && Files.exists(existing(file, DelimitedTable.cell(row, path)))) {
+                    String place = place(row, path, DelimitedTable.cell(row, commit));
+                    Optional<Instant> submittedAt = DelimitedTable.cell(row, time).isEmpty()
+                            ? Optional.empty()
+                            : Optional.of(TimeText.read(DelimitedTable.cell(row, time), options.zone(), order).toInstant());
+                    String origin = DelimitedTable.cell(row, commit).isEmpty()
+                            ? DelimitedTable.cell(row, path)
+                            : "git:" + DelimitedTable.cell(row, path) + "@" + DelimitedTable.cell(row, commit);
+                    deliveries.add(new Upload(whole, place, submittedAt, origin, 0, row.number()));
+                }
+            } catch (InvalidPathException e) {
+                doubts.reject(student, row, "has the path \"%s\", which is not valid on this system".formatted(row.text(path)));
+            } catch (TimeText.Unclear e) {
+                doubts.reject(student, row, "has the time \"%s\": %s%s".formatted(
+                        DelimitedTable.cell(row, time), e.getMessage(),
+                        e.lacksZone() ? ", or set the time zone, for example --time-zone Europe/Berlin" : ""));
             }
         }
+        if (deliveries.isEmpty() && doubts.firstError().isPresent()) {
+            throw new UnusableDataException(doubts.firstError().get());
+        }
+        // A row without an id and without a row above it goes with the first student.
+        doubts.facts().forEach(fact -> facts.add(fact.account().isEmpty()
+                ? new Fact(students.keySet().iterator().next(), fact.kind(), fact.value())
+                : fact));
     }
 
-    private static int known(DelimitedTable table, Set<Integer> known, String... names) {
+    private static int known(DelimitedTable table, Set<Integer> known, List<String> names) {
         int column = table.column(names);
         known.add(column);
         return column;
@@ -229,14 +276,7 @@ final class Roster {
         if (git.matches()) {
             return "git:" + repository(file, git.group(1)) + git.group(2);
         }
-        Path resolved;
-        try {
-            resolved = unpacked(existing(file, path));
-        } catch (InvalidPathException e) {
-            throw new UnusableDataException(
-                    "%s: row %d has the path \"%s\", which is not valid on this system".formatted(
-                    file, row.number(), path));
-        }
+        Path resolved = unpacked(existing(file, path));
         if (!commit.isEmpty()) {
             return "git:" + resolved + "@" + commit;
         }
@@ -244,10 +284,35 @@ final class Roster {
         if (!loose.isEmpty()) {
             return choice.of(loose).getLast();
         }
+        if (FileNames.isSource(resolved.toString()) && Files.isRegularFile(resolved)) {
+            if (!assembled.containsKey(resolved)) {
+                List<DownloadFile> together = uploadedWith(resolved);
+                assembled.put(resolved, together.isEmpty() ? resolved.toString() : choice.of(together).getLast());
+            }
+            return assembled.get(resolved);
+        }
         DownloadFile upload = DownloadFile.of(Student.of(path), resolved);
         return SubmissionChoice.opened(upload).equals(List.of(upload))
                 ? resolved.toString()
                 : choice.of(List.of(upload)).getLast();
+    }
+
+    /** A source file that a platform has renamed stands for all files of its attempt. Empty for any other file. */
+    private List<DownloadFile> uploadedWith(Path source) throws IOException, UnusableDataException {
+        if (!downloads.containsKey(source.getParent())) {
+            DownloadFolder folder = new DownloadFolder(source.getParent(), new Remarks());
+            for (Platform platform : List.of(new Canvas(options.known()), new Blackboard(options),
+                    new Moodle(options.labId()), new GoogleForms(options))) {
+                platform.read(folder);
+            }
+            downloads.put(source.getParent(), folder.uploads());
+        }
+        List<DownloadFile> all = downloads.get(source.getParent());
+        return all.stream().filter(named -> named.path().equals(source))
+                .flatMap(named -> all.stream()
+                        .filter(one -> one.student().equals(named.student()) && one.submittedAt().equals(named.submittedAt()))
+                        .filter(one -> one.equals(named) || !FileNames.original(one.name()).equals(FileNames.original(named.name()))))
+                .toList();
     }
 
     /** A path may lead into a download that is still packed: {@code download.zip/ada/project.zip}. */
@@ -293,18 +358,5 @@ final class Roster {
 
     private static Path resolved(Path file, String path) {
         return file.toAbsolutePath().resolveSibling(path).normalize();
-    }
-
-    private Optional<Instant> time(CsvRow row, String text) throws UnusableDataException {
-        if (text.isEmpty()) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(TimeText.read(text, zone).toInstant());
-        } catch (TimeText.Unclear e) {
-            throw new UnusableDataException("%s: row %d has the time \"%s\": %s%s".formatted(
-                    file, row.number(), text, e.getMessage(),
-                    e.lacksZone() ? ", or set the time zone, for example --time-zone Europe/Berlin" : ""));
-        }
     }
 }

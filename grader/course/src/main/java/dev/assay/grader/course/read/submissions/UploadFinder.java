@@ -10,6 +10,7 @@ import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.model.Upload;
 import dev.assay.grader.course.people.Account;
 import dev.assay.grader.course.read.table.DelimitedTable;
+import dev.assay.grader.course.read.table.TableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,8 +40,7 @@ import java.util.stream.Collectors;
  * on the order in which a disk lists files.
  */
 public final class UploadFinder implements AutoCloseable {
-    private static final List<String> TABLES = List.of(".csv", ".tsv");
-    private static final List<String> SPREADSHEETS = List.of(".xlsx", ".xls", ".ods", ".numbers");
+    private static final List<String> TABLES = List.of(".csv", ".tsv", ".xlsx");
     /** So many folders may lie around those of the students. */
     private static final int MOST_WRAPPERS = 5;
 
@@ -55,6 +55,7 @@ public final class UploadFinder implements AutoCloseable {
     private final DownloadOptions options;
     private final GitAttempts git;
     private boolean isRoster;
+    private Optional<String> rowError = Optional.empty();
     private Optional<String> repositoryPrefix = Optional.empty();
 
     private UploadFinder(DownloadOptions options) {
@@ -63,7 +64,7 @@ public final class UploadFinder implements AutoCloseable {
         // Canvas first: its names end with what a student has called the file, and that may look like another's.
         this.platforms = List.of(
                 new OtherPlatforms(options),
-                new Gradescope(), new Canvas(options.known()), new Blackboard(options.zone()),
+                new Gradescope(), new Canvas(options.known()), new Blackboard(options),
                 new Moodle(options.labId()), new GitHubClassroom(options), new GoogleForms(options));
     }
 
@@ -91,20 +92,18 @@ public final class UploadFinder implements AutoCloseable {
             folder(place, "");
         } else if (Files.isRegularFile(place) && FileNames.isArchive(name)) {
             folder(new ClassArchive(temporary, remarks).unpack(place), FileNames.stem(place.getFileName().toString()));
-        } else if (Files.isRegularFile(place) && DelimitedTable.isNamedLikeOne(place)) {
+        } else if (TableFile.of(place).exists() && DelimitedTable.isNamedLikeOne(place)) {
             if (options.worksheet().isPresent()) {
                 throw new UnusableDataException(
                         "%s is a table; with --worksheet, pass Moodle's download of the submissions instead"
                                 .formatted(place));
             }
-            Roster roster = new Roster(place, options.zone(), choice, new ClassArchive(temporary, remarks), remarks);
+            Roster roster = new Roster(place, options, choice, new ClassArchive(temporary, remarks), remarks);
             isRoster = true;
+            rowError = roster.firstError();
             students.putAll(roster.students());
             facts.addAll(roster.facts());
             addAll(roster.uploads(), git::ofRow);
-        } else if (Files.isRegularFile(place) && SPREADSHEETS.stream().anyMatch(name::endsWith)) {
-            throw new UnusableDataException(
-                    "%s is a spreadsheet; save it as \"CSV UTF-8\" and pass that file".formatted(place));
         } else {
             throw new UnusableDataException("%s is not a folder, an archive or a .csv roster".formatted(place));
         }
@@ -161,6 +160,17 @@ public final class UploadFinder implements AutoCloseable {
         stated.forEach(fact ->
                 all.add(new Fact(reassigned.getOrDefault(fact.account(), fact.account()), fact.kind(), fact.value())));
         return all;
+    }
+
+    /**
+     * Refuses a roster with a row that cannot be used, for callers that cannot withhold that student's grade.
+     *
+     * @throws UnusableDataException with the first such row
+     */
+    public void requireAllRows() throws UnusableDataException {
+        if (rowError.isPresent()) {
+            throw new UnusableDataException(rowError.get());
+        }
     }
 
     /** Whether the instructor wrote the source as a roster. */

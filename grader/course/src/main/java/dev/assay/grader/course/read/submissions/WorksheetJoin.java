@@ -30,12 +30,15 @@ final class WorksheetJoin {
     private final MoodleWorksheet worksheet;
     private final DownloadOptions options;
     private final DownloadFolder download;
+    private final TimeText.Order order;
     private final Set<MoodleWorksheet.Participant> present = new HashSet<>();
 
     WorksheetJoin(MoodleWorksheet worksheet, DownloadOptions options, DownloadFolder download) {
         this.worksheet = worksheet;
         this.options = options;
         this.download = download;
+        order = TimeText.Order.of(
+                worksheet.participants().stream().flatMap(row -> Stream.of(row.submittedAt(), row.due())));
     }
 
     /**
@@ -162,7 +165,7 @@ final class WorksheetJoin {
             return Optional.empty();
         }
         try {
-            return Optional.of(TimeText.read(text, Optional.of(options.zone().orElse(ZoneOffset.UTC)))
+            return Optional.of(TimeText.read(text, Optional.of(options.zone().orElse(ZoneOffset.UTC)), order)
                     .toInstant());
         } catch (TimeText.Unclear e) {
             throw UnusableDataException.withoutSubject("needs the timestamps in %s, but \"%s\" cannot be read: %s"

@@ -2,23 +2,16 @@ package dev.assay.grader.course.read.table;
 
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.read.table.CsvRow.Cell;
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Parses CSV (RFC 4180, with any separator). Filling in a gradebook without changing its other bytes needs the position
  * of each cell, which Commons CSV does not report.
  */
-public final class CsvParser {
+final class CsvParser {
     private static final char QUOTE = '"';
-
-    /** The first bytes of a zip file (.xlsx, .ods) and of an OLE file (.xls). */
-    private static final Set<Integer> WORKBOOK_SIGNATURES = Set.of(0x504B0304, 0xD0CF11E0);
 
     private final Path place;
     private final String text;
@@ -26,9 +19,10 @@ public final class CsvParser {
     private int at;
     private int line = 1;
 
-    private CsvParser(Path place, String text, char separator) {
+    private CsvParser(Path place, String text, int start, char separator) {
         this.place = place;
         this.text = text;
+        at = start;
         this.separator = separator;
     }
 
@@ -36,21 +30,12 @@ public final class CsvParser {
      * The first rows of a text, including empty ones.
      *
      * @param place the file, for messages
+     * @param start the index of the first row in the text
      * @throws UnusableDataException if quotation marks are unbalanced
      */
-    public static List<CsvRow> parse(Path place, String text, char separator, int maxRows)
+    static List<CsvRow> parse(Path place, String text, int start, char separator, int maxRows)
             throws UnusableDataException {
-        return new CsvParser(place, text, separator).rows(maxRows);
-    }
-
-    /** Reads a file, or throws {@link UnusableDataException} if it is a spreadsheet workbook. */
-    public static byte[] bytes(Path file) throws IOException, UnusableDataException {
-        byte[] bytes = Files.readAllBytes(file);
-        if (bytes.length >= Integer.BYTES
-                && WORKBOOK_SIGNATURES.contains(ByteBuffer.wrap(bytes).getInt())) {
-            throw new UnusableDataException("%s is a spreadsheet workbook; save it as \"CSV UTF-8\"".formatted(file));
-        }
-        return bytes;
+        return new CsvParser(place, text, start, separator).rows(maxRows);
     }
 
     private List<CsvRow> rows(int maxRows) throws UnusableDataException {

@@ -1,5 +1,6 @@
 package dev.assay.grader.course.read.table;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -26,6 +27,15 @@ public record CsvRow(long number, int line, List<Cell> cells) {
     /** The text of all cells. */
     public List<String> values() {
         return cells.stream().map(Cell::value).toList();
+    }
+
+    CsvRow withoutPrefix(String prefix, List<Integer> columns) {
+        List<Cell> changed = new ArrayList<>(cells);
+        columns.stream().filter(column -> text(column).startsWith(prefix)).forEach(column -> {
+            Cell cell = cells.get(column);
+            changed.set(column, new Cell(text(column).substring(prefix.length()), cell.start, cell.end, cell.isQuoted));
+        });
+        return new CsvRow(number, line, List.copyOf(changed));
     }
 
     /** Like {@link #exactText}, without surrounding white space. */

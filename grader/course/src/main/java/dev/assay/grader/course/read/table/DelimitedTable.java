@@ -6,83 +6,122 @@ import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
 import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A table as people and spreadsheets save it: CSV in any encoding that {@link TextFile} reads, with commas, semicolons
- * or tabs between cells.
+ * A table as people and spreadsheets save it: a sheet of an .xlsx workbook, or CSV in any encoding that {@link TextFile}
+ * reads. Every tabular input is read through this class.
  *
  * @param place the file's name, for messages
  * @param rows all rows with something in them, the header first; the number of a record is the one that a spreadsheet
  *     shows beside the row
- * @param isGuess whether nothing in the file says how it is encoded, so letters with accents may be others
+ * @param text what the rows were parsed from
+ * @param otherSheets the workbook's other candidates, until {@link #fromHeader} has chosen one
  */
-public record DelimitedTable(String place, List<CsvRow> rows, boolean isGuess) {
+public record DelimitedTable(String place, List<CsvRow> rows, Text text, List<DelimitedTable> otherSheets) {
+    /**
+     * A whole file or sheet as CSV.
+     *
+     * @param sheet empty unless it comes from a workbook
+     * @param isGuess whether nothing in the file says how it is encoded, so letters with accents may be others
+     */
+    public record Text(String csv, char separator, String sheet, boolean isGuess) {}
+
     /** The first line by which a file tells Excel what stands between cells. Excel does not show it. */
     private static final Pattern SEPARATOR_LINE = Pattern.compile("\\A\\s*sep=(.)[ \\t]*(?:\\r\\n|\\r|\\n)");
-    private static final List<Character> DELIMITERS = List.of(',', ';', '\t');
+    private static final List<Character> DELIMITERS = List.of(',', ';', '\t', '|');
     private static final Pattern PLACEHOLDER =
             Pattern.compile("(?i)[-\\u2013\\u2014?.]+|\\(?(?:#?n/a|n\\.a\\.|none|null|tbd|unassigned|no (?:group|team)s?)\\)?");
-    private static final Pattern TOTAL_ROW =
-            Pattern.compile("(?i)(?:(?:grand )?totals?|sum|summe|gesamt|average|mean):?(?: \\P{L}*)?");
+    private static final Pattern FORMULA_ERROR =
+            Pattern.compile("#(?:NULL|DIV/0|VALUE|REF|NUM|SPILL|CALC)!|#NAME\\?|#\\S+ \\(formula .*\\)");
+    private static final Pattern SUMMARY = Pattern.compile("(?i)(?:(?:grand |sub|class )?(?:totals?|average|mean|median)"
+            + "|sum|summe|gesamt|durchschnitt|mittelwert|avg|count|minimum|out of|(?:std|standard)\\.? ?dev(?:iation)?"
+            + "|maximum|(?:max(?:imum)?\\.?|total|possible|available|average) (?:points|marks|score|possible)"
+            + "|(?:points|marks) (?:possible|available)|possible)(?:[ :]\\P{L}*)?");
+    /** Max and Min are also people's names. */
+    private static final Pattern SUMMARY_OR_NAME = Pattern.compile("(?i)(?:max|min)[.:]?");
+    private static final Pattern SIGNS = Pattern.compile("[^\\p{L}\\p{N}]");
+    private static final Pattern LETTER = Pattern.compile("\\p{L}");
     private static final int LOOKED_AT_ROWS = 50;
-    private static final int MAX_TITLE_ROWS = 20;
 
-    /** Copies the list. */
+    /** Copies the lists. */
     public DelimitedTable {
         rows = List.copyOf(rows);
+        otherSheets = List.copyOf(otherSheets);
     }
 
     /**
-     * Reads a table.
+     * Reads a table. A workbook is recognized by its content.
      *
-     * @throws UnusableDataException if it is no text, no table, or has nothing in it
+     * @param place a file, optionally with a sheet; see {@link TableFile}
+     * @throws UnusableDataException if it is missing, too large, no table, or has nothing in it
      */
-    public static DelimitedTable read(Path file) throws IOException, UnusableDataException {
-        TextFile content;
-        try {
-            content = TextFile.decode(CsvParser.bytes(file));
-        } catch (CharacterCodingException e) {
-            throw new UnusableDataException(
-                    "%s is not a text file; save it as \"CSV UTF-8\" in your spreadsheet program".formatted(file));
+    public static DelimitedTable read(Path place) throws IOException, UnusableDataException {
+        TableFile file = TableFile.of(place);
+        List<DelimitedTable> tables = new ArrayList<>();
+        if (file.exists() && file.isWorkbook()) {
+            for (Map.Entry<String, String> sheet : Workbook.sheets(file).entrySet()) {
+                tables.add(parse(place, new Text(sheet.getValue(), ',', sheet.getKey(), false), 0));
+            }
+        } else {
+            try {
+                TextFile content = TextFile.decode(file.bytes());
+                tables.add(parse(place, content.text(), content.isGuess()));
+            } catch (CharacterCodingException e) {
+                throw new UnusableDataException(
+                        "%s is not a text file; save it as \"CSV UTF-8\" in your spreadsheet program".formatted(place));
+            }
         }
-        String text = content.text();
-        Matcher told = SEPARATOR_LINE.matcher(text);
+        tables.removeIf(table -> table.rows.isEmpty());
+        if (tables.isEmpty()) {
+            throw new UnusableDataException("%s is empty; its first line must name the columns".formatted(place));
+        }
+        DelimitedTable first = tables.removeFirst();
+        return new DelimitedTable(first.place, first.rows, first.text, tables);
+    }
+
+    /** Parses CSV whose separator is not known. The table may have no rows. */
+    static DelimitedTable parse(Path place, String csv, boolean isGuess) throws UnusableDataException {
+        Matcher told = SEPARATOR_LINE.matcher(csv);
         boolean isTold = told.find();
-        String cells = isTold ? text.substring(told.end()) : text;
-        char delimiter = isTold ? told.group(1).charAt(0) : delimiter(file, cells);
-        List<CsvRow> rows = records(file, cells, delimiter, Integer.MAX_VALUE);
-        if (rows.isEmpty()) {
-            throw new UnusableDataException("%s is empty; its first line must name the columns".formatted(file));
-        }
-        return new DelimitedTable(file.toString(), rows, content.isGuess());
+        char separator = isTold ? told.group(1).charAt(0) : delimiter(place, csv);
+        return parse(place, new Text(csv, separator, "", isGuess), isTold ? told.end() : 0);
     }
 
-    private static List<CsvRow> records(Path file, String text, char delimiter, int most) throws UnusableDataException {
-        return CsvParser.parse(file, text, delimiter, most).stream()
-                .filter(row -> row.values().stream().anyMatch(cell -> !clean(cell).isEmpty()))
+    private static DelimitedTable parse(Path place, Text text, int start) throws UnusableDataException {
+        List<CsvRow> rows = CsvParser.parse(place, text.csv(), start, text.separator(), Integer.MAX_VALUE).stream()
+                .filter(row -> row.values().stream().anyMatch(cell -> !cell.isEmpty() && !clean(cell).isEmpty()))
                 .toList();
+        return new DelimitedTable(place.toString(), rows, text, List.of());
     }
 
-    /** The one that gives most rows the same number of cells: a title above the header says nothing about it. */
+    /**
+     * The one that gives most rows the same number of cells: a title above the header says nothing about it. If none
+     * gives a table, it is the most frequent one, so that an error is reported in the right line.
+     */
     private static char delimiter(Path file, String text) {
-        char best = ',';
+        char best = Collections.max(
+                DELIMITERS, Comparator.comparingLong(one -> text.chars().filter(c -> c == one).count()));
         long mostRows = 0;
         for (char one : DELIMITERS) {
             Map<Integer, Integer> rowsByWidth = new TreeMap<>();
             try {
-                records(file, text.stripLeading(), one, LOOKED_AT_ROWS).stream()
-                        .filter(row -> row.size() > 1)
+                CsvParser.parse(file, text.stripLeading(), 0, one, LOOKED_AT_ROWS).stream()
+                        .filter(row -> row.size() > 1 && !String.join("", row.values()).isBlank())
                         .forEach(row -> rowsByWidth.merge(row.size(), 1, Integer::sum));
             } catch (UnusableDataException e) {
                 continue; // With this one between the cells it is no table.
@@ -98,35 +137,66 @@ public record DelimitedTable(String place, List<CsvRow> rows, boolean isGuess) {
 
     /** Whether a path is named like a table. */
     public static boolean isNamedLikeOne(Path place) {
-        return Stream.of(".csv", ".tsv", ".txt").anyMatch(place.toString().toLowerCase(Locale.ROOT)::endsWith);
+        return Stream.of(".csv", ".tsv", ".txt").anyMatch(place.toString().toLowerCase(Locale.ROOT)::endsWith)
+                || TableFile.of(place).isNamedLikeWorkbook();
     }
 
-    /** The table from its header on, without the titles above it; empty if no row near the top is the header. */
-    public Optional<DelimitedTable> fromHeader(Predicate<DelimitedTable> isHeaded) {
-        return IntStream.range(0, Math.min(MAX_TITLE_ROWS, rows.size()))
-                .mapToObj(row -> new DelimitedTable(place, rows.subList(row, rows.size()), isGuess))
-                .filter(isHeaded)
-                .findFirst();
+    /**
+     * The table from its header on, without the titles above it; empty if no row near the top of any sheet is the header.
+     *
+     * @throws UnusableDataException if several sheets have such a header and rows below it
+     */
+    public Optional<DelimitedTable> fromHeader(Predicate<DelimitedTable> isHeaded) throws UnusableDataException {
+        List<DelimitedTable> headed = Stream.concat(Stream.of(this), otherSheets.stream())
+                .flatMap(sheet -> sheet.headed(isHeaded).stream())
+                .toList();
+        List<DelimitedTable> filled = headed.stream().filter(sheet -> sheet.rows.size() > 1).toList();
+        if (filled.size() > 1) {
+            throw new UnusableDataException(
+                    "%s has several sheets that fit: %s; name one after the path, as in \"%s#%s\", or hide the others"
+                            .formatted(
+                                    place, filled.stream().map(sheet -> sheet.text.sheet()).toList(),
+                                    Path.of(place).getFileName(), filled.getFirst().text.sheet()));
+        }
+        return Stream.concat(filled.stream(), headed.stream()).findFirst();
+    }
+
+    private Optional<DelimitedTable> headed(Predicate<DelimitedTable> isHeaded) {
+        Optional<DelimitedTable> found = Optional.empty();
+        for (int row = 0; row < Math.min(LOOKED_AT_ROWS, rows.size()); row++) {
+            DelimitedTable rest = new DelimitedTable(place, rows.subList(row, rows.size()), text, List.of());
+            // In a header of two rows, merged cells repeat the id column's title, and the lower row has the details.
+            boolean isCandidate = found.map(above -> above.idColumn() >= 0 && above.idColumn() == rest.idColumn()
+                            && rest.rows.getFirst().text(rest.idColumn()).equals(above.rows.getFirst().text(rest.idColumn())))
+                    .orElse(true);
+            if (isCandidate && isHeaded.test(rest)) {
+                found = Optional.of(rest);
+            } else if (found.isPresent()) {
+                break;
+            }
+        }
+        return found;
+    }
+
+    private int idColumn() {
+        return column(Stream.of(Columns.IDS, Columns.EMAIL).flatMap(List::stream).toList());
+    }
+
+    /** See {@link #column(String...)}. */
+    public int column(List<String> names) {
+        return column(names.toArray(String[]::new));
     }
 
     /** The column with one of these names, however spaces, signs and capitals are set; -1 if there is none. */
     public int column(String... names) {
-        CsvRow header = rows.getFirst();
-        for (String name : names) {
-            for (int i = 0; i < header.size(); i++) {
-                if (!letters(name).isEmpty() && letters(header.text(i)).equals(letters(name))) {
-                    return i;
-                }
-            }
-        }
-        return -1;
+        List<String> titles = rows.getFirst().values().stream().map(DelimitedTable::letters).toList();
+        return Stream.of(names).map(DelimitedTable::letters).filter(name -> !name.isEmpty())
+                .mapToInt(titles::indexOf).filter(column -> column >= 0).findFirst().orElse(-1);
     }
 
     /** What "Submitted At", "submitted_at" and "submitted-at" have in common. */
     private static String letters(String name) {
-        return Normalizer.normalize(name, Normalizer.Form.NFKC)
-                .toLowerCase(Locale.ROOT)
-                .replaceAll("[^\\p{L}\\p{N}]", "");
+        return SIGNS.matcher(Normalizer.normalize(name, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT)).replaceAll("");
     }
 
     /**
@@ -143,13 +213,57 @@ public record DelimitedTable(String place, List<CsvRow> rows, boolean isGuess) {
         return PLACEHOLDER.matcher(cell).matches() ? "" : cell;
     }
 
-    /** The rows below the header, without repetitions of the header and without final rows of totals. */
+    /** The first of these cells that is a formula's error, or a formula without a stored value. */
+    public static Optional<String> formulaError(CsvRow row, Collection<Integer> columns) {
+        return columns.stream().map(row::text).filter(FORMULA_ERROR.asMatchPredicate()).findFirst();
+    }
+
+    /** The rows below the header, without repetitions of the header, summary rows, and Brightspace's "#" before ids. */
     public List<CsvRow> body() {
-        int end = rows.size();
-        while (end > 1 && TOTAL_ROW.matcher(clean(String.join(" ", rows.get(end - 1).values()))).matches()) {
-            end--;
+        Set<Long> skipped = summaryRows().keySet();
+        List<Integer> marked = column("end-of-line indicator", "org defined id") < 0
+                ? List.of()
+                : List.of(column("org defined id"), column("username"));
+        List<String> header = rows.getFirst().values();
+        return rows.stream()
+                .filter(row -> !skipped.contains(row.number()) && !row.values().equals(header))
+                .map(row -> marked.isEmpty() ? row : row.withoutPrefix("#", marked))
+                .toList();
+    }
+
+    /** A message that names the summary rows that {@link #body} leaves out; empty if there are none. */
+    public Optional<String> summaryNote() {
+        return Optional.of(summaryRows().entrySet().stream()
+                        .map(row -> "row %d (%s)".formatted(row.getKey(), row.getValue()))
+                        .collect(Collectors.joining(", ")))
+                .filter(list -> !list.isEmpty())
+                .map(list -> "%s: skipped as a summary: %s".formatted(place, list));
+    }
+
+    /**
+     * The label of each summary row, by row number. Such a row has no other text than its label, and no id beside it. Max
+     * and Min count only below another summary, or with numbers and nothing in the column of ids.
+     */
+    private Map<Long, String> summaryRows() {
+        Map<Long, String> labels = new TreeMap<>();
+        int id = idColumn();
+        boolean isInFooter = false;
+        for (int i = 1; i < rows.size(); i++) {
+            CsvRow row = rows.get(i);
+            List<String> words = row.values().stream().map(String::strip)
+                    .filter(cell -> LETTER.matcher(cell).find() && !FORMULA_ERROR.matcher(cell).matches())
+                    .limit(2).toList();
+            String label = words.size() == 1 ? words.getFirst() : "";
+            boolean isSummary = (row.text(id).isEmpty() || row.text(id).equals(label))
+                    && (SUMMARY.matcher(label).matches() || (SUMMARY_OR_NAME.matcher(label).matches()
+                            && (isInFooter || (id >= 0 && row.text(id).isEmpty()
+                                    && row.values().stream().anyMatch(cell -> LocalNumber.read(cell).isPresent())))));
+            isInFooter = isSummary && labels.size() < i - 1;
+            if (isSummary) {
+                labels.put(row.number(), label);
+            }
         }
-        return rows.subList(1, end).stream().filter(row -> !row.values().equals(rows.getFirst().values())).toList();
+        return labels;
     }
 
     private static String clean(String cell) {

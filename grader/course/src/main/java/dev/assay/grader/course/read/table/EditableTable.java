@@ -23,11 +23,9 @@ import java.util.stream.IntStream;
 
 /**
  * A table in somebody else's file, of which cells can be replaced while every other byte stays as it is: encoding,
- * separators, quotes, line ends, and what stands above the header.
+ * separators, quotes, line ends, and what stands above the header. A sheet of a workbook comes back as CSV in UTF-8.
  */
 public final class EditableTable {
-    private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
-    private static final int MOST_ROWS_ABOVE = 50;
     private static final char QUOTE = '"';
 
     private final Encoded file;
@@ -36,10 +34,10 @@ public final class EditableTable {
     private final Map<Integer, Replacement> replacements = new TreeMap<>();
     private final Map<CsvRow, SortedMap<Integer, String>> added = new HashMap<>();
 
-    private EditableTable(Encoded file, char separator, List<CsvRow> rows) {
+    private EditableTable(Encoded file, DelimitedTable table) {
         this.file = file;
-        this.separator = separator;
-        this.rows = List.copyOf(rows);
+        separator = table.text().separator();
+        rows = table.rows();
     }
 
     private record Replacement(int end, String text) {}
@@ -47,44 +45,28 @@ public final class EditableTable {
     /**
      * Reads a table.
      *
-     * @param isHeader knows the header, by which the separator is found, too
+     * @param isHeader recognizes the header
      * @return the table from its header on; empty if there is no such header
-     * @throws UnusableDataException if it is no text, or no table with any separator
+     * @throws UnusableDataException if it is no table, or several sheets fit
      */
     public static Optional<EditableTable> read(Path place, Predicate<CsvRow> isHeader)
             throws IOException, UnusableDataException {
-        Encoded file = Encoded.of(place);
-        Optional<UnusableDataException> unfit = Optional.empty();
-        boolean isTable = false;
-        for (char separator : SEPARATORS) {
-            List<CsvRow> rows;
-            try {
-                rows = CsvParser.parse(place, file.text(), separator, Integer.MAX_VALUE);
-            } catch (UnusableDataException e) {
-                // Any file with quotes fails under a separator that it does not use.
-                if (file.text().lines().limit(MOST_ROWS_ABOVE).anyMatch(line -> line.indexOf(separator) >= 0)) {
-                    unfit = unfit.or(() -> Optional.of(e));
-                }
-                continue;
-            }
-            isTable |= !rows.isEmpty() && rows.getFirst().cells().size() > 2;
-            for (int i = 0; i < Math.min(rows.size(), MOST_ROWS_ABOVE); i++) {
-                if (isHeader.test(rows.get(i))) {
-                    return Optional.of(new EditableTable(file, separator, rows.subList(i, rows.size())));
-                }
-            }
+        TableFile source = TableFile.of(place);
+        Predicate<DelimitedTable> isHeaded = table -> isHeader.test(table.rows().getFirst());
+        if (source.exists() && source.isWorkbook()) {
+            return DelimitedTable.read(place).fromHeader(isHeaded).map(table ->
+                    new EditableTable(new Encoded(table.text().csv(), StandardCharsets.UTF_8, Encoded.NONE), table));
         }
-        if (unfit.isPresent() && !isTable) {
-            throw unfit.get();
-        }
-        return Optional.empty();
+        Encoded file = Encoded.of(source.bytes());
+        return DelimitedTable.parse(place, file.text(), false).fromHeader(isHeaded)
+                .map(table -> new EditableTable(file, table));
     }
 
     public CsvRow header() {
         return rows.getFirst();
     }
 
-    /** All rows below the header, empty ones too. */
+    /** All rows below the header that are not empty. */
     public List<CsvRow> body() {
         return rows.subList(1, rows.size());
     }
@@ -133,8 +115,7 @@ public final class EditableTable {
     private record Encoded(String text, Charset charset, byte[] mark) {
         private static final byte[] NONE = {};
 
-        static Encoded of(Path place) throws IOException, UnusableDataException {
-            byte[] bytes = CsvParser.bytes(place);
+        static Encoded of(byte[] bytes) {
             // In UTF-16, a table with mostly non-Latin names has few zeros, but its header begins with one.
             Charset unmarked = bytes.length < 2 || (bytes[0] != 0 && bytes[1] != 0)
                     ? StandardCharsets.UTF_8

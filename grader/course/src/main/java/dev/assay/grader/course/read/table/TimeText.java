@@ -12,8 +12,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Reads moments as git, learning platforms and spreadsheets write them: {@code 2026-10-09T23:59:00+02:00},
@@ -71,15 +73,38 @@ public final class TimeText {
         }
     }
 
+    /** Whether the day or the month comes first in a date such as 10/9/2026. */
+    public enum Order {
+        UNKNOWN, DAY_FIRST, MONTH_FIRST;
+
+        /** The order that a file's dates show; unknown if none of them shows it, or if they disagree. */
+        public static Order of(Stream<String> texts) {
+            List<Order> shown = texts.flatMap(text -> EITHER_FIRST.matcher(text).results())
+                    .map(Order::shownBy).filter(order -> order != UNKNOWN).distinct().toList();
+            return shown.size() == 1 ? shown.getFirst() : UNKNOWN;
+        }
+
+        private static Order shownBy(MatchResult date) {
+            boolean isDayFirst = Integer.parseInt(date.group(1)) > 12;
+            return isDayFirst == (Integer.parseInt(date.group(3)) > 12) ? UNKNOWN : isDayFirst ? DAY_FIRST : MONTH_FIRST;
+        }
+    }
+
+    /** Reads a moment that has no other dates beside it. */
+    public static ZonedDateTime read(String text, Optional<ZoneId> zone) throws Unclear {
+        return read(text, zone, Order.UNKNOWN);
+    }
+
     /**
      * Reads a moment.
      *
      * @param text as somebody or some program has written it
      * @param zone of the clock that times without an offset were read from; empty if nobody knows
+     * @param order that of the other dates in the same file
      * @return the moment in the zone that the text names, else in the given one
      * @throws Unclear if the text says no moment, or could mean several
      */
-    public static ZonedDateTime read(String text, Optional<ZoneId> zone) throws Unclear {
+    public static ZonedDateTime read(String text, Optional<ZoneId> zone, Order order) throws Unclear {
         String clean = text.replaceAll("[\\s\\u00A0\\u202F]+", " ").strip();
         Matcher seconds = SECONDS.matcher(clean);
         if (seconds.matches()) {
@@ -99,7 +124,7 @@ public final class TimeText {
                 throw new Unclear("AM or PM must come directly after the time of day; " + EXAMPLE, false);
             }
             Zoned dated = zoned(rest);
-            LocalDate date = date(dated.date());
+            LocalDate date = date(dated.date(), order);
             Optional<ZoneId> where = dated.zone().or(() -> zone);
             if (where.isEmpty()) {
                 throw new Unclear("it has no UTC offset; " + EXAMPLE, true);
@@ -152,7 +177,7 @@ public final class TimeText {
         return LocalTime.of(hour, Integer.parseInt(timeOfDay.group(2)), second, nano).truncatedTo(ChronoUnit.MILLIS);
     }
 
-    private static LocalDate date(String rest) throws Unclear {
+    private static LocalDate date(String rest, Order order) throws Unclear {
         String text = rest.replaceAll("[Tt]?\\s*\\|", " ").replaceAll("(?i)\\bat\\b|,", " ")
                 .replaceAll("\\s+", " ").strip();
         Matcher year = YEAR_FIRST.matcher(text);
@@ -165,13 +190,12 @@ public final class TimeText {
         }
         Matcher either = EITHER_FIRST.matcher(text);
         if (either.matches()) {
-            int first = Integer.parseInt(either.group(1));
-            int second = Integer.parseInt(either.group(3));
-            if (first <= 12 && second <= 12 && first != second) {
+            Order own = Order.shownBy(either) == Order.UNKNOWN ? order : Order.shownBy(either);
+            if (own == Order.UNKNOWN && Integer.parseInt(either.group(1)) != Integer.parseInt(either.group(3))) {
                 throw new Unclear(
                         "day and month are ambiguous; write the year first, like 2026-10-09T23:59:00+02:00", false);
             }
-            return first > 12 ? date(either.group(4), either.group(3), either.group(1))
+            return own == Order.DAY_FIRST ? date(either.group(4), either.group(3), either.group(1))
                     : date(either.group(4), either.group(1), either.group(3));
         }
         return dateInWords(text);

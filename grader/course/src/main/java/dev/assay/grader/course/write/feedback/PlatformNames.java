@@ -8,8 +8,8 @@ import dev.assay.grader.course.model.Names;
 import dev.assay.grader.course.people.Account;
 import dev.assay.grader.course.people.Person;
 import dev.assay.grader.course.read.submissions.MoodleName;
-import dev.assay.grader.course.read.table.CsvRow;
-import dev.assay.grader.course.read.table.DelimitedTable;
+import dev.assay.grader.course.read.submissions.Roster;
+import dev.assay.grader.course.read.table.TableFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -56,7 +56,7 @@ final class PlatformNames {
             try (Stream<Path> files = Files.walk(submissions, DEPTH)) {
                 files.sorted().forEach(file -> names.take(submissions.relativize(file).toString(), Optional.empty()));
             }
-        } else if (!Files.isRegularFile(submissions)) {
+        } else if (!TableFile.of(submissions).exists()) {
             throw new UnusableDataException("%s does not exist".formatted(submissions));
         } else if (name.endsWith(ZIP)) {
             // A student's or a file's number is read right in any encoding that has ASCII in it, and this one never fails.
@@ -64,7 +64,7 @@ final class PlatformNames {
                 zip.stream().forEach(entry -> names.take(entry.getName(), Optional.empty()));
             }
         } else {
-            names.roster(DelimitedTable.read(submissions));
+            Roster.paths(submissions).forEach(row -> names.take(row.getValue(), Optional.of(row.getKey())));
         }
         return names;
     }
@@ -74,17 +74,6 @@ final class PlatformNames {
         PlatformNames names = new PlatformNames();
         origins.forEach(origin -> names.take(origin, Optional.empty()));
         return names;
-    }
-
-    private void roster(DelimitedTable table) throws UnusableDataException {
-        int student = table.column("student", "id", "login", "username");
-        int path = table.column("path", "submission", "folder");
-        if (student < 0 || path < 0) {
-            throw new UnusableDataException("%s: its first line must name the columns student and path".formatted(table.place()));
-        }
-        for (CsvRow row : table.rows().subList(1, table.rows().size())) {
-            take(DelimitedTable.cell(row, path), Optional.of(DelimitedTable.cell(row, student)));
-        }
     }
 
     /** @param student whose it is, where a roster says so */

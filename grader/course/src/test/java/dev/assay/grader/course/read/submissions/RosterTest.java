@@ -174,6 +174,10 @@ class RosterTest {
     }
 
     private String message(String text) {
-        return assertThrows(UnusableDataException.class, () -> read(text).close()).getMessage();
+        return assertThrows(UnusableDataException.class, () -> {
+            try (UploadFinder finder = read(text)) {
+                finder.requireAllRows();
+            }
+        }).getMessage();
     }
 }

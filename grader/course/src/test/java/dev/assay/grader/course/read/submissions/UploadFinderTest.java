@@ -152,10 +152,11 @@ class UploadFinderTest {
     @Test
     @DisplayName("is refused with the way out where it is a single submission, nothing at all, or a spreadsheet")
     void unfit() throws Exception {
-        files().source("one/src/main/java/A.java").file("grades.xlsx");
+        files().source("one/src/main/java/A.java");
+        Files.writeString(folder.resolve("grades.ods"), "PK\3\4 and so on");
         assertTrue(message(folder.resolve("one")).contains("single submission"));
         assertTrue(message(folder.resolve("nowhere")).contains("is not a folder"));
-        assertTrue(message(folder.resolve("grades.xlsx")).contains("save it as \"CSV UTF-8\""));
+        assertTrue(message(folder.resolve("grades.ods")).contains("or as \"CSV UTF-8\""));
     }
 
     private static String message(Path place) {
