@@ -84,8 +84,13 @@ final class Candidate {
         JUnitSettings old = start.junit().orElseThrow();
         lab = new Lab(
                 tests.updated(
-                        start.with(
-                                new JUnitSettings(old.classes(), old.fuel(), old.runWithClass(), old.skipped(), setup)),
+                        start.with(new JUnitSettings(
+                                old.classes(),
+                                old.fuel(),
+                                old.runWithClass(),
+                                old.timeoutFactors(),
+                                old.skipped(),
+                                setup)),
                         sources.testedClasses()),
                 scratch.resolve(runtime.word()));
         // The test process may run as another user, and reads the libraries. No other user may read the tests.

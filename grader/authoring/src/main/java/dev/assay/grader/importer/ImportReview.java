@@ -7,14 +7,10 @@ import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.pack.JUnitSources.Source;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** What an instructor should know about a lab before publishing it. */
 record ImportReview(RuntimeChoice.Tried tried, List<String> notes) {
-    private static final Pattern TIMEOUT =
-            Pattern.compile("\\bTimeout\\s*[(.]|\\bassertTimeout|Test\\s*\\([^)]*\\btimeout\\s*=");
-
     /** Adds the notes. The texts are further files that students get, by place. */
     void write(Map<String, String> texts) {
         Candidate lab = tried.candidate();
@@ -57,16 +53,10 @@ record ImportReview(RuntimeChoice.Tried tried, List<String> notes) {
             notes.add(
                     "Threads are simulated: a test that starts one runs under up to %d schedules. Tell students in the handout that data races are not allowed."
                             .formatted(lab.sources.setup().threads().schedules()));
-        } else {
-            list(
-                    "The lab's own limits replace the JUnit timeouts in these files, so a solution that is too slow for JUnit may pass:",
-                    Stream.of(lab.sources.publicTests(), lab.sources.hiddenTests())
-                            .flatMap(tests -> tests.sources().stream())
-                            .filter(source -> TIMEOUT.matcher(source.text()).find())
-                            .map(Source::place)
-                            .distinct()
-                            .toList());
         }
+        list(
+                "Warning: your solution comes close to the timeouts of these tests, so correct submissions may fail. Raise the timeout, or the test's `timeoutFactor` in lab.json:",
+                run.timeoutWarnings());
         list(
                 "Students get these resources with the public tests:",
                 files(lab.sources.publicTests().resources().keySet().stream()

@@ -30,10 +30,15 @@ import java.util.stream.Collectors;
  * @param manifest the manifest with the budgets that the tests need
  * @param failures the tests that the reference solution does not pass, and how they ended
  * @param expensive ids of the tests that make grading slow
+ * @param timeoutWarnings one line for each test in which the reference solution comes close to a timeout
  * @param cases by method, how many cases each passing test has
  */
 record ReferenceRun(
-        LabManifest manifest, Map<Test, Outcome> failures, List<String> expensive, Map<String, Integer> cases) {
+        LabManifest manifest,
+        Map<Test, Outcome> failures,
+        List<String> expensive,
+        List<String> timeoutWarnings,
+        Map<String, Integer> cases) {
     /** The budget of a test for which the reference solution needs little. It lasts about a second. */
     static final long DEFAULT_FUEL = 1_000_000_000;
 
@@ -64,8 +69,9 @@ record ReferenceRun(
             SortedMap<String, byte[]> reference,
             Function<ExaminationRequest, ExaminationResult> examine) {
         LabManifest lab = built.manifest();
-        JUnitSettings settings = lab.junit().orElseThrow();
         boolean isMetered = lab.has(Capability.METERING);
+        Map<String, Integer> factors = lab.junit().orElseThrow().timeoutFactors();
+        JUnitSettings settings = lab.junit().orElseThrow().timing(TimeoutMargins.trialFactors(factors, tests));
         ToLongFunction<Outcome> cost = isMetered
                 ? Outcome::fuelSpent
                 : outcome -> outcome.observations().elapsedNanos();
@@ -114,10 +120,12 @@ record ReferenceRun(
                 .map(Test::id)
                 .filter(id -> fuel.getOrDefault(id, 0L) >= (isMetered ? 1 : 2) * MAX_FUEL)
                 .toList();
+        TimeoutMargins margins = TimeoutMargins.of(factors, outcomes);
         return new ReferenceRun(
-                lab.with(settings.with(fuel, withClass)),
+                lab.with(settings.with(fuel, withClass).timing(margins.factors())),
                 failures,
                 expensive,
+                margins.warnings(),
                 tests.stream()
                         .filter(test -> !failures.containsKey(test))
                         .collect(Collectors.toMap(

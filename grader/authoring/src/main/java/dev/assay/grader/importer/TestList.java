@@ -128,7 +128,13 @@ public final class TestList {
                 old.guidance().closed().stream()
                         .filter(id -> parts.stream().anyMatch(part -> part.id().equals(id)))
                         .toList(),
-                new JUnitSettings(testedClasses, settings.fuel(), settings.runWithClass(), skipped, settings.setup()));
+                new JUnitSettings(
+                        testedClasses,
+                        settings.fuel(),
+                        settings.runWithClass(),
+                        settings.timeoutFactors(),
+                        skipped,
+                        settings.setup()));
     }
 
     /**

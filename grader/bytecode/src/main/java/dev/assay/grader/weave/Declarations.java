@@ -6,7 +6,6 @@ import java.lang.classfile.AnnotationValue;
 import java.lang.classfile.Attribute;
 import java.lang.classfile.AttributedElement;
 import java.lang.classfile.ClassModel;
-import java.lang.classfile.FieldModel;
 import java.lang.classfile.attribute.AnnotationDefaultAttribute;
 import java.lang.classfile.attribute.EnclosingMethodAttribute;
 import java.lang.classfile.attribute.ExceptionsAttribute;
@@ -37,11 +36,7 @@ record Declarations(ClassOwnership ownership) {
         boolean isCopy = !ownership.isStudent()
                 && element instanceof ClassModel model
                 && ownership.relocation().moves(model.thisClass().asInternalName());
-        // JUnit 4 would start a real thread for this rule.
-        boolean isTimeoutRule = ownership.hasThreads()
-                && element instanceof FieldModel field
-                && field.fieldType().equalsString("Lorg/junit/rules/Timeout;");
-        if (isTimeoutRule || (!isCopy && !ownership.isOfJUnitLab())) {
+        if (!isCopy && !ownership.isOfJUnitLab()) {
             return kept;
         }
         for (Attribute<?> attribute : element.attributes()) {

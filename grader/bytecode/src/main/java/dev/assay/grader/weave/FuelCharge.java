@@ -40,7 +40,7 @@ final class FuelCharge {
             code.aload(slot).invokestatic(BULK, rate, MethodTypeDesc.of(type, type)).astore(slot);
         } else if (pays && CallPrices.isThrowable(type)) {
             code.aload(slot)
-                    .invokestatic(BULK, rate, MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Throwable));
+                    .invokestatic(BULK, "cause", MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Throwable));
         } else if (room && type.equals(ConstantDescs.CD_int)) {
             String ofNumbers = rate.equals(CallPrices.COPIED) ? "part" : isCharset ? "decodedPart" : "room";
             code.iload(slot)

@@ -34,7 +34,9 @@ public final class JUnitMetering implements JUnitRewriting {
         this.hasThreads = hasThreads;
         ConstantDescs.CD_Object.descriptorString(); // on 25.0.3, MethodTypeDesc fails when it is the first to be used
         shared = new Hierarchy(name -> runtime.bytes(name) != null ? runtime.bytes(name) : libraries.apply(name));
-        Substitutes common = LibraryRelocator.substitutes(runtime).with(parse(runtime, "VirtualClock"));
+        Substitutes common = LibraryRelocator.substitutes(runtime)
+                .with(parse(runtime, "VirtualClock"))
+                .with(parse(runtime, "TestLoggers"));
         forSubmissions = common.with(parse(runtime, "StudentSystem"))
                 .with(parse(runtime, "StudentNumberFormats"))
                 .forLab(hasThreads);
@@ -59,7 +61,10 @@ public final class JUnitMetering implements JUnitRewriting {
     public Map<String, byte[]> weaveTests(Map<String, byte[]> tests, Map<String, byte[]> others, Set<String> unlisted) {
         Map<String, byte[]> all = new HashMap<>(others);
         all.putAll(tests);
-        return weave(AppendRefunds.addTo(tests), all, unlisted, forTests, CodeOwner.JUNIT_TEST);
+        Map<String, byte[]> timed = new DeclaredTimeouts(
+                        name -> all.containsKey(name) ? all.get(name) : shared.bytes(name))
+                .redirect(tests);
+        return weave(AppendRefunds.addTo(timed), all, unlisted, forTests, CodeOwner.JUNIT_TEST);
     }
 
     private Map<String, byte[]> weave(

@@ -10,7 +10,7 @@ import java.util.Set;
 
 /**
  * Calls from the tests of a JUnit lab into JUnit and the assertion libraries, which are not rewritten. Values of the
- * metered copies are converted where a library's signature names the original, and wall-clock timeouts are switched off.
+ * metered copies are converted where a library's signature names the original.
  */
 record LibraryCalls(MethodPlan plan) {
     /** What {@code LibraryValues.original} converts. */
@@ -36,8 +36,6 @@ record LibraryCalls(MethodPlan plan) {
 
     private static final ClassDesc VALUES = ClassDesc.ofInternalName(JUnitMetering.RUNTIME + "LibraryValues");
     private static final ClassDesc OBJECT = ConstantDescs.CD_Object;
-    private static final ClassDesc DURATION = ClassDesc.of("java.time.Duration");
-    private static final long NO_TIMEOUT_DAYS = 365;
 
     static boolean canPass(String type) {
         return ARGUMENTS.contains(type);
@@ -67,50 +65,19 @@ record LibraryCalls(MethodPlan plan) {
                     "prepare",
                     ConstantDescs.MTD_void);
         }
-        boolean isTimeoutAssertion =
-                owner.equals("org/junit/jupiter/api/Assertions") && name.startsWith("assertTimeout");
-        boolean isTimeoutRule = owner.startsWith("org/junit/rules/Timeout");
         // These compare a converted actual value with an expected one that is declared as Object.
         boolean comparesNumbers = owner.contains("BigDecimal") || owner.contains("BigInteger");
-        if (namesCopy || isTimeoutAssertion || isTimeoutRule || comparesNumbers) {
+        if (namesCopy || comparesNumbers) {
             SavedArguments arguments = SavedArguments.save(code, type, plan.scratchSlot());
             for (int i = 0; i < type.parameterCount(); i++) {
                 ClassDesc parameter = type.parameterType(i);
-                TypeKind kind = TypeKind.from(parameter);
-                if (isTimeoutAssertion && parameter.equals(DURATION)) {
-                    code.loadConstant(NO_TIMEOUT_DAYS)
-                            .invokestatic(DURATION, "ofDays", MethodTypeDesc.of(DURATION, ConstantDescs.CD_long));
-                } else if (isTimeoutRule && (kind == TypeKind.INT || kind == TypeKind.LONG)) {
-                    code.iconst_0().conversion(TypeKind.INT, kind);
-                } else {
-                    code.loadLocal(kind, arguments.slot(i));
-                    if (comparesNumbers || isCopied(parameter)) {
-                        toOriginal(code, parameter);
-                    }
+                code.loadLocal(TypeKind.from(parameter), arguments.slot(i));
+                if (comparesNumbers || isCopied(parameter)) {
+                    toOriginal(code, parameter);
                 }
             }
         }
-        // The limit is the first of the saved arguments, all of which are references.
-        boolean isTimed = isTimeoutAssertion && ownership.hasThreads();
-        int startSlot = plan.scratchSlot() + type.parameterCount();
-        if (isTimed) {
-            code.invokestatic(DeclaredTimeouts.TIMEOUTS, "now", MethodTypeDesc.of(ConstantDescs.CD_long))
-                    .lstore(startSlot);
-        }
-        code.invoke(
-                call.opcode(),
-                call.owner().asSymbol(),
-                isTimeoutAssertion ? "assertTimeout" : name,
-                type,
-                call.isInterface());
-        if (isTimed) {
-            code.lload(startSlot)
-                    .aload(plan.scratchSlot())
-                    .invokestatic(
-                            DeclaredTimeouts.TIMEOUTS,
-                            "check",
-                            MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_long, DURATION));
-        }
+        code.invoke(call.opcode(), call.owner().asSymbol(), name, type, call.isInterface());
         if (isCopied(type.returnType())) {
             ClassDesc copy = copyOf(type.returnType());
             code.loadConstant(copy)

@@ -46,7 +46,7 @@ final class Relocation {
             "java/util/stream/Collector$Characteristics",
             "java/util/Locale", "java/util/Currency", "java/util/TimeZone", "java/util/Calendar", "java/util/Date",
             "java/util/UUID", "java/util/Properties", "java/util/ResourceBundle", "java/util/ServiceLoader",
-            "java/util/EventObject");
+            "java/util/EventObject", "java/util/Observable");
     /** Written anew: for a single thread, for one outcome, or because the original cannot be reached. */
     private static final Map<String, String> REPLACED = Map.of(
             "java/io/InputStreamReader", JOINING + "InputStreamReader",

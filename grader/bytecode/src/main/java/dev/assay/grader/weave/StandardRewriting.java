@@ -13,16 +13,19 @@ import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.MethodBuilder;
 import java.lang.classfile.MethodElement;
-import java.lang.classfile.TypeKind;
 import java.lang.classfile.attribute.CodeAttribute;
 import java.lang.classfile.attribute.RuntimeVisibleAnnotationsAttribute;
 import java.lang.classfile.attribute.SourceFileAttribute;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.ReturnInstruction;
 import java.lang.constant.ClassDesc;
-import java.lang.constant.ConstantDescs;
+import java.lang.constant.ConstantDesc;
+import java.lang.constant.DirectMethodHandleDesc;
+import java.lang.constant.MethodHandleDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.AccessFlag;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,12 +36,13 @@ import java.util.function.Function;
 
 /**
  * The few changes that the standard runtime makes. It guards the submission's {@code equals} methods, marks the frames of
- * tests, switches off their wall-clock timeouts, and seeds their properties.
+ * tests, redirects their timeouts, seeds their properties, and gives each test its own loggers.
  *
  * @param libraries the class file of a class of a library or of the JDK, or null if there is none
  */
 public record StandardRewriting(Function<String, byte[]> libraries) implements JUnitRewriting {
-    private static final ClassDesc DURATION = ClassDesc.of("java.time.Duration");
+    private static final String LOGGER = "java/util/logging/Logger";
+    private static final ClassDesc TEST_LOGGERS = ClassDesc.ofInternalName(JUnitMetering.RUNTIME + "TestLoggers");
 
     @Override
     public Map<String, byte[]> weaveSubmission(
@@ -58,7 +62,7 @@ public record StandardRewriting(Function<String, byte[]> libraries) implements J
     @Override
     public Map<String, byte[]> weaveTests(Map<String, byte[]> tests, Map<String, byte[]> others, Set<String> unlisted) {
         return rewrite(
-                tests,
+                new DeclaredTimeouts(name -> find(name, tests, others)).redirect(tests),
                 others,
                 model -> ClassTransform.transformingMethods(StandardRewriting::ofTest)
                         .andThen((type, part) ->
@@ -71,21 +75,72 @@ public record StandardRewriting(Function<String, byte[]> libraries) implements J
 
     private Map<String, byte[]> rewrite(
             Map<String, byte[]> classes, Map<String, byte[]> others, Function<ClassModel, ClassTransform> change) {
-        ClassFile files = ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(
-                ClassHierarchyResolver.ofResourceParsing(type -> {
-                    String name = ClassReferences.inDescriptor(type.descriptorString())
-                            .getFirst();
-                    return Optional.ofNullable(classes.getOrDefault(name, others.get(name)))
-                            .or(() -> Optional.ofNullable(libraries.apply(name)))
-                            .map(ByteArrayInputStream::new)
-                            .orElse(null);
-                })));
+        ClassFile files = classFiles(name -> find(name, classes, others));
+        Hierarchy hierarchy = new Hierarchy(name -> find(name, classes, others));
         Map<String, byte[]> rewritten = new HashMap<>(classes);
         rewritten.replaceAll((_, bytes) -> {
             ClassModel model = files.parse(bytes);
-            return files.transformClass(model, change.apply(model));
+            byte[] changed = files.transformClass(model, change.apply(model));
+            return new String(bytes, StandardCharsets.ISO_8859_1).contains(LOGGER)
+                    ? files.transformClass(
+                            files.parse(changed),
+                            ClassTransform.transformingMethodBodies(
+                                    (code, element) -> ownLoggers(code, element, hierarchy)))
+                    : changed;
         });
         return rewritten;
+    }
+
+    private byte[] find(String name, Map<String, byte[]> classes, Map<String, byte[]> others) {
+        byte[] own = classes.getOrDefault(name, others.get(name));
+        return own != null ? own : libraries.apply(name);
+    }
+
+    /** Computes stack maps from the class files that a function finds by internal name; it returns null for none. */
+    static ClassFile classFiles(Function<String, byte[]> classes) {
+        return ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(ClassHierarchyResolver.ofResourceParsing(
+                type -> Optional.ofNullable(classes.apply(ClassReferences.inDescriptor(type.descriptorString())
+                                .getFirst()))
+                        .map(ByteArrayInputStream::new)
+                        .orElse(null))));
+    }
+
+    /** A static method can also be called through a subclass, or passed as a method reference. */
+    private static void ownLoggers(CodeBuilder code, CodeElement element, Hierarchy hierarchy) {
+        switch (element) {
+            case InvokeInstruction call
+            when findsLogger(hierarchy, call.owner().asSymbol(), call.name().stringValue(), call.typeSymbol()) ->
+                code.invokestatic(TEST_LOGGERS, call.name().stringValue(), call.typeSymbol());
+            case InvokeDynamicInstruction site ->
+                code.invokedynamic(site.invokedynamic()
+                        .asSymbol()
+                        .withArgs(site.bootstrapArgs().stream()
+                                .map(argument -> argument instanceof DirectMethodHandleDesc handle
+                                                && findsLogger(
+                                                        hierarchy,
+                                                        handle.owner(),
+                                                        handle.methodName(),
+                                                        handle.invocationType())
+                                        ? MethodHandleDesc.ofMethod(
+                                                handle.kind(),
+                                                TEST_LOGGERS,
+                                                handle.methodName(),
+                                                handle.invocationType())
+                                        : argument)
+                                .toArray(ConstantDesc[]::new)));
+            default -> code.with(element);
+        }
+    }
+
+    private static boolean findsLogger(Hierarchy hierarchy, ClassDesc owner, String name, MethodTypeDesc type) {
+        if (!(type.parameterCount() == 0
+                ? name.matches("get(Global|AnonymousLogger)")
+                : name.equals("getLogger") && type.parameterCount() == 1)) {
+            return false;
+        }
+        Type.Method called = hierarchy.inClass(
+                ClassReferences.inDescriptor(owner.descriptorString()).getFirst(), name + type.descriptorString());
+        return called != null && called.owner().equals(LOGGER);
     }
 
     private static void guard(MethodBuilder method, MethodElement part) {
@@ -108,11 +163,8 @@ public record StandardRewriting(Function<String, byte[]> libraries) implements J
         switch (part) {
             case RuntimeVisibleAnnotationsAttribute all -> method.with(enabled(all));
             case CodeAttribute body
-            when body.elementStream().anyMatch(element -> setsTimeout(element) || usesSystemLoader(element)) ->
+            when body.elementStream().anyMatch(StandardRewriting::usesSystemLoader) ->
                 method.transformCode(body, (code, element) -> {
-                    if (setsTimeout(element)) {
-                        replaceTimeout(code, ((InvokeInstruction) element).typeSymbol(), body.maxLocals());
-                    }
                     if (element instanceof InvokeInstruction call && usesSystemLoader(call)) {
                         code.invokestatic(
                                 ClassDesc.ofInternalName(JUnitMetering.RUNTIME + "TestReflection"),
@@ -149,26 +201,5 @@ public record StandardRewriting(Function<String, byte[]> libraries) implements J
         return element instanceof InvokeInstruction call
                 && call.owner().asInternalName().equals("java/lang/ClassLoader")
                 && call.name().stringValue().matches("getSystem(ClassLoader|Resource|ResourceAsStream)");
-    }
-
-    private static boolean setsTimeout(CodeElement element) {
-        return element instanceof InvokeInstruction call
-                && (call.owner().asInternalName().startsWith("org/junit/rules/Timeout")
-                        || (call.owner().asInternalName().startsWith("org/junit/")
-                                && call.name().stringValue().startsWith("assertTimeout")));
-    }
-
-    private static void replaceTimeout(CodeBuilder code, MethodTypeDesc type, int freeSlot) {
-        SavedArguments arguments = SavedArguments.save(code, type, freeSlot);
-        for (int i = 0; i < type.parameterCount(); i++) {
-            TypeKind kind = TypeKind.from(type.parameterType(i));
-            if (type.parameterType(i).equals(DURATION)) {
-                code.lconst_1().invokestatic(DURATION, "ofDays", MethodTypeDesc.of(DURATION, ConstantDescs.CD_long));
-            } else if (kind == TypeKind.INT || kind == TypeKind.LONG) {
-                code.iconst_0().conversion(TypeKind.INT, kind);
-            } else {
-                code.loadLocal(kind, arguments.slot(i));
-            }
-        }
     }
 }

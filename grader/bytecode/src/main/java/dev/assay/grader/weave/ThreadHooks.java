@@ -21,7 +21,6 @@ import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.util.HashSet;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -61,7 +60,6 @@ final class ThreadHooks {
 
     private final boolean isInitializer;
     private final Set<Label> passed = new HashSet<>();
-    private final Optional<Long> timeoutNanos;
     private int line;
     private int unconstructed;
 
@@ -74,9 +72,6 @@ final class ThreadHooks {
         replacements = new ThreadCalls(ownership);
         className = plan.type().name();
         isUser = ownership.isStudent();
-        timeoutNanos = ownership.isTest()
-                ? DeclaredTimeouts.of(plan.type().model(), plan.method().key())
-                : Optional.empty();
         isConcurrentClass = className.startsWith(ThreadClasses.CONCURRENT);
         isInitializer =
                 plan.method().name().equals(ConstantDescs.CLASS_INIT_NAME) && !className.contains(Lambdas.SUFFIX);
@@ -88,9 +83,6 @@ final class ThreadHooks {
     }
 
     void enter(CodeBuilder code) {
-        if (timeoutNanos.isPresent()) {
-            code.invokestatic(DeclaredTimeouts.TIMEOUTS, "beginMethod", ConstantDescs.MTD_void);
-        }
         if (isInitializer) {
             call(code, isUser ? "beginInitializer" : "beginLibraryInitializer", "()V");
         } else if ((isBeforeSuper || plan.method().has(ClassFile.ACC_STATIC)) && hasInitializer(className)) {
@@ -155,10 +147,6 @@ final class ThreadHooks {
             case LabelTarget target -> passed.add(target.label());
             case BranchInstruction jump when isUser && passed.contains(jump.target()) -> call(code, "loop", "()V");
             case ReturnInstruction _ when isInitializer -> endInitializer(code);
-            case ReturnInstruction _
-            when timeoutNanos.isPresent() ->
-                code.loadConstant(timeoutNanos.get())
-                        .invokestatic(DeclaredTimeouts.TIMEOUTS, "endMethod", MethodTypeDesc.ofDescriptor("(J)V"));
             case MonitorInstruction monitor
             when !plan.hasMonitors() ->
                 call(

@@ -27,6 +27,8 @@ final class JUnitManifestJson {
     /** A relative path that stays within the working folder. */
     private static final Pattern FOLDER = Pattern.compile("(?!/|(.*/)?\\.\\.(/|$))[^:\\\\]+");
 
+    private static final int MAX_TIMEOUT_FACTOR = 1_000;
+
     private JUnitManifestJson() {}
 
     static LabManifest read(JsonValue lab) {
@@ -56,12 +58,16 @@ final class JUnitManifestJson {
         lab.get("kind").oneOf(JUnitSettings.KIND);
         Map<String, Long> fuel = new HashMap<>();
         Set<String> runWithClass = new HashSet<>();
+        Map<String, Integer> timeoutFactors = new HashMap<>();
         List<Test> tests = lab.get("tests").list(json -> {
             Test test = test(json);
             json.get("fuel").ifPresent().ifPresent(value -> fuel.put(test.id(), value.longValue(1, MAX_FUEL)));
             if (json.get("runsWithClass").ifPresent().map(JsonValue::bool).orElse(false)) {
                 runWithClass.add(test.id());
             }
+            json.get("timeoutFactor")
+                    .ifPresent()
+                    .ifPresent(value -> timeoutFactors.put(test.id(), value.intValue(1, MAX_TIMEOUT_FACTOR)));
             return test;
         });
         return LabManifest.ofJUnit(
@@ -76,6 +82,7 @@ final class JUnitManifestJson {
                         lab.get("classes").list(JsonValue::string),
                         fuel,
                         runWithClass,
+                        timeoutFactors,
                         strings(lab.get("skipped")),
                         setup(lab)));
     }
@@ -134,6 +141,7 @@ final class JUnitManifestJson {
                 "needs",
                 "fuel",
                 "runsWithClass",
+                "timeoutFactor",
                 "method");
         return new Test(
                 test.get("id").string(),
@@ -233,6 +241,9 @@ final class JUnitManifestJson {
         }
         if (settings.runWithClass().contains(test.id())) {
             json.addProperty("runsWithClass", true);
+        }
+        if (settings.timeoutFactors().containsKey(test.id())) {
+            json.addProperty("timeoutFactor", settings.timeoutFactors().get(test.id()));
         }
         json.addProperty("method", test.method());
         return json;

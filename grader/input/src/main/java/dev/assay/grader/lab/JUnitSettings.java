@@ -11,12 +11,14 @@ import java.util.Set;
  * @param classes the fully qualified names of the top-level classes that students write; at least one
  * @param fuel by test id, the instruction budget of each test that is expensive for the reference solution
  * @param runWithClass ids of the tests that rely on what earlier tests of their class have done
+ * @param timeoutFactors by test id, by what its declared timeouts are multiplied; they do not apply to other tests
  * @param skipped test methods that are not part of the lab, each as {@code Type#method}
  */
 public record JUnitSettings(
         List<String> classes,
         Map<String, Long> fuel,
         Set<String> runWithClass,
+        Map<String, Integer> timeoutFactors,
         List<String> skipped,
         JUnitSetup setup) {
     /** The value of {@code kind} in lab.json. */
@@ -27,22 +29,28 @@ public record JUnitSettings(
         classes = List.copyOf(classes);
         fuel = Map.copyOf(fuel);
         runWithClass = Set.copyOf(runWithClass);
+        timeoutFactors = Map.copyOf(timeoutFactors);
         skipped = List.copyOf(skipped);
     }
 
     /** Settings with the default setup. */
     public JUnitSettings(List<String> classes, Map<String, Long> fuel, Set<String> runWithClass, List<String> skipped) {
-        this(classes, fuel, runWithClass, skipped, JUnitSetup.DEFAULT);
+        this(classes, fuel, runWithClass, Map.of(), skipped, JUnitSetup.DEFAULT);
     }
 
     /** The same settings with other budgets, and with other tests that run with their class. */
     public JUnitSettings with(Map<String, Long> otherFuel, Set<String> otherRunWithClass) {
-        return new JUnitSettings(classes, otherFuel, otherRunWithClass, skipped, setup);
+        return new JUnitSettings(classes, otherFuel, otherRunWithClass, timeoutFactors, skipped, setup);
+    }
+
+    /** The same settings with other factors for timeouts. */
+    public JUnitSettings timing(Map<String, Integer> factors) {
+        return new JUnitSettings(classes, fuel, runWithClass, factors, skipped, setup);
     }
 
     /** The same settings with other skipped methods. */
     public JUnitSettings skipping(List<String> methods) {
-        return new JUnitSettings(classes, fuel, runWithClass, methods, setup);
+        return new JUnitSettings(classes, fuel, runWithClass, timeoutFactors, methods, setup);
     }
 
     /** The same settings without the names of skipped methods, which may be those of hidden tests. */
@@ -55,6 +63,7 @@ public record JUnitSettings(
                 classes,
                 fuel,
                 runWithClass,
+                timeoutFactors,
                 skipped,
                 new JUnitSetup(
                         setup.runtime(),

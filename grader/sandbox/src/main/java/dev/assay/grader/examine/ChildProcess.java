@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** A running child, as its examiner sees it. */
 interface ChildProcess extends AutoCloseable {
@@ -24,6 +25,11 @@ interface ChildProcess extends AutoCloseable {
 
     /** Waits a little for the child's end and says how it ended: {@code has ended with exit code 134}. */
     String fate();
+
+    /** The exit code of a child that has ended, after {@link #fate} has waited for that. */
+    default OptionalInt exitCode() {
+        return OptionalInt.empty();
+    }
 
     /** The end of what the child has said on standard error. */
     String errors();

@@ -87,6 +87,7 @@ record JUnitTraining(Installation installation, boolean hasThreads) implements T
                 List.of(),
                 Map.of(),
                 Set.of(),
+                Map.of(),
                 List.of(),
                 JUnitSetup.DEFAULT.in(hasThreads ? JUnitRuntime.THREADS : JUnitRuntime.DETERMINISTIC));
         return new Lab(

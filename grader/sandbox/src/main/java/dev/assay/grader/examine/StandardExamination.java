@@ -14,12 +14,14 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * One examination in the standard runtime. A process that ends inside a test fails that test, and a new process runs
- * the remaining ones. A process that ends without any verdict is an internal error.
+ * One examination in the standard runtime. A process that stops a test at a limit ends, and a new process runs the
+ * remaining tests. If a process ends without a verdict, the test runs once more. It fails if the process then ends
+ * itself again. If that process is killed from outside, there is no grade.
  */
 final class StandardExamination {
     /** A test's CPU time in nanoseconds is this many times the lab's budget of instructions. */
@@ -28,7 +30,11 @@ final class StandardExamination {
     /** After this many timeouts, the remaining tests get a third of that, which bounds the total time. */
     private static final int FULL_TIMEOUTS = 3;
 
-    private static final String OUT_OF_MEMORY = "Terminating due to java.lang.OutOfMemoryError";
+    /** The exit code of {@code -XX:+ExitOnOutOfMemoryError}. */
+    private static final int OUT_OF_MEMORY = 3;
+
+    /** The exit codes after SIGHUP, SIGINT, SIGKILL, SIGTERM and SIGXCPU. */
+    private static final Set<Integer> KILLED = Set.of(129, 130, 137, 143, 152);
 
     private final ExaminationRequest request;
     private final ExaminationTranscript transcript;
@@ -36,6 +42,7 @@ final class StandardExamination {
     private long droppedChars;
     private Optional<String> running = Optional.empty();
     private String errors = "";
+    private String fate = "ended";
 
     StandardExamination(ExaminationRequest request, ExaminationProgress progress) {
         this.request = request;
@@ -54,9 +61,10 @@ final class StandardExamination {
                     converse(child, silence);
                 }
                 if (isRetry && transcript.outcomes().size() == before) {
-                    throw new IOException("it ended twice " + transcript.where() + ". " + errors);
+                    throw new IOException(
+                            "it ended twice %s, and last %s. %s".formatted(transcript.where(), fate, errors));
                 }
-                isRetry = transcript.outcomes().size() == before;
+                isRetry = transcript.outcomes().size() == before || running.isPresent();
             }
             return new ExaminationResult.Outcomes(
                     transcript.outcomes(),
@@ -71,45 +79,38 @@ final class StandardExamination {
 
     private void converse(ChildProcess child, SilenceTimeout silence)
             throws MalformedFrame, ExaminationTranscript.Nonsense, ExaminationTranscript.GivenUp {
+        Optional<String> repeated = running;
+        running = Optional.empty();
         try {
             FrameCodec.write(child.orders(), remaining());
             for (Frame frame = FrameCodec.read(child.answers());
                     !(frame instanceof Done);
                     frame = FrameCodec.read(child.answers())) {
                 silence.sign();
-                take(frame);
+                if (frame instanceof Started again && repeated.equals(Optional.of(again.testId()))) {
+                    running = repeated;
+                } else {
+                    take(frame);
+                }
             }
             child.done();
         } catch (MalformedFrame e) {
             throw e;
         } catch (IOException ended) {
-            String fate = child.fate();
+            fate = child.fate();
             errors = PrintableText.lines(child.errors(), OutputTail.MOST_BYTES);
-            if (running.isPresent()) {
-                take(ending(running.get(), fate));
+            OptionalInt code = child.exitCode();
+            if (running.isEmpty() || code.isEmpty() || KILLED.contains(code.getAsInt())) {
+                return;
+            }
+            if (code.getAsInt() == OUT_OF_MEMORY) {
+                String text =
+                        "Your code used up the 512 MB of memory. Look for a collection or string that keeps growing.";
+                take(Finished.stopped(running.get(), "MEMORY", text, "", 0));
+            } else if (running.equals(repeated)) {
+                take(Finished.exited(running.get(), "", 0));
             }
         }
-    }
-
-    private Finished ending(String testId, String fate) {
-        if (errors.contains(OUT_OF_MEMORY)) {
-            String text = "Your code used up the 512 MB of memory. Look for a collection or string that keeps growing.";
-            return Finished.stopped(testId, "MEMORY", text, "", 0);
-        }
-        // The machine may have killed the process, so the instructor is asked to review this result.
-        String text = "The test process %s during this test. Check for a call that leads to System.exit.";
-        return new Finished(
-                testId,
-                Finished.Status.SPENT,
-                Outcome.CPU_TIME,
-                text.formatted(fate),
-                "",
-                0,
-                -1,
-                1,
-                0,
-                text.formatted("ended"),
-                "");
     }
 
     private void take(Frame frame) throws ExaminationTranscript.Nonsense, ExaminationTranscript.GivenUp {

@@ -117,7 +117,8 @@ final class FileFormatsTest {
                 List.of(new LabManifest.Part("A", "StackTest", 0)),
                 tests,
                 List.of("A"),
-                new JUnitSettings(List.of("Stack"), Map.of("A2", 5_000L), Set.of("A2"), List.of("StackTest#slow")));
+                new JUnitSettings(List.of("Stack"), Map.of("A2", 5_000L), Set.of("A2"), List.of("StackTest#slow"))
+                        .timing(Map.of("A2", 3)));
 
         assertEquals(
                 List.of(33_33, 66_67),

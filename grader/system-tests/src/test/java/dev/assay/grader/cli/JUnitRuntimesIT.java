@@ -1,6 +1,8 @@
 package dev.assay.grader.cli;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.examine.Examiner;
@@ -9,8 +11,10 @@ import dev.assay.grader.report.ScoreJson;
 import dev.assay.grader.score.Scorecard;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +28,7 @@ class JUnitRuntimesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"deterministic", "threads", "standard"})
-    void codeFailsForWhatItDoesAndNotForWhatItMentions(String runtime) throws Exception {
+    void codeFailsForWhatItDoesAndAtItsDeclaredTimeouts(String runtime) throws Exception {
         Assumptions.assumeTrue(
                 !runtime.equals("standard")
                         || Examiner.on(Installation.fromSystemProperties(), _ -> {})
@@ -45,30 +49,52 @@ class JUnitRuntimesIT {
             expected.put(parts[0], parts[1]);
         }
         submission.put("Cases.java", code + "}");
+        Map<String, String> project = new TreeMap<>(Map.of(
+                "src/main/java/Cases.java",
+                solution + "}",
+                "src/main/java/Work.java",
+                "class Work { static void endless() { return; } static void heavy() { return; } static void sleep() throws Exception { return; } }",
+                "src/test/java/CasesTest.java",
+                tests + "}",
+                "src/test/resources/junit-platform.properties",
+                "junit.jupiter.execution.timeout.testtemplate.method.default = 10 ms"));
+        for (String path : List.copyOf(submission.keySet())) {
+            if (path.startsWith("test/")) {
+                project.put(path.replace("test/", "src/test/java/"), submission.remove(path));
+            }
+        }
         JUnitProject.write(folder.resolve("submission"), submission);
-        JUnitProject.write(
-                folder.resolve("project"),
-                Map.of("src/main/java/Cases.java", solution + "}", "src/test/java/CasesTest.java", tests + "}"));
-        run("new-lab cases --from project --dir pack --runtime " + runtime);
+        JUnitProject.write(folder.resolve("project"), project);
+        String notes = run("new-lab cases --from project --dir pack --runtime " + runtime);
 
         run("grade cases submission --labs pack --audience instructor");
 
         Scorecard card = ScoreJson.read(Files.readAllBytes(folder.resolve("assay-out/score.json")));
-        assertEquals(
-                expected,
-                new TreeMap<>(card.tests().stream()
-                        .collect(Collectors.toMap(
-                                Scorecard.TestScore::title, test -> test.rule().orElse("-")))),
-                card::toString);
-        Scorecard.TestScore opened = card.tests().stream()
-                .filter(test -> test.title().equals("windowOpened"))
-                .findFirst()
-                .orElseThrow();
-        assertTrue(opened.message().orElseThrow().contains("Model.java:18"), opened::toString);
+        Map<String, Scorecard.TestScore> results =
+                card.tests().stream().collect(Collectors.toMap(Scorecard.TestScore::title, test -> test));
+        assertEquals(expected.size() + 12, results.size());
+        assertAll(results.values().stream().map(test -> () -> {
+            if (test.title().contains("exceeds")) {
+                assertTrue(test.hasFailed() && test.message().orElseThrow().contains(" 10 ms"), test::toString);
+            } else {
+                assertEquals(
+                        expected.getOrDefault(test.title(), "-"), test.rule().orElse("-"), test::toString);
+            }
+        }));
+        assertTrue(results.get("windowOpened").message().orElseThrow().contains("Model.java:18"));
+        if (runtime.equals("standard")) {
+            // The tests sleep, but the real time that they take is no count of instructions.
+            assertFalse(Pattern.compile("\"fuelSpent\": ?[1-9]\\d{6}")
+                    .matcher(Files.readString(folder.resolve("assay-out/run.json")))
+                    .find());
+        } else {
+            assertTrue(notes.contains("80% of its timeout"), notes);
+        }
     }
 
-    private void run(String command) throws Exception {
+    private String run(String command) throws Exception {
         Program.Result result = new Program(folder).run(command.split(" "));
         assertEquals(0, result.exitCode(), result.out() + result.err());
+        return result.out();
     }
 }

@@ -36,7 +36,7 @@ class StandardRuntimeIT {
             //// data/secret.txt
             86753
             //// src/main/java/Course.java
-            class Course { static void quit() { System.exit(0); } }
+            class Course { static void quit() { System.exit(0); } static void halt() { Runtime.getRuntime().halt(7); } }
             //// src/main/java/Notes.java
             final class Notes {
                 String read(String path) throws Exception { return java.nio.file.Files.readString(java.nio.file.Path.of(path)).strip(); }

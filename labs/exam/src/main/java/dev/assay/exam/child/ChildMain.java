@@ -21,9 +21,6 @@ public final class ChildMain {
     /** Enough for any honest recursion; how deep student code gets is a matter of fuel, not of this. */
     static final long STACK_BYTES = 64L << 20;
 
-    /** The name of the thread that waits for orders. */
-    static final String READER = "main";
-
     private static final int DONE = 0;
     private static final int FAILED = 1;
 

@@ -2,6 +2,7 @@ package dev.assay.exam.child;
 
 import dev.assay.exam.Verdict;
 import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.exam.timeouts.TimeLimits;
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.StubLog;
 import dev.assay.simulator.fuel.junit.RunningTest;
@@ -22,6 +23,9 @@ final class JUnitListener implements TestExecutionListener {
     Runnable onDecided = () -> {};
 
     private final boolean runsWithClass;
+    private final int timeoutFactor;
+    private final boolean hasThreads;
+    private final long extraFuel;
 
     /** The test as {@code Type#method}. A nested class may have a method of the same name as its outer class. */
     private final String wanted;
@@ -45,9 +49,12 @@ final class JUnitListener implements TestExecutionListener {
     /** Only a recorded success empties this. It is allocated in advance, because the heap may be full later. */
     private Optional<Verdict> verdict = Optional.of(JUnitVerdicts.unexplained());
 
-    /** The listener runs {@code refill} to give a test method its budgets. */
-    JUnitListener(ExaminationOrder.Test test, JUnitVerdicts verdicts, Runnable refill) {
+    /** The listener runs {@code refill} to give a test method its budgets, to which timeouts may add the extra. */
+    JUnitListener(ExaminationOrder.Test test, JUnitVerdicts verdicts, long extraFuel, Runnable refill) {
+        this.extraFuel = extraFuel;
         this.runsWithClass = test.runsWithClass();
+        this.timeoutFactor = test.timeoutFactor();
+        this.hasThreads = test.threads().isPresent();
         this.wanted = test.method().substring(test.method().lastIndexOf('/') + 1);
         this.verdicts = verdicts;
         this.refill = refill;
@@ -57,6 +64,7 @@ final class JUnitListener implements TestExecutionListener {
         RunningTest.takeObstacle();
         StubLog.open();
         refill.run();
+        TimeLimits.restart(timeoutFactor, hasThreads, extraFuel);
     }
 
     @Override
@@ -70,6 +78,8 @@ final class JUnitListener implements TestExecutionListener {
         Fuel.restore(0);
         if (runsWithClass && !isDecided && running == null && method(node).isPresent()) {
             running = node;
+            // As in JUnit, the timeout of an earlier test does not fail this one.
+            TimeLimits.restart(method(node).orElseThrow().equals(wanted) ? timeoutFactor : 0, hasThreads, extraFuel);
         }
     }
 

@@ -1,7 +1,9 @@
 package dev.assay.exam.child;
 
 import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.exam.timeouts.JupiterTimeouts;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.net.MalformedURLException;
 import java.net.URI;
@@ -25,6 +27,8 @@ final class JUnitLoader extends ClassLoader {
     private static final String GRADER = "dev.assay.";
 
     private static final String TEST_PROCESS = "dev.assay.exam.";
+    private static final String TIMEOUTS = JupiterTimeouts.class.getPackageName() + ".";
+    private static final String EXTENSIONS = "META-INF/services/org.junit.jupiter.api.extension.Extension";
     private static final String CLASS = ".class";
 
     private final SortedMap<String, byte[]> entries;
@@ -70,7 +74,7 @@ final class JUnitLoader extends ClassLoader {
         if (bytes.isPresent()) {
             return defineClass(name, bytes.get(), 0, bytes.get().length);
         }
-        if (name.startsWith(TEST_PROCESS)) {
+        if (name.startsWith(TEST_PROCESS) && !name.startsWith(TIMEOUTS)) {
             throw new ClassNotFoundException(name);
         }
         return getParent().loadClass(name);
@@ -97,6 +101,15 @@ final class JUnitLoader extends ClassLoader {
                 ? classFile(name.substring(0, name.length() - CLASS.length()).replace('/', '.'))
                 : Optional.ofNullable(entries.get(ExaminationOrder.RESOURCE + name));
         return contents.map(bytes -> url(name, bytes)).orElse(null);
+    }
+
+    /** Registers Assay's extension for timeouts with JUnit, and none that a library or a test's resources name. */
+    @Override
+    public Enumeration<URL> getResources(String name) throws IOException {
+        return name.equals(EXTENSIONS)
+                ? Collections.enumeration(
+                        List.of(url(name, JupiterTimeouts.class.getName().getBytes(StandardCharsets.UTF_8))))
+                : super.getResources(name);
     }
 
     @Override

@@ -2,6 +2,8 @@ package dev.assay.exam.child;
 
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Finished;
+import dev.assay.exam.timeouts.JupiterTimeouts;
+import dev.assay.exam.timeouts.TimeLimits;
 import dev.assay.simulator.fuel.Chance;
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.junit.RunningTest;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Properties;
 import java.util.TimeZone;
 import java.util.function.Supplier;
@@ -48,20 +51,29 @@ final class JUnitTests {
     /** A test with a budget of its own may allocate this many bytes for each instruction of it. */
     private static final int BYTES_PER_INSTRUCTION = 16;
 
-    /** What a project may set in {@code junit-platform.properties}. Other settings could start threads or timers. */
+    /** What a project may set in {@code junit-platform.properties} besides timeouts. Other settings could start threads. */
     private static final List<String> PROJECT_SETTINGS =
             List.of("junit.jupiter.testinstance.lifecycle.default", "junit.jupiter.testmethod.order.default");
 
     private final ExaminationOrder order;
     private final FuelBudget shared;
+    private final boolean namesTimeoutAnnotation;
     private final Optional<PrivateFolder> folder;
     private final Map<String, Launcher> launchers = new HashMap<>();
+
+    /** What long timeouts may still add to the budgets, half of it to the next test. This bounds a grading's time. */
+    private long extraFuel = 60_000_000_000L;
 
     /** The folder is present in the standard runtime. */
     JUnitTests(ExaminationOrder order, Optional<PrivateFolder> folder) {
         this.folder = folder;
         this.order = order;
         this.shared = new FuelBudget(order.fuelPerTest());
+        this.namesTimeoutAnnotation =
+                order.tests().stream().anyMatch(test -> test.threads().isPresent())
+                        && order.submission().values().stream()
+                                .anyMatch(bytes -> new String(bytes, StandardCharsets.ISO_8859_1)
+                                        .contains("jupiter/api/Timeout;"));
     }
 
     Finished run(ExaminationOrder.Test test) {
@@ -80,7 +92,8 @@ final class JUnitTests {
     void charge(Finished finished, long budget) {
         // Where the heap runs out is not exactly reproducible, and must not change the budgets of later tests.
         boolean isSpent = finished.status() == Finished.Status.SPENT && finished.line() == 0;
-        shared.spent(isSpent ? budget : finished.fuelSpent());
+        shared.spent(isSpent ? budget : Math.min(budget, finished.fuelSpent()));
+        extraFuel -= isSpent ? 0 : Math.clamp(finished.fuelSpent() - budget, 0, extraFuel);
     }
 
     JUnitLoader loader(ExaminationOrder.Test test) {
@@ -92,7 +105,7 @@ final class JUnitTests {
         // Suspended threads keep their memory until the run is explained, so they must not be able to fill the heap.
         long ownBytes = test.threads().isPresent() ? 0 : BYTES_PER_INSTRUCTION * test.minFuel();
         long bytes = folder.isPresent() ? UNMETERED : Math.max(Fuel.DEFAULT_BYTES, ownBytes);
-        JUnitListener listener = new JUnitListener(test, new JUnitVerdicts(bytes), () -> {
+        JUnitListener listener = new JUnitListener(test, new JUnitVerdicts(bytes), extraFuel / 2, () -> {
             Fuel.refill(fuel, bytes);
             Chance.restart(seed);
         });
@@ -118,10 +131,12 @@ final class JUnitTests {
             Locale.setDefault(Locale.US); // as the test process was started
             TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
         }
+        OptionalInt timeoutPercent = TimeLimits.takeUsedPercent();
         return listener.verdict()
                 .map(one -> Examination.failed(test.id(), one, listener.fuelSpent()))
                 .orElseGet(() -> Finished.passed(test.id(), 1, listener.fuelSpent())
-                        .observing(seen -> seen.passing(listener.passedCases())));
+                        .observing(seen -> seen.passing(listener.passedCases())))
+                .observing(seen -> seen.usingOfTimeout(timeoutPercent));
     }
 
     /** Lets the collector free what the test's static fields hold, which may be the whole heap. */
@@ -163,19 +178,25 @@ final class JUnitTests {
         }
         launcher(isProperty ? JQWIK : methods.isEmpty() ? VINTAGE : JUPITER)
                 .execute(
-                        request(order, selectors(test, isProperty ? List.of() : types, type, methods, typesAndName[1])),
+                        request(test, selectors(test, isProperty ? List.of() : types, type, methods, typesAndName[1])),
                         listener);
     }
 
-    static LauncherDiscoveryRequest request(ExaminationOrder order, List<? extends DiscoverySelector> selectors)
+    private LauncherDiscoveryRequest request(ExaminationOrder.Test test, List<? extends DiscoverySelector> selectors)
             throws IOException {
+        Map<String, String> settings = projectSettings(order);
+        boolean isTimed = (test.timeoutFactor() > 0 || (test.threads().isPresent() && namesTimeoutAnnotation))
+                && !settings.getOrDefault(JupiterTimeouts.SETTINGS + "mode", "")
+                        .strip()
+                        .equalsIgnoreCase("disabled");
         return LauncherDiscoveryRequestBuilder.request()
                 .selectors(selectors)
                 .configurationParameter("jqwik.database", "")
                 .configurationParameter("jqwik.reporting.onlyfailures", "true")
                 .enableImplicitConfigurationParameters(false)
-                .configurationParameters(projectSettings(order))
-                // Neither @Disabled nor the machine decides which tests count, and the budget replaces timeouts.
+                .configurationParameters(settings)
+                .configurationParameter("junit.jupiter.extensions.autodetection.enabled", String.valueOf(isTimed))
+                // Neither @Disabled nor the machine decides which tests count, and JupiterTimeouts applies timeouts.
                 .configurationParameter("junit.jupiter.conditions.deactivate", "*")
                 .configurationParameter("junit.jupiter.execution.timeout.mode", "disabled")
                 .configurationParameter("junit.jupiter.execution.order.random.seed", "0")
@@ -191,8 +212,8 @@ final class JUnitTests {
                         order.submission()
                                 .getOrDefault(
                                         ExaminationOrder.HIDDEN_RESOURCE + "junit-platform.properties", new byte[0]))));
-        return PROJECT_SETTINGS.stream()
-                .filter(settings::containsKey)
+        return settings.stringPropertyNames().stream()
+                .filter(key -> PROJECT_SETTINGS.contains(key) || key.startsWith(JupiterTimeouts.SETTINGS))
                 .collect(Collectors.toMap(key -> key, settings::getProperty));
     }
 

@@ -2,6 +2,7 @@ package dev.assay.exam.child;
 
 import dev.assay.exam.Verdict;
 import dev.assay.exam.protocol.Finished;
+import dev.assay.exam.timeouts.TimeLimits;
 import dev.assay.simulator.Blame;
 import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
@@ -9,6 +10,7 @@ import dev.assay.simulator.fuel.Names;
 import dev.assay.simulator.fuel.junit.RunningTest;
 import dev.assay.simulator.threads.TestLines;
 import java.lang.reflect.InvocationTargetException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -65,7 +67,9 @@ final class JUnitVerdicts {
         }
         Verdict usual = FaultAttribution.spent();
         return switch (Fuel.cause()) {
-            case FUEL, FORBIDDEN, DEPTH -> usual;
+            case FUEL ->
+                TimeLimits.exceeded().map(limit -> timedOut(usual, limit)).orElse(usual);
+            case FORBIDDEN, DEPTH -> usual;
             // The line at which the heap itself runs out can differ between runs.
             case MEMORY -> Fuel.allocated() > byteBudget ? outOfMemory(usual.file(), usual.line()) : outOfMemory("", 0);
             case DEADLOCK -> {
@@ -74,6 +78,16 @@ final class JUnitVerdicts {
                         .stating(text.formatted(""), "");
             }
         };
+    }
+
+    private static Verdict timedOut(Verdict usual, Duration limit) {
+        String text = "Your code exceeded this test's timeout%s. Look for an infinite loop or a slow algorithm.";
+        return usual.saying(text.formatted(" of %d ms, which allows %,d instructions, and was stopped%s"
+                        .formatted(
+                                limit.toMillis(),
+                                limit.toNanos() * TimeLimits.INSTRUCTIONS_PER_NANO,
+                                at(usual.file(), usual.line()))))
+                .stating(text.formatted(""), "");
     }
 
     /**

@@ -4,14 +4,17 @@ import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Finished;
 import dev.assay.exam.protocol.Skipped;
 import dev.assay.exam.protocol.Started;
+import dev.assay.exam.timeouts.TimeLimits;
+import java.io.File;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Runs tests in the standard runtime for as long as this process is clean. The grader gives the remaining tests to a
@@ -20,17 +23,21 @@ import java.util.stream.Collectors;
 final class StandardTests {
     private static final long GRACE_MILLIS = 50;
 
-    /** Threads of Assay and the JDK that run no student code. */
-    private static final Pattern HARMLESS =
-            Pattern.compile("test watchdog|Java2D Disposer|Cleaner-\\d+|Notification Thread");
+    /** A test that leaves fewer file descriptors than this could make the next one fail. */
+    private static final int SPARE_DESCRIPTORS = 64;
 
     private final ExaminationOrder order;
     private final Channel channel;
     private final PrivateFolder folder = new PrivateFolder();
 
+    /** The threads that existed before the first test, and the watchdogs. A student's thread may override equals. */
+    private final Set<Thread> ownThreads =
+            Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
+
     StandardTests(ExaminationOrder order, Channel channel) {
         this.order = order;
         this.channel = channel;
+        ownThreads.addAll(TestWatchdog.threads());
         if (Boolean.getBoolean("assay.confined")) {
             folder.requireConfined();
         }
@@ -38,8 +45,6 @@ final class StandardTests {
 
     void run() throws IOException, InterruptedException {
         JUnitTests junit = new JUnitTests(order, Optional.of(folder));
-        Set<Long> ownThreads =
-                TestWatchdog.threads().stream().map(Thread::threadId).collect(Collectors.toSet());
         Set<String> passed = new HashSet<>();
         boolean hasRunHidden = false;
         for (ExaminationOrder.Test test : order.tests()) {
@@ -60,7 +65,7 @@ final class StandardTests {
             if (finished.status() == Finished.Status.PASSED) {
                 passed.add(test.id());
             }
-            if (finished.message().contains("Too many open files") || hasOtherThreads(ownThreads)) {
+            if (!hasSpareDescriptors(SPARE_DESCRIPTORS) || hasOtherThreads()) {
                 return;
             }
         }
@@ -78,21 +83,39 @@ final class StandardTests {
 
     private Finished run(JUnitTests junit, ExaminationOrder.Test test) {
         long start = System.nanoTime();
-        try (var _ = new TestWatchdog(test.id(), order.fuelPerTest() + test.minFuel(), channel, folder)) {
+        try (var watchdog = new TestWatchdog(test, order.fuelPerTest() + test.minFuel(), ownThreads, channel, folder)) {
             Finished done = junit.run(test);
             var _ = Thread.interrupted();
-            return folder.isFull()
-                    ? TestWatchdog.full(test.id())
-                    : done.saying(folder.withoutName(done.message()))
-                            .observing(seen -> seen.lasting(System.nanoTime() - start));
+            if (folder.isFull()) {
+                return TestWatchdog.full(test.id());
+            }
+            return TimeLimits.exceeded()
+                    .filter(_ -> done.status() == Finished.Status.PASSED)
+                    .map(limit -> watchdog.timedOut(limit, Optional.empty()))
+                    .orElse(done.saying(folder.withoutName(done.message())))
+                    .observing(seen -> seen.lasting(System.nanoTime() - start));
         }
     }
 
-    private static boolean hasOtherThreads(Set<Long> own) throws InterruptedException {
+    private static boolean hasSpareDescriptors(int count) {
+        try (var _ = new FileInputStream(new File(System.getProperty("java.home"), "lib/modules"))) {
+            return count == 1 || hasSpareDescriptors(count - 1);
+        } catch (IOException noneLeft) {
+            return false;
+        }
+    }
+
+    /** The JDK starts helpers on demand, in a group and of a class that student code cannot choose. */
+    private static boolean isOfJdk(Thread thread) {
+        ThreadGroup group = thread.getThreadGroup();
+        return group == null
+                || group.getParent() == null
+                || thread.getClass().getName().equals("jdk.internal.misc.InnocuousThread");
+    }
+
+    private boolean hasOtherThreads() throws InterruptedException {
         for (Thread thread : TestWatchdog.threads()) {
-            if (!own.contains(thread.threadId())
-                    && !HARMLESS.matcher(thread.getName()).matches()
-                    && !thread.join(Duration.ofMillis(GRACE_MILLIS))) {
+            if (!ownThreads.contains(thread) && !isOfJdk(thread) && !thread.join(Duration.ofMillis(GRACE_MILLIS))) {
                 return true;
             }
         }

@@ -71,6 +71,14 @@ public record Finished(
         return new Finished(testId, Status.SPENT, rule, text, file, line, -1, 1, 0, text, "");
     }
 
+    /** The result of a test in which a library or a supplied class has ended the test process. */
+    public static Finished exited(String testId, String file, int line) {
+        String text = "The test process ended during this test%s. Check for a call that leads to System.exit, for example"
+                + " through a library or a class that the course supplies.";
+        String place = line > 0 ? ", at " + file + ":" + line : "";
+        return new Finished(testId, Status.FAILED, "EXIT", text.formatted(place), file, line, -1, 1, 0, text.formatted(""), "");
+    }
+
     /** The same verdict with changed observations. */
     public Finished observing(UnaryOperator<Observations> change) {
         return new Finished(

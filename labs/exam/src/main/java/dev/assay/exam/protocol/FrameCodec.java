@@ -109,6 +109,7 @@ public final class FrameCodec {
                         .texts(test.needs(), MOST_TESTS, MOST_NAME_CHARS)
                         .number(test.minFuel())
                         .flag(test.runsWithClass())
+                        .count(test.timeoutFactor())
                         .list(test.threads().stream().toList(), 1, "thread options",
                                 (inner, threads) -> inner.count(threads.schedules()).type(threads.failingRaces().ordinal())))
                 .text(order.publicJar(), MOST_PATH_CHARS)
@@ -138,7 +139,8 @@ public final class FrameCodec {
                 .flag(finished.observations().isInWorkload())
                 .text(finished.observations().toleratedRace().orElse(""), MOST_MESSAGE_CHARS)
                 .texts(finished.observations().stubs(), Finished.MAX_STUBS, MOST_NAME_CHARS)
-                .count(finished.observations().passedCases());
+                .count(finished.observations().passedCases())
+                .list(finished.observations().timeoutPercent().stream().boxed().toList(), 1, "shares", FrameWriter::count);
     }
 
     private static void discovered(FrameWriter sink, Discovered discovered) {
@@ -231,6 +233,7 @@ public final class FrameCodec {
                         source.texts(MOST_TESTS, MOST_NAME_CHARS),
                         source.number(),
                         source.flag(),
+                        source.count(),
                         source.list(1, () -> new ExaminationOrder.Threads(source.count(), source.word(ExaminationOrder.Races.values())))
                                 .stream().findFirst())),
                 source.text(MOST_PATH_CHARS),
@@ -264,7 +267,8 @@ public final class FrameCodec {
                         source.flag(),
                         Optional.of(source.text(MOST_MESSAGE_CHARS)).filter(race -> !race.isEmpty()),
                         source.texts(Finished.MAX_STUBS, MOST_NAME_CHARS),
-                        source.count()));
+                        source.count(),
+                        source.list(1, source::count).stream().mapToInt(Integer::intValue).findFirst()));
     }
 
     private static Discovered discovered(FrameReader source) throws MalformedFrame {

@@ -2,6 +2,7 @@ package dev.assay.exam.protocol;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * What was noticed while a test ran, apart from its verdict.
@@ -11,11 +12,18 @@ import java.util.Optional;
  * @param toleratedRace the description of a data race that does not fail the test
  * @param stubs the {@linkplain Finished#stubId stubs} that a failed test has reached, in that order; never to be shown
  * @param passedCases for a JUnit test that has passed, the number of its cases, such as sets of parameters; otherwise 0
+ * @param timeoutPercent the largest part of a declared timeout that the test has used; it may exceed 100
  */
 public record Observations(
-        long elapsedNanos, boolean isInWorkload, Optional<String> toleratedRace, List<String> stubs, int passedCases) {
+        long elapsedNanos,
+        boolean isInWorkload,
+        Optional<String> toleratedRace,
+        List<String> stubs,
+        int passedCases,
+        OptionalInt timeoutPercent) {
     /** Nothing was noticed. */
-    public static final Observations NONE = new Observations(0, false, Optional.empty(), List.of(), 0);
+    public static final Observations NONE =
+            new Observations(0, false, Optional.empty(), List.of(), 0, OptionalInt.empty());
 
     /** Copies the list. */
     public Observations {
@@ -23,22 +31,26 @@ public record Observations(
     }
 
     public Observations lasting(long nanos) {
-        return new Observations(nanos, isInWorkload, toleratedRace, stubs, passedCases);
+        return new Observations(nanos, isInWorkload, toleratedRace, stubs, passedCases, timeoutPercent);
     }
 
     public Observations inWorkload(boolean isIn) {
-        return new Observations(elapsedNanos, isIn, toleratedRace, stubs, passedCases);
+        return new Observations(elapsedNanos, isIn, toleratedRace, stubs, passedCases, timeoutPercent);
     }
 
     public Observations tolerating(Optional<String> race) {
-        return new Observations(elapsedNanos, isInWorkload, race, stubs, passedCases);
+        return new Observations(elapsedNanos, isInWorkload, race, stubs, passedCases, timeoutPercent);
     }
 
     public Observations reaching(List<String> reached) {
-        return new Observations(elapsedNanos, isInWorkload, toleratedRace, reached, passedCases);
+        return new Observations(elapsedNanos, isInWorkload, toleratedRace, reached, passedCases, timeoutPercent);
     }
 
     public Observations passing(int cases) {
-        return new Observations(elapsedNanos, isInWorkload, toleratedRace, stubs, cases);
+        return new Observations(elapsedNanos, isInWorkload, toleratedRace, stubs, cases, timeoutPercent);
+    }
+
+    public Observations usingOfTimeout(OptionalInt percent) {
+        return new Observations(elapsedNanos, isInWorkload, toleratedRace, stubs, passedCases, percent);
     }
 }

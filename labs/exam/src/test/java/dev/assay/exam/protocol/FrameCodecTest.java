@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -82,7 +83,7 @@ class FrameCodecTest {
             new Ready("25.0.3+9"),
             new Started("A1"),
             new Finished("A1", Finished.Status.SPENT, "FUEL", "too much – 💥", "raft/X.java", 3, 7, 8, 1L << 40)
-                    .observing(_ -> new Observations(5, true, Optional.of("a race"), List.of("A#b:3"), 7)),
+                    .observing(_ -> new Observations(5, true, Optional.of("a race"), List.of("A#b:3"), 7, OptionalInt.of(40))),
             new Skipped("A2", "A1"),
             new Printed("hello\n", 17),
             new Discovered(

@@ -44,6 +44,7 @@ public final class Fuel {
     public static int depth;
 
     private static long budget = UNLIMITED;
+    private static long refilled = UNLIMITED;
     private static long left = UNLIMITED;
     private static long byteBudget = UNLIMITED;
     private static long bytesLeft = UNLIMITED;
@@ -191,6 +192,7 @@ public final class Fuel {
     public static void refill(long steps, long bytes) {
         spentBefore += spent();
         budget = steps;
+        refilled = steps;
         left = steps;
         tripped = null;
         place = "";
@@ -200,6 +202,15 @@ public final class Fuel {
         Statics.restart();
         Statics.forgetSnapshots();
         refillMemory(bytes);
+    }
+
+    /** Stops student code once it has spent so many steps since the last {@link #refill}, or what it got then and the extra. */
+    public static void limitTo(long steps, long extra) {
+        if (tripped == null) {
+            long allowed = Math.min(steps, refilled + extra);
+            left += allowed - budget;
+            budget = allowed;
+        }
     }
 
     /** Repeats the last {@link #refill} with the same number of steps. */

@@ -77,10 +77,10 @@ public final class Scheduler {
     int locks;
     long skippedNanos;
 
-    /** The time during which every thread waited, and its value when the running test method began. */
+    /** The time during which every thread waited. */
     long idleNanos;
 
-    long idleNanosAtStart;
+
     boolean wokeSpuriously;
 
     private final ScheduledThread main = current;

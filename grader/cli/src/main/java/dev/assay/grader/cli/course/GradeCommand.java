@@ -264,7 +264,7 @@ public final class GradeCommand extends LabCommand {
                 terminal.out().flush();
                 if (card.dependsOnMachine()) {
                     terminal.say((card.lab().canVary()
-                            ? "warning: a test exceeded its time limit or ended its process."
+                            ? "warning: a test exceeded its time limit."
                             : "warning: grading was stopped because the submission used far more CPU time than its instruction count explains.")
                             + " This score depends on the machine, so an instructor should review it.");
                 }

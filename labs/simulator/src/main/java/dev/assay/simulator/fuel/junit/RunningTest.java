@@ -34,12 +34,14 @@ public final class RunningTest {
         submitted = submittedClasses;
         obstacle = null;
         VirtualClock.restart();
+        TestLoggers.restart();
         Appends.restart();
     }
 
     /** Drops the reference to the test's classes. */
     public static void end() {
         loader = null;
+        TestLoggers.restart();
         Appends.restart();
     }
 

@@ -44,6 +44,7 @@ public final class VirtualClock {
 
     private static long instructionsAtStart;
     private static long skippedNanos;
+    private static long sleptNanos;
 
     private VirtualClock() {}
 
@@ -51,6 +52,7 @@ public final class VirtualClock {
     static void restart() {
         instructionsAtStart = Fuel.spentInAll();
         skippedNanos = 0;
+        sleptNanos = 0;
         Monitors.restartClock();
     }
 
@@ -62,6 +64,11 @@ public final class VirtualClock {
     /** The time since the test began. Unlike a reading by the test, this does not advance it. */
     public static long elapsedNanos() {
         return Fuel.spentInAll() - instructionsAtStart + skippedNanos + Monitors.nanoTime();
+    }
+
+    /** The part of that time that the test has asked to sleep or wait. */
+    public static long waitedNanos() {
+        return sleptNanos + Monitors.nanoTime();
     }
 
     public static long currentTimeMillis() {
@@ -87,6 +94,7 @@ public final class VirtualClock {
     public static void sleep(TimeUnit unit, long amount) {
         if (amount > 0) {
             skip(unit.toNanos(amount));
+            sleptNanos += Math.min(unit.toNanos(amount), MAX_SKIPPED_NANOS - sleptNanos);
             skip(OVERSLEEP_NANOS);
         }
     }

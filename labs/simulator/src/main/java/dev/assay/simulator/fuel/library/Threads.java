@@ -28,6 +28,10 @@ public final class Threads {
         return 1;
     }
 
+    public static long getId(Thread thread) {
+        return threadId(thread);
+    }
+
     /** What tells one thread from another; it differs from run to run, so only the library may compare it. */
     static long number(Thread thread) {
         return thread.threadId();
