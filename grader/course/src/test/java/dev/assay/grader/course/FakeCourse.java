@@ -240,7 +240,7 @@ public final class FakeCourse implements AutoCloseable {
     }
 
     public int importPoints(Path file) throws Exception {
-        return PointsImport.read(file, Place.name(folder, file), LAB, List.of(LAB), book);
+        return PointsImport.read(file, Place.name(folder, file), LAB, List.of(LAB), book, remarks::add);
     }
 
     public Decision.SubmissionRef latest(String student) {

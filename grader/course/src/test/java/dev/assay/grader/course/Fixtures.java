@@ -18,7 +18,9 @@ import dev.assay.grader.course.model.StoredGrade;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.course.people.ClassList;
 import dev.assay.grader.course.store.ClassStore;
+import dev.assay.grader.course.write.ExportedCells;
 import dev.assay.grader.score.GradeInputs;
 import java.time.Instant;
 import java.util.List;
@@ -95,5 +97,10 @@ public final class Fixtures {
 
     public static Ledger ledger(ClassStore store) {
         return new Ledger(store.snapshot());
+    }
+
+    /** The record of a course that has never exported a grade. */
+    public static ExportedCells noExports() {
+        return new ExportedCells(_ -> Map.of(), new ClassList(List.of(), List.of()));
     }
 }

@@ -49,7 +49,9 @@ class IdentityTest {
         return CanvasColumn.in(
                 export,
                 Map.of("Lab", course.term().marks(FakeCourse.LAB)),
-                student -> course.person(student.id()).identifiers());
+                student -> course.person(student.id()).identifiers(),
+                List.of(),
+                Fixtures.noExports());
     }
 
     private static String text(CanvasColumn filled) {

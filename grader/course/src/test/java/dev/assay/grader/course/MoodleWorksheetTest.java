@@ -81,7 +81,8 @@ class MoodleWorksheetTest {
         return FilledWorksheet.of(
                 MoodleWorksheet.read(folder.resolve(worksheet)),
                 course.term().marks(lab),
-                course.book.ledger().classList());
+                course.book.ledger().classList(),
+                Fixtures.noExports());
     }
 
     private List<String> column(byte[] file, String... titles) throws Exception {

@@ -147,6 +147,28 @@ record ProblemScenarios(FakeCourse course) {
                             course.book.ledger().runs("kv").getLast().number()));
                 };
             case EMPTY_RUBRIC_CELL -> () -> rubric("ada,report,,x");
+            case INVALID_POINTS -> () -> rubric("ada,report,good,x");
+            case ITEM_MISSING -> () -> declared("'report': {'max': 10}, 'demo': {'max': 10}");
+            case DOUBTFUL_ITEM -> () -> declared("'demo': {'max': 10}");
+            case OUT_OF_RANGE -> () -> declared("'report': {'max': 4}");
+            case ASSUMED_RUBRIC -> () -> declared("");
+            case REUSED_RUBRIC ->
+                () -> {
+                    declared("");
+                    edit("\"labs\": {", "\"labs\": {\"later\": {\"rubric\": \"rubric.csv\"}, ");
+                };
+            case SET_ON_OTHER_SCALE ->
+                () -> {
+                    update(ROSTER + ", 'maxPoints': 20", "'bo': {'grade': {'kv': {'points': 18, 'reason': 'x'}}}");
+                    edit("\"maxPoints\": 20", "\"maxPoints\": 100");
+                };
+            case IMPLAUSIBLE_TEAM ->
+                () -> {
+                    course.project("weak", 30);
+                    roster(ON_TIME + "cy,weak,2020-10-09 23:00");
+                    groups("ada,Monday\nbo,Monday\ncy,Monday");
+                };
+            case DROPPED_BUT_LISTED -> () -> update(ROSTER, "'bo': {'dropped': 'Left.'}");
             case UNLISTED -> () -> roster("cy,full,2020-10-09 22:00");
             case AMBIGUOUS_ACCOUNTS ->
                 () -> {
@@ -332,6 +354,11 @@ record ProblemScenarios(FakeCourse course) {
     private void rubric(String rows) throws Exception {
         course.write("rubric.csv", "student,item,points,reason\n" + rows);
         update(RUBRIC, "");
+    }
+
+    private void declared(String items) throws Exception {
+        course.write("rubric.csv", "student,item,points\nada,report,5\nbo,report,4");
+        update(RUBRIC + ", 'items': {" + items + "}", "");
     }
 
     private void groups(String rows) throws Exception {

@@ -353,7 +353,8 @@ class UpdateTest {
         return FilledWorksheet.of(
                 MoodleWorksheet.read(folder.resolve("sheet.csv")),
                 course.term().marks(),
-                course.book.ledger().classList());
+                course.book.ledger().classList(),
+                Fixtures.noExports());
     }
 
     @ParameterizedTest
@@ -439,7 +440,8 @@ class UpdateTest {
     void ignoredColumnsAreNamedAndItemsChooseThem() throws Exception {
         course.write("rubric.csv", "student,Report,Max flow,Comments,Year\nada,1,4,2,3\nbo,2,0,1,2\n");
         update(WITH_RUBRIC, "");
-        assertTrue(course.warnings().contains("Max flow in rubric.csv, Comments in rubric.csv"), course.warnings());
+        assertTrue(course.warnings().contains("Max flow in rubric.csv has numbers"), course.warnings());
+        assertExported("- -", ProblemType.DOUBTFUL_ITEM);
         update(WITH_RUBRIC + ", 'items': ['Report', 'Max flow', 'Comments']", "");
         assertExported("87 51");
         assertEquals("", course.warnings());

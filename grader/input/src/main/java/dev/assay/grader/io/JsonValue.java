@@ -107,6 +107,11 @@ public final class JsonValue {
         return json instanceof JsonArray;
     }
 
+    /** Returns whether the value is an object. */
+    public boolean isObject() {
+        return json instanceof JsonObject;
+    }
+
     /** Returns the fields of this object in file order. */
     public Map<String, JsonValue> fields() {
         Map<String, JsonValue> fields = new LinkedHashMap<>();

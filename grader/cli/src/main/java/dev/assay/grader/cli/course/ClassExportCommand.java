@@ -11,11 +11,14 @@ import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Wording;
+import dev.assay.grader.course.people.Person;
 import dev.assay.grader.course.read.MoodleWorksheet;
 import dev.assay.grader.course.read.table.DelimitedTable;
 import dev.assay.grader.course.read.table.TableFile;
+import dev.assay.grader.course.store.StoreException;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.write.CanvasColumn;
+import dev.assay.grader.course.write.ExportedCells;
 import dev.assay.grader.course.write.FilledWorksheet;
 import dev.assay.grader.course.write.MarkTable;
 import java.io.IOException;
@@ -45,7 +48,8 @@ import picocli.CommandLine.Option;
             "Final grades are computed from the scores and your course's rules for attempts and lateness.",
             "With --into, the command fills in a Canvas gradebook or a Moodle offline grading worksheet that you"
                     + " downloaded. In a Canvas gradebook, it fills in all labs unless you select one with --lab. The"
-                    + " rest of the file is unchanged, and students without a final grade keep their existing entry."
+                    + " rest of the file is unchanged, and students without a final grade keep their existing entry,"
+                    + " unless an earlier export wrote it."
         },
         exitCodeList = {
             "0:The grades were exported.",
@@ -121,6 +125,7 @@ final class ClassExportCommand extends LabCommand {
     private Path out;
 
     private boolean isIncomplete;
+    private ExportedCells cells;
 
     @Override
     public Integer call() throws IOException {
@@ -145,8 +150,11 @@ final class ClassExportCommand extends LabCommand {
             // A lab whose submissions were never read has no grades that could be withheld.
             isIncomplete = labId == null && term.problems().stream()
                     .anyMatch(problem -> problem.type() == ProblemType.UNREAD_SUBMISSIONS && !labs.contains(problem.labId()));
+            Ledger ledger = grades.ledger();
+            cells = new ExportedCells(grades.history()::exported, ledger.classList());
             for (Path file : into) {
-                fill(file, grades.ledger(), term, labs);
+                fill(file, ledger, term, labs);
+                saveCells(grades);
             }
             if (into.isEmpty()) {
                 List<Mark> all = labs.stream().flatMap(lab -> released(term, lab).stream()).toList();
@@ -161,6 +169,14 @@ final class ClassExportCommand extends LabCommand {
             throw usage("--into " + unfit.getMessage());
         }
         return isIncomplete ? ExitCode.DOES_NOT_HOLD : ExitCode.HOLDS;
+    }
+
+    private void saveCells(Gradebook grades) {
+        try {
+            cells.save(grades.history());
+        } catch (StoreException readOnly) {
+            store.say("could not record the exported grades, so a later export will not clear them: " + readOnly.getMessage());
+        }
     }
 
     private List<Mark> released(Term term, String lab) {
@@ -242,8 +258,15 @@ final class ClassExportCommand extends LabCommand {
             throw usage("--into %s matches %s; name the worksheet's lab with --lab"
                     .formatted(worksheet.file(), fitting.isEmpty() ? "no lab" : String.join(", ", fitting)));
         }
-        FilledWorksheet filled =
-                FilledWorksheet.of(worksheet, released(term, labId == null ? fitting.getFirst() : labId), ledger.classList());
+        String lab = labId == null ? fitting.getFirst() : labId;
+        if (FilledWorksheet.isOfAnotherAssignment(worksheet, lab, ledger.classList())) {
+            String doubt = "%s has none of the participant numbers of %s, so it is from another assignment".formatted(worksheet.file(), lab);
+            if (labId == null) {
+                throw usage("--into %s; to fill it in anyway, add --lab %s".formatted(doubt, lab));
+            }
+            store.say(doubt);
+        }
+        FilledWorksheet filled = FilledWorksheet.of(worksheet, released(term, lab), ledger.classList(), cells);
         filled.notes().forEach(store::say);
         if (out == null) {
             Path target = TableFile.of(worksheet.file()).isWorkbook() ? Path.of(worksheet.file() + ".csv") : worksheet.file();
@@ -269,7 +292,9 @@ final class ClassExportCommand extends LabCommand {
             }
         }
         CanvasColumn filled = CanvasColumn.in(
-                file, columns, student -> ledger.classList().withId(student.id()).orElseThrow().identifiers());
+                file, columns, student -> ledger.classList().withId(student.id()).orElseThrow().identifiers(),
+                ledger.classList().people().stream().map(Person::student).filter(one -> ledger.isDropped(one.id())).toList(),
+                cells);
         store.say("filled in \"%s\"".formatted(filled.column()));
         filled.notes().forEach(store::say);
         List<Mark> remarked = columns.values().stream().flatMap(List::stream)

@@ -127,6 +127,8 @@ final class ClassInitCommand extends LabCommand {
             throw usage(unfit.getMessage());
         }
         terminal.out().println("wrote %s and %s".formatted(file, file.resolveSibling(CourseFile.SCHEMA_FILE)));
+        terminal.say("for manual points, set a lab's rubric to a file and declare its items, such as"
+                + " {\"report\": {\"max\": 20}, \"style\": {\"max\": 5, \"deduction\": true, \"optional\": true}}");
         if (courseKey != null && !Files.exists(courseKey)) {
             createKey();
             terminal.say("created the course key %s; back it up, and keep it out of git".formatted(courseKey));
@@ -186,6 +188,10 @@ final class ClassInitCommand extends LabCommand {
             known.lab(lab);
             object(byLab, lab).addProperty("submissions", Place.name(folder, path));
         });
+        for (String lab : byLab.keySet()) {
+            object(byLab, lab).add("rubric", null);
+            object(byLab, lab).add("items", new JsonObject());
+        }
         json.add("labs", byLab);
         json.add("students", object(rules, "students"));
         return json;

@@ -50,7 +50,7 @@ final class ClassPointsCommand extends LabCommand {
             Set<String> labs = new TreeSet<>(grades.ledger().labs());
             store.course().ifPresent(course -> labs.addAll(course.labs().keySet()));
             GradeEffect effect = new GradeEffect(store, grades);
-            int changes = PointsImport.read(file, store.name(file), labId, labs, grades);
+            int changes = PointsImport.read(file, store.name(file), labId, labs, grades, store::say);
             terminal.out().println("%s: %s new or changed".formatted(file, Wording.count(changes, "row")));
             effect.print();
         } catch (UnusableDataException unfit) {

@@ -172,6 +172,7 @@ final class ClassUpdateCommand extends LabCommand {
                                 .update(labs.get(id).manifest(), term.releasedMarks(id)),
                         ExitCode.USAGE);
             }
+            report.printNotes(note -> print("note: " + note));
             printProblems(term);
             failIf(folder.hasInvalidFile(), ExitCode.USAGE);
             return exitCode;
@@ -236,9 +237,6 @@ final class ClassUpdateCommand extends LabCommand {
     private void printProblems(Term term) {
         List<Problem> blocking =
                 term.problems().stream().filter(Problem::isBlocking).toList();
-        term.problems().stream()
-                .filter(problem -> !problem.isBlocking())
-                .forEach(note -> print("note: " + note.describe()));
         blocking.forEach(problem -> print("problem: " + problem.describe()));
         if (!blocking.isEmpty()) {
             print("%s withheld from exports and feedback. Fix each problem and run `assay class update` again."

@@ -1,6 +1,7 @@
 package dev.assay.grader.cli.course;
 
 import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.model.Wording;
@@ -77,7 +78,7 @@ record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
                             course.isFullFeedback(),
                             mark.student(),
                             mark.lab().maxPoints(),
-                            mark.steps(),
+                            mark.basis().isWithheld() ? mark.reportedAttempt().map(Attempt::digest) : mark.steps(),
                             mark.basis().standing().attempts().stream()
                                     .map(one -> one.grade().digest() + one.origin())
                                     .toList())

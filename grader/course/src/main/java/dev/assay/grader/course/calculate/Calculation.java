@@ -136,14 +136,18 @@ public final class Calculation {
         if (chosen.isPresent() || !standing.isWaiting()) {
             addManualPoints();
         }
-        standing.setGrade()
-                .ifPresent(grade -> add(
-                        "set by the instructor",
-                        StoredScore.points(grade.points()) + ", " + grade.reason(),
-                        grade.points(),
-                        CourseFile.NAME + ", students." + student.id() + ".grade",
-                        "Final grade set to %s points: %s"
-                                .formatted(StoredScore.points(grade.points()), grade.reason())));
+        standing.setGrade().ifPresent(grade -> {
+            int points = grade.scaledTo(standing.lab().maxPoints());
+            add(
+                    "set by the instructor",
+                    StoredScore.points(grade.points())
+                            + grade.outOf()
+                                    .map(max -> " of " + StoredScore.points(max))
+                                    .orElse("") + ", " + grade.reason(),
+                    points,
+                    CourseFile.NAME + ", students." + student.id() + ".grade",
+                    "Final grade set to %s points: %s".formatted(StoredScore.points(points), grade.reason()));
+        });
         Optional<Attempt> attempt = chosen.map(Candidate::attempt);
         return new Mark(
                 student,
@@ -277,7 +281,8 @@ public final class Calculation {
     /** The later of the policy's deadline and the platform's; empty if neither has one. */
     private Optional<ZonedDateTime> deadline() {
         int extraDays = exceptions.extraDays().getOrDefault(labId, 0);
-        Optional<ZonedDateTime> due = Optional.ofNullable(policy.due().get(labId))
+        Optional<ZonedDateTime> due = Optional.ofNullable(
+                        exceptions.due().getOrDefault(labId, policy.due().get(labId)))
                 .map(time -> standing.isLocalClock() ? time.withZoneSameLocal(ZoneOffset.UTC) : time);
         if (due.isEmpty()) {
             return standing.deadline().map(time -> time.atZone(ZoneOffset.UTC).plusDays(extraDays));
@@ -299,7 +304,11 @@ public final class Calculation {
                                 : ", with " + policy.grace().toMinutes() + " minutes of grace"),
                 standing.deadline().equals(Optional.of(time.toInstant()))
                         ? standing.lab().worksheet().map(Path::toString).orElse("Moodle's worksheet")
-                        : exceptions.extraDays().containsKey(labId) ? ownField("extraDays") : policyFile + ", due")));
+                        : exceptions.due().containsKey(labId)
+                                ? ownField("due")
+                                : exceptions.extraDays().containsKey(labId)
+                                        ? ownField("extraDays")
+                                        : policyFile + ", due")));
     }
 
     /** The days that have begun since the deadline; 0 without a deadline or a time. */

@@ -13,7 +13,6 @@ import dev.assay.grader.course.model.Identifier;
 import dev.assay.grader.course.model.PlatformStatus;
 import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.Provenance;
-import dev.assay.grader.course.model.Revision;
 import dev.assay.grader.course.model.Run;
 import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.Source;
@@ -38,16 +37,17 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
             ledger.setting(labId, type.setting())
                     .ifPresent(detail -> problems.add(type, labId, "", detail, Released.VALUE.of(detail)));
         }
-        for (Source.Role role : Source.Role.values()) {
-            ledger.revision(labId, role)
-                    .filter(Revision::isOldCopy)
-                    .ifPresent(revision -> problems.add(
-                            ProblemType.OLD_COPY,
-                            labId,
-                            "",
-                            "the " + role.name().toLowerCase(Locale.ROOT).replace('_', ' ') + " file",
-                            Released.VALUE.of(revision.number())));
-        }
+        ledger.origins().oldCopies().forEach((copy, reverted) -> {
+            if (copy.labId().equals(labId)) {
+                String role = copy.role().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+                problems.add(
+                        ProblemType.OLD_COPY,
+                        labId,
+                        "",
+                        "the " + role + " file" + (reverted.isEmpty() ? "" : " " + reverted),
+                        Released.VALUE.of(copy.number()));
+            }
+        });
     }
 
     /** @param marks the grades that are calculated, and so are neither set nor excused */

@@ -10,6 +10,7 @@ import java.math.RoundingMode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -52,9 +53,10 @@ public record Mark(
             boolean isWithheld) {}
 
     /** The same grade as exports and feedback show it while a problem blocks it. */
-    Mark withheld() {
-        return new Mark(student, labId, Optional.empty(), reached, submittedAt, daysLate, freeDays, false, attempt,
-                new Basis(basis.standing(), List.of(), basis.deadline(), false, true));
+    Mark withheld(Predicate<Attempt> isVisible) {
+        return new Mark(student, labId, Optional.empty(), reached, submittedAt, daysLate, freeDays, false,
+                attempt.filter(isVisible),
+                new Basis(basis.standing().withOnly(isVisible), List.of(), basis.deadline(), false, true));
     }
 
     /** The steps of its calculation, in order. */

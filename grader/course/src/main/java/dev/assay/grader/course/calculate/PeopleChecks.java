@@ -2,10 +2,18 @@ package dev.assay.grader.course.calculate;
 
 import dev.assay.grader.course.calculate.Evidence.Released;
 import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.Entry;
+import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.Membership;
+import dev.assay.grader.course.model.Revision;
 import dev.assay.grader.course.model.Run;
 import dev.assay.grader.course.model.Source;
 import dev.assay.grader.course.people.Person;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,7 +26,15 @@ import java.util.stream.Stream;
 
 /** Finds the doubts about who is who, and who works with whom. */
 record PeopleChecks(Ledger ledger, Problems problems) {
+    /** With this many different submitters, a group is doubtful if a later one's score is lower. */
+    private static final int MIN_INDEPENDENT_SUBMITTERS = 3;
+
+    private static final int MAX_PLAUSIBLE_SUBMITTERS = 4;
+
     void checkAccounts(List<String> labs) {
+        ledger.classList().people().stream()
+                .filter(person -> ledger.isDropped(person.id()))
+                .forEach(this::checkDropped);
         ledger.classList().notices().stream()
                 .filter(notice -> notice.people().stream().noneMatch(person -> ledger.isDropped(person.id())))
                 .forEach(notice -> notice.people()
@@ -63,8 +79,78 @@ record PeopleChecks(Ledger ledger, Problems problems) {
                 .forEach(one -> problems.add(ProblemType.DOUBTFUL_ROW, labId, one.student(), row, Evidence.of(row)));
     }
 
+    private void checkDropped(Person person) {
+        List<Instant> drops = ledger.entries().stream()
+                .filter(entry -> entry.decision() instanceof Decision.Drop(String account)
+                        && ledger.owner(account).equals(Optional.of(person)))
+                .map(Entry::time)
+                .toList();
+        long courseRevision =
+                ledger.revision("", Source.Role.COURSE).map(Revision::number).orElse(0L);
+        ledger.runs("").reversed().stream()
+                .filter(run -> !ledger.hasLeftList(person)
+                        && person.accounts().stream()
+                                .anyMatch(account -> account.runs().contains(run.number())))
+                .findFirst()
+                .filter(run -> drops.isEmpty()
+                        ? run.revision() > courseRevision
+                        : run.startedAt().filter(drops.getLast()::isBefore).isPresent())
+                .ifPresent(run -> problems.add(
+                        ProblemType.DROPPED_BUT_LISTED,
+                        "",
+                        person.student(),
+                        run.source().name(),
+                        Evidence.of(run.number())));
+    }
+
+    /**
+     * In a team, one member submits, or several submit versions that build on each other. In a section, everyone
+     * submits, and the scores go up and down. Two such members prove nothing, unless most groups look the same.
+     */
+    private void checkTeams(String labId, Map<String, List<Person>> groups) {
+        Map<String, Integer> submitters = new TreeMap<>();
+        Set<String> erratic = new HashSet<>();
+        groups.forEach((team, members) -> {
+            if (ledger.fact(labId, members.getFirst(), Fact.Kind.TEAM).isEmpty()) {
+                return;
+            }
+            LinkedHashMap<String, Attempt> latest = new LinkedHashMap<>();
+            ledger.counted(labId, members.getFirst().id())
+                    .forEach(one -> ledger.classList()
+                            .owner(one.stored().account())
+                            .ifPresent(owner -> latest.putLast(owner.id(), one)));
+            Set<String> digests = new HashSet<>();
+            List<Attempt> versions = latest.values().stream()
+                    .filter(one -> digests.add(one.digest()))
+                    .toList();
+            if (versions.size() > 1) {
+                submitters.put(team, versions.size());
+            }
+            for (int i = 1; i < versions.size(); i++) {
+                int gain = versions.get(i).points() - versions.get(i - 1).points();
+                if (gain < 0
+                        || (gain > 0
+                                && versions.get(i)
+                                        .submittedAt()
+                                        .equals(versions.get(i - 1).submittedAt()))) {
+                    erratic.add(team);
+                }
+            }
+        });
+        boolean areSections = erratic.size() > 1 && 2 * erratic.size() > groups.size();
+        submitters.forEach((team, count) -> {
+            if (areSections
+                    || count > MAX_PLAUSIBLE_SUBMITTERS
+                    || (count >= MIN_INDEPENDENT_SUBMITTERS && erratic.contains(team))) {
+                List<String> ids = groups.get(team).stream().map(Person::id).toList();
+                problems.add(ProblemType.IMPLAUSIBLE_TEAM, labId, ids, team + " " + ids, Evidence.of(team, ids));
+            }
+        });
+    }
+
     void checkGroups(String labId) {
         Map<String, List<Person>> groups = new TreeMap<>(ledger.groups(labId));
+        checkTeams(labId, groups);
         List<Run> runs = ledger.runs(labId);
         for (Person person : ledger.people()) {
             List<Membership> rows = ledger.memberships(labId, person);

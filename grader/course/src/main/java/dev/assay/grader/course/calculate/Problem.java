@@ -6,6 +6,7 @@ import dev.assay.grader.io.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -13,8 +14,9 @@ import java.util.stream.Collectors;
  * All open cases of one type in one lab.
  *
  * @param labId empty if it concerns every lab
+ * @param students the ids of the students whom its cases name or could affect
  */
-public record Problem(ProblemType type, String labId, List<Case> cases) {
+public record Problem(ProblemType type, String labId, List<Case> cases, Set<String> students) {
     private static final int ID_DIGITS = 6;
 
     /**

@@ -13,6 +13,10 @@ public enum ProblemType {
             Kind.INCOMPLETE,
             Reach.OWNER,
             "a row of the roster, groups or class list is unusable or unclear; fix it, and run `assay class update`"),
+    INVALID_POINTS(
+            Kind.INCOMPLETE,
+            Reach.POINTS,
+            "a rubric row cannot be read; fix it, or declare the lab's items if the column holds no points"),
     UNFINISHED_RUN(
             Kind.INCOMPLETE,
             Reach.LAB_ATTEMPTS,
@@ -52,14 +56,16 @@ public enum ProblemType {
     OTHER_SETTINGS(
             Kind.STALE,
             Reach.LAB_ATTEMPTS,
-            "the lab, the overrides or the course key have changed since grading; run `assay class update`"),
+            "the lab, the overrides or the course key have changed since grading; regrade with `assay class update` or `assay class regrade`"),
     MIXED_VERSIONS(
             Kind.STALE,
             Reach.LAB_ATTEMPTS,
             "submissions were graded with different versions or settings of the lab; run `assay class" + " regrade`"),
     CHANGED_LAB(Kind.STALE, Reach.LAB_ATTEMPTS, "the lab has changed since grading; regrade it"),
     OLD_COPY(
-            Kind.STALE, Reach.LAB_ATTEMPTS, "an older copy of a file has replaced a newer one; restore the newer file"),
+            Kind.STALE,
+            Reach.LAB_ATTEMPTS,
+            "an older copy of a file has replaced a newer one; restore the newer file, or its entries"),
     OTHER_TIME_ZONE(
             Kind.STALE,
             Reach.ATTEMPTS,
@@ -93,6 +99,30 @@ public enum ProblemType {
             Reach.POINTS,
             "no submission counts in this lab, so these grades are only manual points; add the submissions, or undo their withdrawal"),
     EMPTY_RUBRIC_CELL(Kind.INCOMPLETE, Reach.POINTS, "a rubric item has no points; enter them, or 0"),
+    ITEM_MISSING(
+            Kind.INCOMPLETE,
+            Reach.POINTS,
+            "no row for a rubric item; add one, or declare the item as optional in the lab's items"),
+    DOUBTFUL_ITEM(
+            Kind.CONFLICTING,
+            Reach.POINTS,
+            "it is unclear how a rubric item counts; declare it in the lab's items, as {\"max\": 5}, {\"max\": 5, \"deduction\": true} or {\"ignore\": true}"),
+    OUT_OF_RANGE(
+            Kind.IMPLAUSIBLE,
+            Reach.POINTS,
+            "points are outside their item's range; fix them, or min and max in the lab's items"),
+    REUSED_RUBRIC(
+            Kind.CONFLICTING,
+            Reach.LAB_POINTS,
+            "the same rubric rows count in two labs; give each lab its own file, or add a column named lab"),
+    SET_ON_OTHER_SCALE(
+            Kind.STALE,
+            Reach.POINTS,
+            "maxPoints has changed since a grade was set; add \"outOf\" with the maximum that its points refer to"),
+    IMPLAUSIBLE_TEAM(
+            Kind.IMPLAUSIBLE,
+            Reach.ATTEMPTS,
+            "the members of a group have each submitted different work, but would share one score; if it is a section, remove or rename the column group, and if it is a team, accept the problem"),
     UNLISTED(
             Kind.CONFLICTING,
             Reach.OWNER,
@@ -120,7 +150,7 @@ public enum ProblemType {
             "the names of two groups differ only in case or spacing; use one spelling, or rename one" + " group"),
     GROUP_OR_STUDENT(
             Kind.CONFLICTING,
-            Reach.LAB_POINTS,
+            Reach.POINTS,
             "a name in the rubric is both a group and a student, and counts as the group; rename the" + " group"),
     POINTS_TWICE(
             Kind.CONFLICTING, Reach.POINTS, "an item has points twice, and only the last row counts; keep one row"),
@@ -176,17 +206,20 @@ public enum ProblemType {
                     + " with the right group or an empty one"),
     UNKNOWN_RECIPIENT(
             Kind.INEFFECTIVE,
-            Reach.LAB_POINTS,
+            Reach.POINTS,
             "manual points match no group and no single student; use an id that `assay class status`" + " lists"),
     UNKNOWN_STUDENT(
             Kind.INEFFECTIVE,
             Reach.LAB_ATTEMPTS,
             "an exception has no effect; use an id that `assay class status` lists"),
     UNKNOWN_LAB(Kind.INEFFECTIVE, Reach.ATTEMPTS, "a rule has no effect; fix the lab's id"),
+    ASSUMED_RUBRIC(
+            "the rubric is not declared, so Assay assumes this formula; check the proposed items, and paste them into the lab in the course file"),
+    DROPPED_BUT_LISTED(
+            "dropped, but on a newer class list; if they have enrolled again, remove dropped from the course file, or undo the drop"),
     CHANGED_UPLOAD("the code has changed, but its row has kept its time; fix the time if this is a resubmission"),
     SIMILAR_ITEMS("two rubric items with similar names both count; check the spelling"),
-    IGNORED_COLUMNS(
-            "rubric columns with numbers do not count; list the lab's items in the course file, and give each a column, or rows if there is a column named item"),
+    IGNORED_COLUMNS("rubric columns with numbers do not count; if one holds points, declare it in the lab's items"),
     LAB_NOT_FOUND("the lab's folder is gone, so Assay cannot tell whether it has changed; set ASSAY_LABS to its pack"),
     CONSTANT_ITEM("a rubric item gives everyone the same points; delete it if it is only a maximum"),
     POINTS_WITHOUT_WORK("manual points, but no submission"),
@@ -248,8 +281,23 @@ public enum ProblemType {
     /** Whether an instructor can accept it. Work that was not read or graded cannot be accepted. */
     public boolean isAcceptable() {
         return switch (this) {
-            case UNGRADED, UPLOAD_MISSING, UNREAD_SUBMISSIONS, UNREAD_GROUPS, UNREAD_RUBRIC, OTHER_SETTINGS -> false;
+            case UNGRADED,
+                    UPLOAD_MISSING,
+                    INVALID_POINTS,
+                    UNREAD_SUBMISSIONS,
+                    UNREAD_GROUPS,
+                    UNREAD_RUBRIC,
+                    OTHER_SETTINGS -> false;
             default -> kind != Kind.NOTE;
+        };
+    }
+
+    /** Whether another person's submission may count for the student, who then must not see it. */
+    boolean doubtsOwnership() {
+        return switch (this) {
+            case UNREAD_GROUPS, TWO_GROUPS, SPLIT_GROUP, SIMILAR_GROUPS, IMPLAUSIBLE_TEAM, LEFTOVER_MEMBER, OLD_COPY ->
+                true;
+            default -> false;
         };
     }
 

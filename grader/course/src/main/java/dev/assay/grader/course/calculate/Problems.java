@@ -20,7 +20,9 @@ final class Problems {
     private static final int EVIDENCE_DIGITS = 16;
 
     private final Set<String> accepted = new HashSet<>();
-    private final Map<String, Map<ProblemType, Set<Problem.Case>>> cases = new TreeMap<>();
+    private final Map<String, Map<ProblemType, Found>> cases = new TreeMap<>();
+
+    private record Found(Set<Problem.Case> cases, Set<String> students) {}
 
     Problems(List<Entry> history) {
         for (Entry entry : history) {
@@ -30,9 +32,9 @@ final class Problems {
         }
     }
 
-    /** Adds a note that is not about one student. A note cannot be accepted, so it needs no evidence. */
+    /** Adds a note that is not about one student. It is new whenever its description is. */
     void note(ProblemType type, String labId, String description) {
-        add(type, labId, "", description, Evidence.of());
+        add(type, labId, "", description, Evidence.of(description));
     }
 
     /** Adds a student's case. The detail follows the student's name, and may be empty. */
@@ -45,23 +47,39 @@ final class Problems {
         add(type, labId, student, "", Evidence.of());
     }
 
+    /** Adds a case that is not about one student, but could change the grades of some. */
+    void add(ProblemType type, String labId, List<String> affected, String description, Evidence evidence) {
+        add(type, labId, "", affected, description, evidence);
+    }
+
     /** @param studentId empty if it is not about one student */
     void add(ProblemType type, String labId, String studentId, String description, Evidence evidence) {
+        add(type, labId, studentId, List.of(studentId), description, evidence);
+    }
+
+    private void add(
+            ProblemType type,
+            String labId,
+            String studentId,
+            List<String> affected,
+            String description,
+            Evidence evidence) {
         String digest = Sha256.hex(String.join("\n", type.name(), labId, studentId, evidence.text())
                         .getBytes(StandardCharsets.UTF_8))
                 .substring(0, EVIDENCE_DIGITS);
         if (!accepted.contains(digest)) {
-            cases.computeIfAbsent(labId, _ -> new EnumMap<>(ProblemType.class))
-                    .computeIfAbsent(type, _ -> new LinkedHashSet<>())
-                    .add(new Problem.Case(studentId, description, digest));
+            Found found = cases.computeIfAbsent(labId, _ -> new EnumMap<>(ProblemType.class))
+                    .computeIfAbsent(type, _ -> new Found(new LinkedHashSet<>(), new HashSet<>()));
+            found.cases().add(new Problem.Case(studentId, description, digest));
+            found.students().addAll(affected);
         }
     }
 
     /** Blocking problems first. */
     List<Problem> all() {
         List<Problem> all = new ArrayList<>();
-        cases.forEach((labId, byType) ->
-                byType.forEach((type, found) -> all.add(new Problem(type, labId, List.copyOf(found)))));
+        cases.forEach((labId, byType) -> byType.forEach(
+                (type, found) -> all.add(new Problem(type, labId, List.copyOf(found.cases()), found.students()))));
         return all.stream()
                 .sorted(Comparator.comparing(problem -> !problem.isBlocking()))
                 .toList();

@@ -5,6 +5,7 @@ import dev.assay.grader.course.model.CourseFile;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * What decides a student's final grade in a lab, besides the policy.
@@ -35,4 +36,17 @@ public record Standing(
      * @param reason the student reads it; may be empty
      */
     public record Item(String name, int points, String reason, String source) {}
+
+    Standing withOnly(Predicate<Attempt> isKept) {
+        return new Standing(
+                deadline,
+                isLocalClock,
+                lab,
+                manualPoints,
+                setGrade,
+                facts,
+                attempts.stream().filter(isKept).toList(),
+                isWaiting,
+                whyNothing);
+    }
 }

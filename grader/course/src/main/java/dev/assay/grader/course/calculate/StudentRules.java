@@ -4,9 +4,11 @@ import dev.assay.grader.course.calculate.Evidence.Released;
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Policy;
+import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.people.ClassList;
 import dev.assay.grader.course.people.Person;
 import dev.assay.grader.lab.NearName;
+import java.time.ZonedDateTime;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -39,10 +41,14 @@ final class StudentRules {
                         unknownLab("due", lab),
                         Released.UNKNOWN_DUE.of(lab, Evidence.nearest(lab, labs))));
         Map<String, Map<String, Integer>> days = new HashMap<>();
+        Map<String, Map<String, ZonedDateTime>> due = new HashMap<>();
         Map<String, Map<String, Boolean>> excused = new HashMap<>();
         Map<String, Map<String, Integer>> credit = new HashMap<>();
         stated.students().forEach((text, rule) -> {
             rule.extraDays().forEach((lab, count) -> put(days, text, lab, count, Math::max));
+            rule.due()
+                    .forEach(
+                            (lab, time) -> put(due, text, lab, time, (one, other) -> one.isAfter(other) ? one : other));
             rule.excused().forEach(lab -> put(excused, text, lab, true, Boolean::logicalOr));
             rule.extraCredit().forEach((lab, points) -> put(credit, text, lab, points, Math::max));
         });
@@ -53,6 +59,23 @@ final class StudentRules {
                 addUnknownStudent(text, "");
             }
         });
+        ledger.origins()
+                .gradeScales()
+                .forEach((key, scale) -> people.findOne(key.studentId(), key.labId())
+                        .ifPresent(person -> {
+                            int points = setGrade(key.labId(), person.id())
+                                    .orElseThrow()
+                                    .points();
+                            problems.add(
+                                    ProblemType.SET_ON_OTHER_SCALE,
+                                    key.labId(),
+                                    person.student(),
+                                    "set to %s of %s".formatted(StoredScore.points(points), StoredScore.points(scale)),
+                                    Evidence.of(
+                                            points,
+                                            scale,
+                                            ledger.course().orElseThrow().maxPoints(key.labId())));
+                        }));
         Map<String, Policy.Exceptions> students = new HashMap<>();
         for (Person person : people.people()) {
             String id = person.id();
@@ -60,7 +83,21 @@ final class StudentRules {
             students.put(
                     id,
                     new Policy.Exceptions(
-                            days.getOrDefault(id, Map.of()), excusedFrom, credit.getOrDefault(id, Map.of())));
+                            days.getOrDefault(id, Map.of()),
+                            due.getOrDefault(id, Map.of()),
+                            excusedFrom,
+                            credit.getOrDefault(id, Map.of())));
+            students.get(id).due().forEach((lab, time) -> {
+                boolean hasDays = students.get(id).extraDays().containsKey(lab);
+                if (hasDays || time.isBefore(stated.due().getOrDefault(lab, time))) {
+                    problems.add(
+                            ProblemType.CONTRADICTORY_RULES,
+                            lab,
+                            person.student(),
+                            hasDays ? "due and extraDays" : "due is before the lab's deadline",
+                            Evidence.of(time.toInstant()));
+                }
+            });
             excusedFrom.stream()
                     .filter(lab -> setGrade(lab, id).isPresent())
                     .forEach(lab -> problems.add(

@@ -10,6 +10,7 @@ import dev.assay.grader.course.model.Membership;
 import dev.assay.grader.course.model.PlatformStatus;
 import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.Run;
+import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.model.Submission;
@@ -18,9 +19,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -30,7 +33,6 @@ public final class Term {
     private final Ledger ledger;
     private final Policy policy;
     private final List<Problem> problems;
-    private final Map<String, List<Problem>> problemsByStudent = new HashMap<>();
     private final Map<String, List<Mark>> byLab = new LinkedHashMap<>();
     private final Map<String, List<Mark>> byStudent = new LinkedHashMap<>();
 
@@ -93,17 +95,10 @@ public final class Term {
             checks.checkGrades(calculated);
             marks.forEach(checks::checkMaximum);
             manual.get(lab).check(calculated, settings(lab));
+            labs().stream().takeWhile(other -> !other.equals(lab)).forEach(manual.get(lab)::checkReuse);
             people.checkGroups(lab);
         });
         problems = found.all();
-        for (Problem problem : problems) {
-            problem.cases().stream()
-                    .map(Problem.Case::studentId)
-                    .distinct()
-                    .forEach(id -> problemsByStudent
-                            .computeIfAbsent(id, _ -> new ArrayList<>())
-                            .add(problem));
-        }
     }
 
     private Set<String> labsWithPoints(StudentRules rules) {
@@ -238,8 +233,7 @@ public final class Term {
     }
 
     private boolean reaches(Problem problem, Mark mark) {
-        boolean isNamed =
-                problemsByStudent.getOrDefault(mark.student().id(), List.of()).contains(problem);
+        boolean isNamed = problem.students().contains(mark.student().id());
         return (problem.labId().isEmpty() || problem.labId().equals(mark.labId()))
                 && switch (problem.type().reach) {
                     case POINTS, ATTEMPTS -> isNamed;
@@ -256,13 +250,45 @@ public final class Term {
     /** The grades of a lab as exports and feedback show them. */
     public List<Mark> releasedMarks(String labId) {
         return marks(labId).stream()
-                .map(mark -> isWithheld(mark) ? mark.withheld() : mark)
+                .map(mark -> isWithheld(mark) ? withheld(mark) : mark)
                 .toList();
     }
 
-    /** The problems of these labs and of the whole course, except for what the grades' remarks already say. */
-    public List<String> warnings(List<String> labIds) {
+    private Mark withheld(Mark mark) {
+        boolean isShared =
+                problemsOf(mark).stream().noneMatch(problem -> problem.type().doubtsOwnership());
+        return mark.withheld(attempt -> isShared
+                || ledger.classList()
+                        .owner(attempt.stored().account())
+                        .map(Person::student)
+                        .equals(Optional.of(mark.student())));
+    }
+
+    /** The problems without the notes that the last update has shown. A proposed rubric stays while it is the remedy. */
+    public List<Problem> news() {
+        Set<String> shown = new HashSet<>(
+                List.of(ledger.setting("", Setting.SHOWN_NOTES).orElse("").split(" ", -1)));
         return problems.stream()
+                .map(problem -> problem.isBlocking()
+                                || (problem.type() == ProblemType.ASSUMED_RUBRIC
+                                        && problems.stream()
+                                                .anyMatch(other -> other.type() == ProblemType.DOUBTFUL_ITEM
+                                                        && other.labId().equals(problem.labId())))
+                        ? problem
+                        : new Problem(
+                                problem.type(),
+                                problem.labId(),
+                                problem.cases().stream()
+                                        .filter(one -> !shown.contains(one.evidence()))
+                                        .toList(),
+                                problem.students()))
+                .filter(problem -> !problem.cases().isEmpty())
+                .toList();
+    }
+
+    /** The {@link #news} of these labs and of the whole course, except for what the grades' remarks already say. */
+    public List<String> warnings(List<String> labIds) {
+        return news().stream()
                 .filter(problem -> problem.labId().isEmpty() || labIds.contains(problem.labId()))
                 .filter(problem -> problem.type() != ProblemType.UNGRADABLE && problem.type() != ProblemType.TOO_LATE)
                 .map(Problem::describe)

@@ -60,7 +60,7 @@ public record CourseFile(
      * @param column the title of the assignment in Canvas
      * @param repositoryPrefix what precedes the account in the names of git repositories
      * @param submissions downloads and rosters
-     * @param items the rubric's columns that hold points; empty if their titles decide
+     * @param items what the rubric gives points for; empty if the titles of its columns decide
      * @param github where on GitHub its submissions are; empty if they are not there
      * @param withholdsDoubtful whether the lab uses a field that version 0.1.0 did not have, so that exports may
      *     withhold its doubtful grades without breaking a released workflow
@@ -75,7 +75,7 @@ public record CourseFile(
             List<Path> submissions,
             Optional<Path> worksheet,
             List<Path> rubric,
-            List<String> items,
+            List<RubricItem> items,
             Optional<GitHubSettings> github,
             boolean withholdsDoubtful) {
         /** For a lab that no course file lists. */
@@ -108,8 +108,22 @@ public record CourseFile(
      */
     public record StudentSettings(Map<String, SetGrade> grades, List<String> accounts, Optional<String> dropped) {}
 
-    /** A final grade that the instructor has set, in hundredths of a point. */
-    public record SetGrade(int points, String reason) {}
+    /**
+     * A final grade that the instructor has set, in hundredths of a point.
+     *
+     * @param outOf its scale; empty for the lab's maximum at the time when it was set
+     */
+    public record SetGrade(int points, Optional<Integer> outOf, String reason) {
+        /** The points in a lab with this maximum. */
+        public int scaledTo(int maxPoints) {
+            return (int) Math.round((double) points * maxPoints / outOf.orElse(maxPoints));
+        }
+    }
+
+    /** What a lab is worth, in hundredths of a point. */
+    public int maxPoints(String labId) {
+        return lab(labId).orElse(LabSettings.DEFAULT).maxPoints();
+    }
 
     /** The settings of a lab; empty if the course does not list it. */
     public Optional<LabSettings> lab(String labId) {

@@ -55,16 +55,20 @@ public record Policy(
      * What is otherwise for one student.
      *
      * @param extraDays how many days later a lab is due, by its id
+     * @param due the student's own deadlines, by lab
      * @param excused labs that do not count
      * @param extraCredit hundredths of a point to be added, by lab; more than 100 points in all are possible
      */
-    public record Exceptions(Map<String, Integer> extraDays, Set<String> excused, Map<String, Integer> extraCredit) {
+    public record Exceptions(
+            Map<String, Integer> extraDays, Map<String, ZonedDateTime> due, Set<String> excused,
+            Map<String, Integer> extraCredit) {
         /** Nothing is otherwise. */
-        public static final Exceptions NONE = new Exceptions(Map.of(), Set.of(), Map.of());
+        public static final Exceptions NONE = new Exceptions(Map.of(), Map.of(), Set.of(), Map.of());
 
         /** Copies the collections. */
         public Exceptions {
             extraDays = Map.copyOf(extraDays);
+            due = Map.copyOf(due);
             excused = Set.copyOf(excused);
             extraCredit = Map.copyOf(extraCredit);
         }

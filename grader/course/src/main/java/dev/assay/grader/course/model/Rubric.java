@@ -5,13 +5,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Manual points as the instructor wrote them. Students and groups are resolved when grades are calculated.
  *
  * @param files the names of the files, including those without rows
  */
-public record Rubric(List<String> files, List<Row> rows) {
+public record Rubric(List<String> files, List<Row> rows, List<Flaw> flaws) {
+    /** The rubric of a lab that has none. */
+    public static final Rubric NONE = new Rubric(List.of(), List.of(), List.of());
+
     /**
      * The points of one student or group for one item.
      *
@@ -21,56 +25,82 @@ public record Rubric(List<String> files, List<Row> rows) {
     public record Row(
             String labId, String recipient, String item, Optional<Integer> points, String reason, Place place) {}
 
-    /** The stored form. The names of the components are stored, and {@code points} is null for an empty cell. */
-    private record Json(List<String> files, List<JsonRow> rows) {}
+    /**
+     * A cell that the reader could not use, or has a doubt about.
+     *
+     * @param text what is wrong, for the instructor
+     */
+    public record Flaw(Kind kind, Row cell, String text) {
+        /** The names are stored. */
+        public enum Kind {
+            /** The cell or its row cannot be read. */
+            INVALID,
+            /** A number that does not count, but may be points. */
+            UNCOUNTED,
+            /** A total that is counted as an item, or that differs from the sum of the items. */
+            TOTAL,
+            /** The first number in a column that clearly has no points, such as a maximum. */
+            IGNORED
+        }
+    }
 
-    private record JsonRow(String lab, String recipient, String item, Integer points, String reason, String place) {}
+    /** The stored form. The names of the components are stored. Earlier releases stored no {@code flaws}. */
+    private record Json(List<String> files, List<JsonRow> rows, List<JsonFlaw> flaws) {}
+
+    private record JsonFlaw(Flaw.Kind kind, JsonRow cell, String text) {}
+
+    /** @param points null for an empty cell */
+    private record JsonRow(String lab, String recipient, String item, Integer points, String reason, String place) {
+        static JsonRow of(Row row) {
+            return new JsonRow(
+                    row.labId, row.recipient, row.item, row.points.orElse(null), row.reason, row.place.toString());
+        }
+
+        Row row() {
+            return new Row(lab, recipient, item, Optional.ofNullable(points), reason, Place.parse(place));
+        }
+    }
 
     /** Parses what {@link #toJson} returned. */
     public static Rubric fromJson(String text) {
         Json json = new Gson().fromJson(text, Json.class);
         return new Rubric(
                 json.files(),
-                json.rows().stream()
-                        .map(row -> new Row(
-                                row.lab(),
-                                row.recipient(),
-                                row.item(),
-                                Optional.ofNullable(row.points()),
-                                row.reason(),
-                                Place.parse(row.place())))
+                json.rows().stream().map(JsonRow::row).toList(),
+                Stream.ofNullable(json.flaws())
+                        .flatMap(List::stream)
+                        .map(flaw -> new Flaw(flaw.kind(), flaw.cell().row(), flaw.text()))
                         .toList());
     }
 
     /** The form in which the grade database stores it. */
     public String toJson() {
-        List<JsonRow> all = rows.stream()
-                .map(row -> new JsonRow(
-                        row.labId(),
-                        row.recipient(),
-                        row.item(),
-                        row.points().orElse(null),
-                        row.reason(),
-                        row.place().toString()))
+        List<JsonFlaw> all = flaws.stream()
+                .map(flaw -> new JsonFlaw(flaw.kind(), JsonRow.of(flaw.cell()), flaw.text()))
                 .toList();
-        return new Gson().toJsonTree(new Json(files, all)).toString();
+        return new Gson()
+                .toJsonTree(new Json(files, rows.stream().map(JsonRow::of).toList(), all))
+                .toString();
     }
 
     /** The rubric without some recipients, and with the other rows' texts redacted. */
     public Rubric without(Predicate<String> isErased, UnaryOperator<String> redact) {
+        UnaryOperator<Row> redacted = row -> new Row(
+                row.labId(),
+                redact.apply(row.recipient()),
+                redact.apply(row.item()),
+                row.points(),
+                redact.apply(row.reason()),
+                new Place(redact.apply(row.place().file()), row.place().row()));
         return new Rubric(
                 files.stream().map(redact).toList(),
                 rows.stream()
                         .filter(row -> !isErased.test(row.recipient()))
-                        .map(row -> new Row(
-                                row.labId(),
-                                redact.apply(row.recipient()),
-                                redact.apply(row.item()),
-                                row.points(),
-                                redact.apply(row.reason()),
-                                new Place(
-                                        redact.apply(row.place().file()),
-                                        row.place().row())))
+                        .map(redacted)
+                        .toList(),
+                flaws.stream()
+                        .filter(flaw -> !isErased.test(flaw.cell().recipient()))
+                        .map(flaw -> new Flaw(flaw.kind(), redacted.apply(flaw.cell()), redact.apply(flaw.text())))
                         .toList());
     }
 }

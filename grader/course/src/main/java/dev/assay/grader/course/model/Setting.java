@@ -9,6 +9,9 @@ public record Setting(String labId, String name) {
     /** The lab's digest at the last command that could grade. */
     public static final String LAB_DIGEST = "lab digest";
 
+    /** The evidence of the notes that were open at the last update, separated by spaces. */
+    public static final String SHOWN_NOTES = "shown notes";
+
     /** Set if the scores under a lab digest are from before the last change of overrides or course key. */
     public static String outdated(String labDigest) {
         return "outdated " + labDigest;

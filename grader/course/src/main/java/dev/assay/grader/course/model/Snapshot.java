@@ -18,6 +18,7 @@ import java.util.Set;
 public record Snapshot(
         List<Entry> history,
         List<Revision> revisions,
+        Origins origins,
         Optional<CourseFile> course,
         Map<String, Rubric> rubrics,
         Map<Setting, String> settings,
@@ -25,6 +26,14 @@ public record Snapshot(
         List<Run> runs,
         Map<Long, List<Fact>> facts,
         Map<String, Lab> labs) {
+    /**
+     * What earlier revisions say about the latest ones.
+     *
+     * @param oldCopies the outdated copies that are in force, or that later edits were based on, each with the entries that it has reverted
+     * @param gradeScales the lab's maximum when a grade was set, if it has changed since; by the student's key in the course file
+     */
+    public record Origins(Map<Revision, List<String>> oldCopies, Map<ReportedGrade.Key, Integer> gradeScales) {}
+
     /**
      * What was submitted for one lab.
      *

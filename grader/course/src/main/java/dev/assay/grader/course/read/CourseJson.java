@@ -6,6 +6,7 @@ import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.GitHubSettings;
 import dev.assay.grader.course.model.Publication;
+import dev.assay.grader.course.model.RubricItem;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.read.table.DelimitedTable;
 import dev.assay.grader.io.JsonValue;
@@ -19,6 +20,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -139,7 +141,7 @@ public final class CourseJson {
                         .map(level -> level.oneOf("standard", "full").equals("full"))
                         .orElse(false),
                 paths(file, all, "classList"),
-                PolicyJson.rules(all, due, "grade", "accounts", "dropped"),
+                PolicyJson.rules(all, due, zone, "grade", "accounts", "dropped"),
                 labs,
                 PolicyJson.map(all.get("students"), CourseJson::student),
                 PolicyJson.map(all.get("labs"), lab -> publication(lab, zone, howToSubmit)));
@@ -184,6 +186,7 @@ public final class CourseJson {
             lab.get("worksheet").reject("needs exactly one Moodle download in submissions");
         }
         Optional<GitHubSettings> github = lab.get("github").optional().map(CourseJson::github);
+        List<RubricItem> items = items(lab);
         return new CourseFile.LabSettings(
                 text(lab, "overrides").map(file::resolveSibling),
                 paths(file, lab, "groups"),
@@ -194,9 +197,48 @@ public final class CourseJson {
                 submissions,
                 worksheet,
                 rubric,
-                texts(lab, "items"),
+                items,
                 github,
-                maxPoints.isPresent() || !submissions.isEmpty() || !rubric.isEmpty() || github.isPresent());
+                maxPoints.isPresent()
+                        || !submissions.isEmpty()
+                        || !rubric.isEmpty()
+                        || github.isPresent()
+                        || RubricItem.areDeclared(items));
+    }
+
+    private static List<RubricItem> items(JsonValue lab) {
+        if (!lab.get("items").isObject()) {
+            return texts(lab, "items").stream()
+                    .map(name -> RubricItem.named(name, RubricItem.Kind.LISTED))
+                    .toList();
+        }
+        List<RubricItem> items = new ArrayList<>();
+        lab.get("items").fields().forEach((name, json) -> {
+            if (RubricItem.find(items, name).isPresent()) {
+                json.reject("is declared twice; the case of a name does not matter");
+            }
+            items.add(item(name, json.only("min", "max", "deduction", "optional", "ignore")));
+        });
+        return items;
+    }
+
+    private static RubricItem item(String name, JsonValue json) {
+        Predicate<String> is =
+                flag -> json.get(flag).optional().map(JsonValue::bool).orElse(false);
+        if (is.test("ignore")) {
+            return RubricItem.named(name, RubricItem.Kind.IGNORED);
+        }
+        boolean isDeduction = is.test("deduction");
+        int min = json.get("min")
+                .optional()
+                .map(one -> points(one, isDeduction ? 0 : -RubricItem.LIMIT))
+                .orElse(0);
+        return new RubricItem(
+                name,
+                isDeduction ? RubricItem.Kind.DEDUCTION : RubricItem.Kind.POINTS,
+                min,
+                points(json.get("max"), min),
+                is.test("optional"));
     }
 
     private static CourseFile.StudentSettings student(JsonValue student) {
@@ -204,7 +246,9 @@ public final class CourseJson {
                 PolicyJson.map(
                         student.get("grade"),
                         grade -> new CourseFile.SetGrade(
-                                points(grade.only("points", "reason").get("points"), 0), reason(grade.get("reason")))),
+                                points(grade.only("points", "outOf", "reason").get("points"), 0),
+                                grade.get("outOf").optional().map(json -> points(json, 1)),
+                                reason(grade.get("reason")))),
                 texts(student, "accounts"),
                 student.get("dropped").optional().map(CourseJson::reason));
     }

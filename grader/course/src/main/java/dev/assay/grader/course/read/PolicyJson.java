@@ -40,7 +40,7 @@ public final class PolicyJson {
             return read(file, TextFile.read(file).text(), all -> {
                 all.get("schema").oneOf(Policy.SCHEMA);
                 all.only("schema", "attempts", "late", "due", "students");
-                return rules(all, map(all.get("due"), due -> deadline(due, zone)));
+                return rules(all, map(all.get("due"), due -> deadline(due, zone)), zone);
             });
         } catch (IOException e) {
             throw new UnusableDataException("%s cannot be read as text; check that the file exists".formatted(file));
@@ -57,7 +57,7 @@ public final class PolicyJson {
     }
 
     /** Reads the fields {@code attempts}, {@code late} and {@code students}. */
-    static Policy rules(JsonValue all, Map<String, ZonedDateTime> due, String... otherStudentFields) {
+    static Policy rules(JsonValue all, Map<String, ZonedDateTime> due, Optional<ZoneId> zone, String... otherStudentFields) {
         Optional<JsonValue> late = all.get("late")
                 .ifPresent()
                 .map(json -> json.only("graceMinutes", "freeDays", "mostFreeDaysPerLab", "percentPerDay", "mostDays"));
@@ -74,17 +74,19 @@ public final class PolicyJson {
                 number(late, "percentPerDay", 100).orElse(0),
                 number(late, "mostDays", Integer.MAX_VALUE).orElse(Integer.MAX_VALUE),
                 due,
-                map(all.get("students"), student -> exceptions(student, otherStudentFields)));
+                map(all.get("students"), student -> exceptions(student, zone, otherStudentFields)));
     }
 
     private static Optional<Integer> number(Optional<JsonValue> object, String name, int max) {
         return object.flatMap(json -> json.get(name).ifPresent()).map(json -> json.intValue(0, max));
     }
 
-    private static Policy.Exceptions exceptions(JsonValue student, String... otherFields) {
-student.only(Stream.concat(Stream.of("extraDays", "excused", "extraCredit"), Stream.of(otherFields)).toArray(String[]::new));
+    private static Policy.Exceptions exceptions(JsonValue student, Optional<ZoneId> zone, String... otherFields) {
+        student.only(Stream.concat(Stream.of("extraDays", "due", "excused", "extraCredit"), Stream.of(otherFields))
+                .toArray(String[]::new));
         return new Policy.Exceptions(
                 map(student.get("extraDays"), days -> days.intValue(0, MAX_DAYS)),
+                map(student.get("due"), time -> deadline(time, zone)),
                 Set.copyOf(student.get("excused")
                         .ifPresent()
                         .map(labs -> labs.list(JsonValue::string))

@@ -1,19 +1,25 @@
 package dev.assay.grader.course.read;
 
 import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.model.Names;
 import dev.assay.grader.course.model.Place;
 import dev.assay.grader.course.model.Rubric;
+import dev.assay.grader.course.model.Rubric.Flaw;
+import dev.assay.grader.course.model.RubricItem;
+import dev.assay.grader.course.read.table.Columns;
 import dev.assay.grader.course.read.table.CsvRow;
 import dev.assay.grader.course.read.table.DelimitedTable;
 import dev.assay.grader.course.read.table.LocalNumber;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -21,90 +27,182 @@ import java.util.stream.Stream;
 
 /** Reads manual points from a table that has either a row for each item or a column for each item. */
 public final class RubricFile {
-    private static final BigDecimal MAX_POINTS = BigDecimal.valueOf(1_000);
+    private static final BigDecimal MAX_POINTS = BigDecimal.valueOf(RubricItem.LIMIT, 2);
     private static final int MAX_REASON_CHARS = 1_000;
 
-    private static final String[] RECIPIENT = {
-        "student", "id", "email", "email address", "student id", "login", "username", "group", "team"
-    };
+    private static final String[] RECIPIENT = Stream.of(
+                    List.of("student", "id", "email", "email address", "student id", "login", "username", "group", "team"),
+                    Columns.IDS,
+                    Columns.EMAIL)
+            .flatMap(List::stream)
+            .distinct()
+            .toArray(String[]::new);
     private static final String[] REASON = {"reason", "comment", "comments", "feedback", "notes", "note"};
     private static final String[] ITEM = {"item", "rubric item", "criterion"};
     private static final Pattern NO_ITEM = Pattern.compile(
             "(?i)(?:(?:sub)?total|sum|summe|gesamt|max|maximum)\\b.*|.*\\b(?:name|id|total|number)|section|sid|lab|grader|ta|date|"
                     + "|#|n[or]\\.?|row|days late|late days"
-                    + "|\\D*\\b(?:out of|possible|max|maximum)|(?:possible|available) (?:points|marks)|of|von|/|weight|attempts?|year|semester|timestamp");
+                    + "|\\D*\\b(?:out of|possible|max|maximum)|(?:possible|available) (?:points|marks)|of|von|/|weight|attempts?|year|semester|timestamp"
+                    + "|status|submission time|lateness \\(.*|(?:view|submission) count");
 
-    private static final Pattern DEDUCTION = Pattern.compile("(?i).*\\b(?:deductions?|penalty|penalties)");
+    private static final Pattern ID = Pattern.compile(
+            "(?i)(?:student|user|sis user|canvas|submission|group|team)? ?(?:id|number|n[or]\\.?)|student|group|team|sid|#|row|section|lab");
+    private static final Pattern RECORD_KEEPING = Pattern.compile(
+            "(?i)grader|ta|date|days late|late days|attempts?|year|semester|timestamp|percent|%|(?:view|submission) count");
+    private static final Pattern MAXIMUM =
+            Pattern.compile("(?i)\\b(?:max|maximum|out of|possible|available)\\b|^(?:of|von|/)$");
+    private static final Pattern TOTAL = Pattern.compile("(?i).*\\b(?:(?:sub)?total|sum|summe|gesamt)\\b.*");
+    /** The further columns that {@code class answers} writes. */
+    private static final Pattern ANSWER = Pattern.compile("(?:response|expected|correct) \\d+");
+
     private static final Pattern RESULT = Pattern.compile("(?i)(?:final |overall )?(?:score|grade|result|percent|%)");
 
     private final DelimitedTable table;
     private final String name;
-    private final List<String> items;
+    private final List<RubricItem> items;
     private final List<Rubric.Row> rows = new ArrayList<>();
-    private final List<String> errors = new ArrayList<>();
+    private final List<Flaw> flaws = new ArrayList<>();
 
-    private RubricFile(DelimitedTable table, String name, List<String> items) {
+    /** A row of the table, with the cells that count. */
+    private record Line(CsvRow row, Rubric.Row owner, List<Rubric.Row> cells) {}
+
+    private RubricFile(DelimitedTable table, String name, List<RubricItem> items) {
         this.items = items;
         this.table = table;
         this.name = name;
     }
 
     /**
-     * The rows of a file.
+     * Reads a file. A cell that is invalid or doubtful becomes a flaw, and does not affect other rows.
      *
      * @param name what explanations call the file
      * @param labId the lab of rows that name none; empty if each row must name one
      * @param labs the ids of the labs that may be named
-     * @param items the columns with points, if the table has one for each item; empty to decide by their titles
-     * @param ignored gets the title of each column with numbers that was left out without the instructor saying so
-     * @throws UnusableDataException if any row is invalid; the message lists all such rows
+     * @param items empty to choose the columns by their titles
+     * @param say gets the summary rows that were skipped
+     * @throws UnusableDataException if it has no header
      */
-    public static List<Rubric.Row> read(
-            Path file, String name, String labId, Collection<String> labs, List<String> items, Consumer<String> ignored)
-            throws IOException, UnusableDataException {
+    public static Rubric read(Path file, String name, String labId, Collection<String> labs, List<RubricItem> items, Consumer<String> say)
+ throws IOException, UnusableDataException {
         RubricFile rubric = DelimitedTable.read(file)
                 .fromHeader(table -> table.column(RECIPIENT) >= 0
                         && !new RubricFile(table, name, items).pointColumns().isEmpty())
                 .map(table -> new RubricFile(table, name, items))
                 .orElseThrow(() -> new UnusableDataException(
-                        "%s: its header must name the columns student, item, points and reason, or student and one column for each item"
+                        "%s: its header must name the columns student, item, points and reason, or student and one column for each of the lab's items"
                                 .formatted(name)));
-        rubric.readRows(labId, labs);
-        requireNoErrors(name, rubric.errors);
-        rubric.ignoredNumbers().forEach(ignored);
-        return rubric.rows;
+        rubric.table.summaryNote().ifPresent(say);
+        List<Integer> counted = rubric.pointColumns();
+        List<Line> lines = rubric.readRows(labId, labs, counted);
+        for (int column = 0; column < rubric.table.rows().getFirst().size(); column++) {
+            if (items.isEmpty()
+                    || (RubricItem.areDeclared(items)
+                            && RubricItem.find(items, rubric.title(column)).isEmpty())) {
+                rubric.checkColumn(column, counted, lines);
+            }
+        }
+        return new Rubric(List.of(name), rubric.rows, rubric.flaws);
     }
 
-    /** Refuses a file unless the list of its errors is empty. */
-    public static void requireNoErrors(String name, List<String> errors) throws UnusableDataException {
-        if (!errors.isEmpty()) {
-            throw new UnusableDataException("%s was not imported:\n  %s".formatted(name, String.join("\n  ", errors)));
-        }
+    private String title(int column) {
+        return DelimitedTable.cell(table.rows().getFirst(), column);
     }
 
     private boolean hasListedColumns() {
         return !items.isEmpty()
                 && table.column(ITEM) < 0
-                && (table.column("points") < 0 || table.column(items.toArray(String[]::new)) >= 0);
+                && (table.column("points") < 0
+                        || table.column(items.stream().map(RubricItem::name).toArray(String[]::new)) >= 0);
     }
 
-    private Stream<String> ignoredNumbers() {
-        CsvRow header = table.rows().getFirst();
-        List<Integer> counted = pointColumns();
-        return IntStream.range(0, items.isEmpty() ? header.size() : 0)
-                .filter(column ->
-                        !counted.contains(column) && column != table.column(RECIPIENT) && column != table.column(ITEM))
-                .filter(column -> table.body().stream()
-                        .anyMatch(row -> LocalNumber.read(DelimitedTable.cell(row, column))
-                                .isPresent()))
-                .mapToObj(column -> DelimitedTable.cell(header, column));
+    /** Looks for a reason to doubt that a column which nobody has declared counts, or does not count. */
+    private void checkColumn(int column, List<Integer> counted, List<Line> all) {
+        String title = title(column);
+        List<Line> lines = all.stream()
+                .filter(line -> number(line.row(), column).isPresent())
+                .toList();
+        if (lines.isEmpty() || column == table.column(RECIPIENT) || column == table.column(ITEM) || (table.column(ITEM) >= 0 && ANSWER.matcher(title).matches())) {
+            return;
+        }
+        Predicate<Line> isSum = line -> points(line.row(), column)
+                .filter(points -> Math.abs(points - sumWithout(title, line))
+                        < line.cells().size())
+                .isPresent();
+        if (counted.contains(column)) {
+            if (counted.size() > 2 && lines.size() > 2 && lines.stream().allMatch(isSum)) {
+                lines.forEach(
+                        line -> addFlaw(Flaw.Kind.TOTAL, line, column, "counts, but is the sum of the other items"));
+            }
+            return;
+        }
+        boolean isTotal =
+                TOTAL.matcher(title).matches() || RESULT.matcher(title).matches();
+        String words = title.replace('_', ' ');
+        if (ID.matcher(words).matches() || Stream.of(RECIPIENT).anyMatch(id -> table.column(id) == column)
+                || lines.stream().allMatch(line -> points(line.row(), column).isEmpty())
+                || (isTotal && lines.stream().allMatch(isSum))
+                || (items.isEmpty() && (RECORD_KEEPING.matcher(words).matches() || isMaximum(words, counted)))) {
+            addFlaw(Flaw.Kind.IGNORED, lines.getFirst(), column, "does not count");
+        } else if (isTotal) {
+            lines.stream()
+                    .filter(isSum.negate())
+                    .forEach(line -> addFlaw(Flaw.Kind.TOTAL, line, column, "is not the sum of the items"));
+        } else {
+            lines.forEach(line -> addFlaw(Flaw.Kind.UNCOUNTED, line, column, "has numbers, but does not count"));
+        }
+    }
+
+    /** "Max points" and "Report max" are maximums, but "Max heap" is one only beside an item named "Heap". */
+    private boolean isMaximum(String title, List<Integer> counted) {
+        String rest = Names.letters(MAXIMUM.matcher(title)
+                .replaceAll("")
+                .replaceAll("(?i)\\b(?:points|pts|marks|score|grade|total)\\b", ""));
+        return MAXIMUM.matcher(title).find()
+                && counted.stream()
+                        .anyMatch(column -> Names.letters(title(column)).contains(rest));
+    }
+
+    private int sumWithout(String title, Line line) {
+        return line.cells().stream()
+                .filter(cell -> !cell.item().equals(title) && cell.points().isPresent())
+                .mapToInt(cell -> RubricItem.find(items, cell.item())
+                        .map(item -> item.effect(cell.points().get()))
+                        .orElse(cell.points().get()))
+                .sum();
+    }
+
+    private void addFlaw(Flaw.Kind kind, Line line, int column, String text) {
+        flaws.add(new Flaw(kind, cell(line.owner(), title(column), points(line.row(), column)), text));
+    }
+
+    private static Rubric.Row cell(Rubric.Row owner, String item, Optional<Integer> points) {
+        return new Rubric.Row(owner.labId(), owner.recipient(), item, points, owner.reason(), owner.place());
+    }
+
+    /** No item is worth thousands of points, so 13.333 has three decimal places. */
+    private static Optional<BigDecimal> number(CsvRow row, int column) {
+        String text = DelimitedTable.value(row, column);
+        return LocalNumber.read(text)
+                .or(() -> text.matches("(?!\\D?1.000)\\D?\\d+[.,]\\d{3}")
+                        ? LocalNumber.read(text + "0")
+                        : Optional.empty());
+    }
+
+    /** Hundredths, rounded because a formula can give any number of decimal places; empty if the cell has no valid points. */
+    private static Optional<Integer> points(CsvRow row, int column) {
+        return number(row, column)
+                .filter(number -> number.abs().compareTo(MAX_POINTS) <= 0)
+                .map(number -> number.setScale(2, RoundingMode.HALF_UP)
+                        .movePointRight(2)
+                        .intValueExact());
     }
 
     private List<Integer> pointColumns() {
         if (hasListedColumns()) {
-            CsvRow titles = table.rows().getFirst();
-            return IntStream.range(0, titles.size())
-                    .filter(column -> items.stream().anyMatch(DelimitedTable.cell(titles, column)::equalsIgnoreCase))
+            return IntStream.range(0, table.rows().getFirst().size())
+                    .filter(column -> RubricItem.find(items, title(column))
+                            .filter(item -> item.kind() != RubricItem.Kind.IGNORED)
+                            .isPresent())
                     .boxed()
                     .toList();
         }
@@ -130,58 +228,61 @@ public final class RubricFile {
                 .toList();
     }
 
-    private void readRows(String labId, Collection<String> labs) {
+    private List<Line> readRows(String labId, Collection<String> labs, List<Integer> columns) {
         int recipient = table.column(RECIPIENT);
         int group = table.column("group", "team");
-        int reason = pointColumns().contains(table.column(REASON)) ? -1 : table.column(REASON);
+        int reason = columns.contains(table.column(REASON)) ? -1 : table.column(REASON);
         int item = table.column(ITEM);
         int lab = table.column("lab");
         boolean hasItemColumns = hasListedColumns() || (item < 0 && table.column("points") < 0);
-        List<Integer> columns = pointColumns();
-        CsvRow header = table.rows().getFirst();
+        int width = table.rows().getFirst().size();
+        List<Line> lines = new ArrayList<>();
         for (CsvRow row : table.body()) {
-            Consumer<String> error = text -> errors.add("row %d: %s".formatted(row.number(), text));
-            String who = cellOr(row, recipient, DelimitedTable.cell(row, group));
             String rowLab = cellOr(row, lab, labId);
             String why = DelimitedTable.cell(row, reason);
+            String error = "";
             if (!labs.contains(rowLab)) {
-                error.accept("\"%s\" is not a lab; use --lab, or add a column named lab".formatted(rowLab));
+                error = "\"%s\" is not a lab; use --lab, or add a column named lab".formatted(rowLab);
+                rowLab = labId;
             } else if (why.length() > MAX_REASON_CHARS) {
-                error.accept("%s needs a reason of at most %d characters".formatted(who, MAX_REASON_CHARS));
-            }
-            if (IntStream.range(header.size(), row.size())
+                error = "the reason has more than %d characters".formatted(MAX_REASON_CHARS);
+            } else if (IntStream.range(width, row.size())
                     .anyMatch(column -> !DelimitedTable.cell(row, column).isEmpty())) {
                 // A comma in the last column's text is harmless, but a decimal comma has split a number.
-                if (reason == header.size() - 1 && !why.matches("\\d*")) {
+                if (reason == width - 1 && !why.matches("\\d*")) {
                     why = IntStream.range(reason, row.size())
                             .mapToObj(column -> DelimitedTable.cell(row, column))
                             .collect(Collectors.joining(", "));
                 } else {
-                    error.accept(
-                            "it has more cells than the header; put quotation marks around a cell that contains a comma");
+                    error =
+                            "it has more cells than the header; put quotation marks around a cell that contains a comma";
                 }
             }
+            String who = cellOr(row, recipient, DelimitedTable.cell(row, group));
+            Rubric.Row owner = new Rubric.Row(rowLab, who, "", Optional.empty(), why, new Place(name, row.number()));
+            List<Rubric.Row> cells = new ArrayList<>();
             for (int column : columns) {
-                String title = hasItemColumns ? DelimitedTable.cell(header, column) : cellOr(row, item, "the rubric");
+                String title = hasItemColumns ? title(column) : cellOr(row, item, "the rubric");
+                Rubric.Row cell = cell(owner, title, points(row, column));
                 String text = DelimitedTable.value(row, column);
-                Optional<Integer> points = LocalNumber.read(text)
-                        .filter(number -> number.stripTrailingZeros().scale() <= 2
-                                && number.abs().compareTo(MAX_POINTS) <= 0)
-                        .map(number -> number.movePointRight(2).intValueExact());
-                if (points.isEmpty() && !text.isEmpty()) {
-                    error.accept(
-                            "the points of %s must be a number up to %s with at most two decimal places, but %s has \"%s\""
-                                    .formatted(who, MAX_POINTS, title, text));
+                if (!error.isEmpty()) {
+                    flaws.add(new Flaw(Flaw.Kind.INVALID, cell, error));
+                } else if (cell.points().isEmpty() && !text.isEmpty()) {
+                    flaws.add(new Flaw(
+                            Flaw.Kind.INVALID,
+                            cell,
+                            "the points of %s must be a number up to 1000, but %s has \"%s\""
+                                    .formatted(who, title, text)));
+                } else {
+                    cells.add(cell);
                 }
-                if (hasItemColumns
-                        && DEDUCTION.matcher(title).matches()
-                        && points.filter(value -> value > 0).isPresent()) {
-                    error.accept("%s would add points; write it as a negative number, or rename the column"
-                            .formatted(title));
-                }
-                rows.add(new Rubric.Row(rowLab, who, title, points, why, new Place(name, row.number())));
+            }
+            rows.addAll(cells);
+            if (cells.size() == columns.size()) {
+                lines.add(new Line(row, owner, cells));
             }
         }
+        return lines;
     }
 
     private static String cellOr(CsvRow row, int column, String otherwise) {

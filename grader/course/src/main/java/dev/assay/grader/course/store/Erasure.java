@@ -70,6 +70,7 @@ public final class Erasure {
         batches.add(
                 new StoreDatabase.Batch("delete from action where value = ? and kind in ('MERGE', 'SEPARATE')", keys));
         batches.add(new StoreDatabase.Batch("delete from action where account = ? and kind <> 'GROUP_POINTS'", keys));
+        batches.add(new StoreDatabase.Batch("delete from setting where name = '" + History.EXPORTED + "' || ?", keys));
         batches.add(StoreDatabase.Batch.of("delete from reported_grade where student = ?", request.studentId()));
         // The number keeps two groups apart that were named after different erased students.
         batches.addAll(withoutMentions(text -> mentions.replaceIn(text, "[student " + number + "]")));

@@ -4,11 +4,20 @@ import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Entry;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The decisions and recorded settings of a grade database. */
 public final class History {
+    /** Precedes an account in the name of a setting that lists the values which exports have written for it. */
+    static final String EXPORTED = "exported ";
+
+    private static final String UPSERT =
+            "insert into setting values (?, ?, ?) on conflict (lab, name) do update set value = excluded.value";
+
     private final StoreDatabase database;
 
     History(StoreDatabase database) {
@@ -74,11 +83,28 @@ public final class History {
     /** Records a setting, unless it has this value already. */
     public void record(String labId, String name, String value) {
         if (!setting(labId, name).equals(Optional.of(value))) {
-            database.update(
-                    "insert into setting values (?, ?, ?) on conflict (lab, name) do update set value = excluded.value",
-                    labId,
-                    name,
-                    value);
+            database.update(UPSERT, labId, name, value);
         }
+    }
+
+    /** The values that exports have written into a platform's file for a lab, by account. */
+    public Map<String, Set<String>> exported(String labId) {
+        Map<String, Set<String>> values = new HashMap<>();
+        database.forEach(
+                "select name, value from setting where lab = ? and name like '" + EXPORTED + "%'",
+                row -> values.put(
+                        row.getString(1).substring(EXPORTED.length()),
+                        Set.of(row.getString(2).split(" ", -1))),
+                labId);
+        return values;
+    }
+
+    /** Replaces them for some accounts. No value may contain a space. */
+    public void recordExported(String labId, Map<String, Set<String>> values) {
+        database.transaction(List.of(new StoreDatabase.Batch(
+                UPSERT,
+                values.entrySet().stream()
+                        .map(one -> List.<Object>of(labId, EXPORTED + one.getKey(), String.join(" ", one.getValue())))
+                        .toList())));
     }
 }

@@ -33,6 +33,9 @@ final class SnapshotLoader {
     private final Readings readings;
     private final Map<GradeId, StoredGrade> grades = new HashMap<>();
 
+    private List<Revision> revisionsOfOrigins;
+    private Snapshot.Origins origins;
+
     private record GradeId(GradeKey key, String digest) {}
 
     SnapshotLoader(StoreDatabase database, History history, Readings readings) {
@@ -45,7 +48,8 @@ final class SnapshotLoader {
         List<Entry> entries = history.entries();
         record Field(String labId, Source.Role role) {}
         Map<Field, Revision> latest = new LinkedHashMap<>();
-        readings.revisions().forEach(one -> latest.put(new Field(one.labId(), one.role()), one));
+        List<Revision> revisions = readings.revisions();
+        revisions.forEach(one -> latest.put(new Field(one.labId(), one.role()), one));
         Optional<CourseFile> course = Optional.empty();
         Map<String, Rubric> rubrics = new TreeMap<>();
         for (Revision revision : latest.values()) {
@@ -57,9 +61,13 @@ final class SnapshotLoader {
         }
         Map<Setting, String> settings = new HashMap<>();
         database.forEach(
-                "select lab, name, value from setting",
+                "select lab, name, value from setting where name not like '" + History.EXPORTED + "%'",
                 row -> settings.put(new Setting(row.getString(1), row.getString(2)), row.getString(3)));
         List<Run> runs = readings.runs();
+        if (!revisions.equals(revisionsOfOrigins)) {
+            origins = new OriginLoader(readings, revisions, runs).load(course);
+            revisionsOfOrigins = revisions;
+        }
         // Most runs repeat an earlier one, so equal records share one object.
         Map<Fact, Fact> known = new HashMap<>();
         Map<Long, List<Fact>> facts = new HashMap<>();
@@ -75,7 +83,7 @@ final class SnapshotLoader {
                 "select id, name, email from student",
                 row -> new Student(row.getString(1), row.getString(2), row.getString(3)));
         return new Snapshot(
-                entries, List.copyOf(latest.values()), course, rubrics, settings, students, runs, facts, labs);
+                entries, List.copyOf(latest.values()), origins, course, rubrics, settings, students, runs, facts, labs);
     }
 
     private Snapshot.Lab lab(String labId, List<Run> runs) {

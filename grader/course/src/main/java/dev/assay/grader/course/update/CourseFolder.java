@@ -8,6 +8,7 @@ import dev.assay.grader.course.model.Place;
 import dev.assay.grader.course.model.Reading;
 import dev.assay.grader.course.model.Revision;
 import dev.assay.grader.course.model.Rubric;
+import dev.assay.grader.course.model.RubricItem;
 import dev.assay.grader.course.model.Source;
 import dev.assay.grader.course.model.Wording;
 import dev.assay.grader.course.read.ClassListFile;
@@ -23,6 +24,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -161,43 +163,57 @@ public final class CourseFolder {
     }
 
     private void recordRubric(String labId, List<Path> files) throws IOException, UnusableDataException {
-        List<String> items = course.labs().get(labId).items();
+        List<RubricItem> items = new ArrayList<>(course.labs().get(labId).items());
+        boolean isDeclared = RubricItem.areDeclared(items);
+        List<String> names = items.stream().map(RubricItem::name).toList();
+        // One sheet may have the columns of several labs.
+        course.labs().values().stream()
+                .filter(other -> isDeclared && !Collections.disjoint(other.rubric(), files))
+                .flatMap(other -> other.items().stream())
+                .filter(item -> RubricItem.find(items, item.name()).isEmpty())
+                .forEachOrdered(item -> items.add(RubricItem.named(item.name(), RubricItem.Kind.IGNORED)));
         Optional<Revision> revision = changed(
-                labId, Source.Role.RUBRIC, items.isEmpty() ? digest(files) : digest(digest(files) + items), files);
-        if (revision.isPresent()) {
-            List<Rubric.Row> rows = new ArrayList<>();
-            List<String> ignored = new ArrayList<>();
-            for (Path file : files) {
-                List<Rubric.Row> all = RubricFile.read(
-                        file,
-                        name(file),
-                        labId,
-                        course.labs().keySet(),
-                        items,
-                        title -> ignored.add(title + " in " + name(file)));
-                say.accept("%s: read %s, with the items %s"
-                        .formatted(
-                                labId,
-                                name(file),
-                                all.stream().map(Rubric.Row::item).distinct().toList()));
-                all.stream().filter(row -> row.labId().equals(labId)).forEach(rows::add);
-                all.stream()
-                        .map(Rubric.Row::labId)
-                        .distinct()
-                        .filter(other -> !course.labs().get(other).rubric().contains(file))
-                        .forEach(other ->
-                                say.accept("%s: the rows for %s do not count until that lab's rubric names this file"
-                                        .formatted(name(file), other)));
-            }
-            for (String item : items) {
-                if (!rows.isEmpty() && rows.stream().map(Rubric.Row::item).noneMatch(item::equalsIgnoreCase)) {
-                    throw UnusableDataException.withoutSubject(
-                            "has no column \"%s\", which the lab's items list".formatted(item));
-                }
-            }
-            recordProblem(labId, ProblemType.IGNORED_COLUMNS, String.join(", ", ignored));
-            add(revision.get(), new Rubric(files.stream().map(this::name).toList(), rows).toJson(), List.of());
+                labId,
+                Source.Role.RUBRIC,
+                items.isEmpty() ? digest(files) : digest(digest(files) + (isDeclared ? items : names)),
+                files);
+        if (revision.isEmpty()) {
+            return;
         }
+        List<Rubric.Row> rows = new ArrayList<>();
+        List<Rubric.Flaw> flaws = new ArrayList<>();
+        for (Path file : files) {
+            Rubric all = RubricFile.read(file, name(file), labId, course.labs().keySet(), items, say);
+            say.accept("%s: read %s, with the items %s"
+                    .formatted(
+                            labId,
+                            name(file),
+                            all.rows().stream().map(Rubric.Row::item).distinct().toList()));
+            all.rows().stream().filter(row -> row.labId().equals(labId)).forEach(rows::add);
+            all.flaws().stream()
+                    .filter(flaw -> flaw.cell().labId().equals(labId))
+                    .forEach(flaws::add);
+            all.rows().stream()
+                    .map(Rubric.Row::labId)
+                    .distinct()
+                    .filter(other -> !course.labs().get(other).rubric().contains(file))
+                    .forEach(other ->
+                            say.accept("%s: the rows for %s do not count until that lab's rubric names this file"
+                                    .formatted(name(file), other)));
+        }
+        for (String item : names) {
+            if (!isDeclared
+                    && !rows.isEmpty()
+                    && Stream.concat(rows.stream(), flaws.stream().map(Rubric.Flaw::cell))
+                            .map(Rubric.Row::item)
+                            .noneMatch(item::equalsIgnoreCase)) {
+                throw UnusableDataException.withoutSubject(
+                        "has no column \"%s\", which the lab's items list".formatted(item));
+            }
+        }
+        // Earlier releases recorded this note as a setting.
+        recordProblem(labId, ProblemType.IGNORED_COLUMNS, "");
+        add(revision.get(), new Rubric(files.stream().map(this::name).toList(), rows, flaws).toJson(), List.of());
     }
 
     private void add(Revision revision, String content, List<Reading> readings) {

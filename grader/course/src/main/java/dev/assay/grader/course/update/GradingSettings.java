@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param courseKey the fingerprint of the course key; empty if there is none
  */
 public record GradingSettings(String overrides, String courseKey) {
-    private static final String OVERRIDES = "overrides";
+    static final String OVERRIDES = "overrides";
     private static final String COURSE_KEY = "course key";
 
     /** The settings of a lab as it is about to be graded. */

@@ -1,11 +1,14 @@
 package dev.assay.grader.course.update;
 
 import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.calculate.RubricProposal;
 import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Entry;
 import dev.assay.grader.course.model.Place;
 import dev.assay.grader.course.model.Rubric;
+import dev.assay.grader.course.model.RubricItem;
 import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.people.Person;
 import dev.assay.grader.course.read.RubricFile;
@@ -15,11 +18,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Records a file that {@code class points} was given as decisions, which add to the earlier ones. */
 public final class PointsImport {
@@ -32,16 +38,43 @@ public final class PointsImport {
      * Stores the rows that are not in force already, and marks the file's earlier rows that it no longer has.
      *
      * @param labId see {@link RubricFile#read}; so are the other parameters
+     * @param say gets what was skipped or assumed
      * @return how many rows were new or changed
      * @throws UnusableDataException if any row is invalid; nothing is stored then
      */
-    public static int read(Path file, String name, String labId, Collection<String> labs, Gradebook book)
+    public static int read(
+            Path file, String name, String labId, Collection<String> labs, Gradebook book, Consumer<String> say)
             throws IOException, UnusableDataException {
         Ledger ledger = book.ledger();
         Map<String, Set<String>> groups = new HashMap<>();
         Map<Key, Entry> wanted = new LinkedHashMap<>();
         List<String> errors = new ArrayList<>();
-        for (Rubric.Row row : RubricFile.read(file, name, labId, labs, List.of(), _ -> {})) {
+        Function<String, List<RubricItem>> items = lab -> ledger.course()
+                .flatMap(course -> course.lab(lab))
+                .map(CourseFile.LabSettings::items)
+                .orElse(List.of());
+        Rubric rubric = RubricFile.read(file, name, labId, labs, items.apply(labId), say);
+        Set<String> doubts = new LinkedHashSet<>();
+        for (Rubric.Flaw flaw : rubric.flaws()) {
+            switch (flaw.kind()) {
+                case INVALID ->
+                    errors.add("row %d: %s".formatted(flaw.cell().place().row(), flaw.text()));
+                case UNCOUNTED, TOTAL -> doubts.add(flaw.cell().item() + " " + flaw.text());
+                case IGNORED ->
+                    say.accept(
+                            "%s: the column %s %s".formatted(name, flaw.cell().item(), flaw.text()));
+            }
+        }
+        for (Rubric.Row row : rubric.rows()) {
+            Optional<RubricItem> declared = RubricItem.find(items.apply(row.labId()), row.item())
+                    .filter(item -> item.kind() != RubricItem.Kind.LISTED);
+            if (row.points().isEmpty()
+                    && declared.filter(RubricItem::isOptional).isPresent()) {
+                continue;
+            }
+            if (declared.isEmpty() && row.points().orElse(0) > 0 && RubricItem.soundsLikeDeduction(row.item())) {
+                doubts.add(row.item() + " would add points; write a deduction as a negative number");
+            }
             Consumer<String> error =
                     text -> errors.add("row %d: %s".formatted(row.place().row(), text));
             boolean isGroup = groups.computeIfAbsent(
@@ -69,7 +102,19 @@ public final class PointsImport {
                 }
             }
         }
-        RubricFile.requireNoErrors(name, errors);
+        if (!doubts.isEmpty()) {
+            errors.addAll(doubts);
+            errors.add("change the file, or check these items and add them to the lab in the course file: "
+                    + RubricProposal.items(rubric.rows(), rubric.flaws(), 0));
+        }
+        if (!errors.isEmpty()) {
+            throw new UnusableDataException("%s was not imported:\n  %s"
+                    .formatted(
+                            name, String.join("\n  ", errors.stream().distinct().toList())));
+        }
+        if (ledger.course().flatMap(course -> course.lab(labId)).isEmpty()) {
+            say.accept("%s: Assay assumes the formula %s".formatted(name, RubricProposal.formula(rubric.rows())));
+        }
 
         Map<Key, Entry> inForce = new HashMap<>();
         for (Entry entry : ledger.entries()) {

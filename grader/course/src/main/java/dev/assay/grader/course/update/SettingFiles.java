@@ -4,19 +4,26 @@ import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.io.Sha256;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Notices that the files which decide a lab's scores have changed: its overrides, the course key and its sources. */
 public record SettingFiles(CourseFolder folder, CourseFile course, String labId, Gradebook book) {
     private static final String LAB_FOLDER = "lab folder";
+    private static final String LAB_FILES = "the lab's files";
+    private static final String OVERRIDES_FILE = "overrides file";
+    private static final Pattern HIDDEN = Pattern.compile("(?i)/(?:\\.|(?:thumbs\\.db|desktop\\.ini)$)");
 
     /**
      * Records a problem if the lab, the overrides or the key have changed.
@@ -43,6 +50,18 @@ public record SettingFiles(CourseFolder folder, CourseFile course, String labId,
                         .setting(labId, name)
                         .filter(old -> !old.equals(digest))
                         .ifPresent(_ -> changed.add(name)));
+        if (changed.contains(LAB_FILES)
+                && book.history()
+                        .setting(labId, LAB_FILES)
+                        .equals(Optional.of(sourceDigest(sources.orElseThrow(), true)))) {
+            changed.remove(LAB_FILES);
+        }
+        // The lab was graded before the course file listed it, or by a release that did not record the file.
+        if (book.history().setting(labId, OVERRIDES_FILE).isEmpty()
+                && course.labs().get(labId).overrides().isPresent()
+                && book.history().setting(labId, GradingSettings.OVERRIDES).equals(Optional.of(""))) {
+            changed.add(OVERRIDES_FILE);
+        }
         folder.recordProblem(labId, ProblemType.OTHER_SETTINGS, String.join(", ", changed));
     }
 
@@ -79,14 +98,14 @@ public record SettingFiles(CourseFolder folder, CourseFile course, String labId,
         return Optional.of("overrides")
                 .filter(_ -> now.overrides().isEmpty()
                         && !before.overrides().isEmpty()
-                        && ledger.setting(labId, "overrides file").isEmpty());
+                        && ledger.setting(labId, OVERRIDES_FILE).isEmpty());
     }
 
     /** Leaves out a file that cannot be read: a colleague who only exports need not have the key. */
     private Map<String, String> digests(Optional<Path> sources) throws IOException {
         Map<String, String> digests = new TreeMap<>();
         for (Map.Entry<String, Optional<Path>> field : Map.of(
-                        "overrides file", course.labs().get(labId).overrides(), "courseKey file", course.courseKey())
+                        OVERRIDES_FILE, course.labs().get(labId).overrides(), "courseKey file", course.courseKey())
                 .entrySet()) {
             Optional<Path> file = field.getValue();
             if (file.isEmpty() || (Files.isRegularFile(file.get()) && Files.isReadable(file.get()))) {
@@ -94,20 +113,29 @@ public record SettingFiles(CourseFolder folder, CourseFile course, String labId,
             }
         }
         if (sources.isPresent()) {
-            digests.put("the lab's files", sourceDigest(sources.get()));
+            digests.put(LAB_FILES, sourceDigest(sources.get(), false));
         }
         return digests;
     }
 
-    private static String sourceDigest(Path labFolder) throws IOException {
+    /** @param isAsReleased whether to include hidden files and use this system's separator and order, as earlier releases did */
+    private static String sourceDigest(Path labFolder, boolean isAsReleased) throws IOException {
+        Function<Path, String> name = file -> labFolder
+                .relativize(file)
+                .toString()
+                .replace(File.separatorChar, isAsReleased ? File.separatorChar : '/');
         StringBuilder all = new StringBuilder();
         for (Path part : Stream.of("lab.json", "src", "lib")
                 .map(labFolder::resolve)
                 .filter(Files::exists)
                 .toList()) {
             try (Stream<Path> files = Files.walk(part)) {
-                for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                    all.append(labFolder.relativize(file)).append(Sha256.hex(Files.readAllBytes(file)));
+                for (Path file : files.filter(Files::isRegularFile)
+                        .filter(one ->
+                                isAsReleased || !HIDDEN.matcher(name.apply(one)).find())
+                        .sorted(isAsReleased ? Comparator.naturalOrder() : Comparator.comparing(name))
+                        .toList()) {
+                    all.append(name.apply(file)).append(Sha256.hex(Files.readAllBytes(file)));
                 }
             }
         }

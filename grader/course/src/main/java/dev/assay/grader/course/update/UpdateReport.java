@@ -1,14 +1,17 @@
 package dev.assay.grader.course.update;
 
 import dev.assay.grader.course.calculate.GradeChanges;
+import dev.assay.grader.course.calculate.Problem;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.ReportedGrade;
 import dev.assay.grader.course.model.Run;
+import dev.assay.grader.course.model.Setting;
 import java.util.Collection;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** The changes that an update prints: its own, and those since the previous update printed its changes. */
 public final class UpdateReport {
@@ -50,5 +53,18 @@ public final class UpdateReport {
             book.store().reportedGrades().write(now);
         }
         return lines.size();
+    }
+
+    /** Prints the notes that the previous update did not have. */
+    public void printNotes(Consumer<String> print) {
+        Term now = term();
+        now.news().stream().filter(problem -> !problem.isBlocking()).forEach(note -> print.accept(note.describe()));
+        String shown = now.problems().stream()
+                .filter(problem -> !problem.isBlocking())
+                .flatMap(note -> note.cases().stream().map(Problem.Case::evidence))
+                .collect(Collectors.joining(" "));
+        if (!ledger.setting("", Setting.SHOWN_NOTES).orElse("").equals(shown)) {
+            book.history().record("", Setting.SHOWN_NOTES, shown);
+        }
     }
 }

@@ -44,6 +44,7 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
             "root account");
     /** Stands where an assignment is not for a student. */
     private static final String NOT_ASSIGNED = "n/a";
+    private static final Set<String> EXCUSED = Set.of("ex", "excused");
 
     /** Copies the list. */
     public CanvasColumn {
@@ -56,10 +57,12 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
      *
      * @param labs the marks of each lab by the title of its column, with or without Canvas's number in brackets
      * @param identifiers all that a student is known by
+     * @param dropped the students who get no grades, and are reported if the file has them
      * @throws UnusableDataException if this is no Canvas gradebook, or no column can be filled in
      */
     public static CanvasColumn in(
-            Path export, Map<String, List<Mark>> labs, Function<Student, List<Identifier>> identifiers)
+            Path export, Map<String, List<Mark>> labs, Function<Student, List<Identifier>> identifiers,
+            List<Student> dropped, ExportedCells cells)
             throws IOException, UnusableDataException {
         EditableTable table = EditableTable.read(export, CanvasColumn::isHeader)
                 .orElseThrow(() -> new UnusableDataException(
@@ -72,6 +75,7 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
         }
         Map<Student, List<Identifier>> students = new LinkedHashMap<>();
         labs.values().forEach(marks -> marks.forEach(mark -> students.computeIfAbsent(mark.student(), identifiers)));
+        dropped.forEach(student -> students.computeIfAbsent(student, identifiers));
         CanvasRows rows = new CanvasRows(entries(export, table, columns), students);
         List<String> filled = new ArrayList<>();
         List<String> notes = new ArrayList<>();
@@ -79,7 +83,7 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
             try {
                 int column = column(export, table.header(), lab.getKey());
                 String title = table.header().text(column);
-                new Filling(export, table, column, columns).with(lab.getValue(), rows)
+                new Filling(export, table, column, columns).with(lab.getValue(), rows, cells)
                         .forEach(note -> notes.add(labs.size() == 1 ? note : title + ": " + note));
                 filled.add(title);
             } catch (UnusableDataException e) {
@@ -92,6 +96,9 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
         if (filled.isEmpty()) {
             throw new UnusableDataException("%s has no column for any lab. %s".formatted(export, String.join("; ", notes)));
         }
+        Filling.note(notes, "dropped, but in this gradebook, so the row is unchanged; if they have enrolled again, remove"
+                + " dropped from the course file, or undo the drop",
+                dropped.stream().filter(student -> !rows.of(student).isEmpty()).map(Student::label).toList());
         if (!rows.byName().isEmpty()) {
             notes.add("matched by name only; confirm each match with `assay class link STUDENT canvas:NUMBER`: "
                     + String.join(", ", rows.byName()));
@@ -163,7 +170,7 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
      */
     private record Filling(Path place, EditableTable table, int column, Map<String, Integer> columns) {
         /** Returns what the instructor should know. */
-        List<String> with(List<Mark> marks, CanvasRows rows) throws UnusableDataException {
+        List<String> with(List<Mark> marks, CanvasRows rows, ExportedCells cells) throws UnusableDataException {
             Optional<CsvRow> aboutPoints = rowOfPointsPossible();
             Optional<BigDecimal> possible =
                     aboutPoints.isPresent() ? Optional.of(pointsPossible(aboutPoints.get())) : Optional.empty();
@@ -179,8 +186,11 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
             for (Mark mark : marks) {
                 String id = mark.student().label();
                 List<CsvRow> own = rows.of(mark.student());
-                if (mark.points().isEmpty() && !mark.isExcused()) {
-                    String old = own.isEmpty() ? "" : own.getFirst().text(column);
+                String old = own.isEmpty() ? "" : own.getFirst().text(column);
+                if (own.size() == 1 && !mark.isExcused() && cells.isObsolete(mark, old)) {
+                    table.replace(own.getFirst(), column, "");
+                    without.add("a grade from an earlier export no longer counts, so it was cleared", id + " with " + old);
+                } else if (mark.points().isEmpty() && !mark.isExcused()) {
                     without.add("no final grade, so the cell is unchanged (%s)".formatted(mark.remark()),
                             old.isEmpty() ? id : id + " with " + old);
                 } else if (own.isEmpty()) {
@@ -192,11 +202,14 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
                     several.add(id);
                 } else if (letters(own.getFirst().text(column)).equals(NOT_ASSIGNED)) {
                     notAssigned.add(id);
+                } else if (EXCUSED.contains(letters(old)) && !mark.isExcused() && !cells.wrote(mark, old)) {
+                    without.add("excused in Canvas, so the cell is unchanged; add excused to the course file, or clear"
+                            + " the cell to export the grade", id);
                 } else {
                     String before = own.getFirst().text(column);
                     String now = mark.isExcused() ? "EX" : scaled(mark, possible).replace('.', decimalMark);
                     boolean isOther = !before.isEmpty() && !isSame(before, now);
-                    if (isOther && mark.isZeroByDefault()) {
+                    if (isOther && mark.isZeroByDefault() && !cells.wrote(mark, before)) {
                         // Somebody has looked at what no test could look at.
                         kept.add("%s (%s)".formatted(id, before));
                         continue;
@@ -205,6 +218,7 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
                         replaced.add("%s (%s -> %s)".formatted(id, before, now));
                     }
                     table.replace(own.getFirst(), column, now);
+                    cells.add(mark, now);
                     filled++;
                     if (mark.daysLate() > mark.freeDays()) {
                         lowered.add(id);

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -54,6 +55,17 @@ public record FilledWorksheet(byte[] file, List<String> notes) {
         return counts.keySet().stream().filter(lab -> counts.get(lab) == best).toList();
     }
 
+    /** Whether a lab's participant numbers are known, and the worksheet has none of them. */
+    public static boolean isOfAnotherAssignment(MoodleWorksheet worksheet, String labId, ClassList people) {
+        Set<String> numbers = people.people().stream()
+                .flatMap(person -> person.identifiers().stream())
+                .filter(one ->
+                        one.kind() == Identifier.Kind.MOODLE && one.scope().equals(labId))
+                .map(Identifier::value)
+                .collect(Collectors.toSet());
+        return !numbers.isEmpty() && worksheet.participants().stream().noneMatch(row -> numbers.contains(row.number()));
+    }
+
     private static String key(String labId, MoodleWorksheet.Participant row) {
         return Identifier.moodle(labId, row.number(), row.name());
     }
@@ -64,7 +76,7 @@ public record FilledWorksheet(byte[] file, List<String> notes) {
      * @param marks the final grades of one lab, at least one
      * @throws UnusableDataException if the assignment is not graded in points, or none of its participants is known
      */
-    public static FilledWorksheet of(MoodleWorksheet worksheet, List<Mark> marks, ClassList people)
+    public static FilledWorksheet of(MoodleWorksheet worksheet, List<Mark> marks, ClassList people, ExportedCells cells)
             throws UnusableDataException {
         String labId = marks.getFirst().labId();
         Map<String, Mark> byId =
@@ -94,7 +106,7 @@ public record FilledWorksheet(byte[] file, List<String> notes) {
                         "in several rows, so those rows are unchanged",
                         mark.student().label());
             } else if (own.size() == 1) {
-                filled += fill(worksheet, own.getFirst(), mark, skipped) ? 1 : 0;
+                filled += fill(worksheet, own.getFirst(), mark, skipped, cells) ? 1 : 0;
             } else if (mark.points().isPresent()) {
                 skipped.add(
                         "has a final grade but no row; if the student has two ids, join them with `assay class link`",
@@ -122,11 +134,23 @@ public record FilledWorksheet(byte[] file, List<String> notes) {
     }
 
     private static boolean fill(
-            MoodleWorksheet worksheet, MoodleWorksheet.Participant participant, Mark mark, SkippedStudents skipped)
+            MoodleWorksheet worksheet,
+            MoodleWorksheet.Participant participant,
+            Mark mark,
+            SkippedStudents skipped,
+            ExportedCells cells)
             throws UnusableDataException {
         CsvRow row = worksheet.row(participant);
         String before = row.text(worksheet.gradeColumn());
         String label = participant.label() + (before.isEmpty() ? "" : " with " + before);
+        if (cells.isObsolete(mark, before)) {
+            worksheet.table().replace(row, worksheet.gradeColumn(), "");
+            writeRemark(worksheet, row, mark);
+            skipped.add(
+                    "a grade from an earlier export no longer counts, so it was cleared; Moodle ignores an empty cell, so also remove the grade there",
+                    label);
+            return false;
+        }
         if (mark.points().isEmpty() && !before.isEmpty() && !mark.basis().isWithheld()) {
             skipped.add(
                     "no final grade, so the row is unchanged (%s); if its grade is from an earlier export, remove it in Moodle"
@@ -156,7 +180,7 @@ public record FilledWorksheet(byte[] file, List<String> notes) {
                 && LocalNumber.read(before)
                         .filter(old -> old.compareTo(grade) == 0)
                         .isEmpty()) {
-            if (mark.isZeroByDefault()) {
+            if (mark.isZeroByDefault() && !cells.wrote(mark, before)) {
                 skipped.add("cannot be graded, so the existing grade is kept", label);
                 return false;
             }
@@ -165,6 +189,7 @@ public record FilledWorksheet(byte[] file, List<String> notes) {
                     "%s (%s -> %s)".formatted(participant.label(), before, grade.toPlainString()));
         }
         worksheet.table().replace(row, worksheet.gradeColumn(), grade.toPlainString());
+        cells.add(mark, grade.toPlainString());
         if (grade.signum() == 0) {
             skipped.add(
                     "some Moodle versions ignore a grade of 0 in a worksheet, so check these after the upload",
@@ -173,6 +198,11 @@ public record FilledWorksheet(byte[] file, List<String> notes) {
         if (!worksheet.isKnownToBeOpen(participant)) {
             skipped.add("may be locked in Moodle, which Assay cannot tell in this language", participant.label());
         }
+        writeRemark(worksheet, row, mark);
+        return true;
+    }
+
+    private static void writeRemark(MoodleWorksheet worksheet, CsvRow row, Mark mark) {
         int comments = worksheet.commentsColumn();
         if (comments >= 0) {
             String comment = withRemark(row.exactText(comments), mark.remark());
@@ -180,7 +210,6 @@ public record FilledWorksheet(byte[] file, List<String> notes) {
                 worksheet.table().replace(row, comments, comment);
             }
         }
-        return true;
     }
 
     private static String withRemark(String comment, String remark) {

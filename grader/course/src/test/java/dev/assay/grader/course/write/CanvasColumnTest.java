@@ -12,6 +12,7 @@ import dev.assay.grader.course.model.StoredGrade;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.people.Account;
+import dev.assay.grader.course.update.Gradebook;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -57,7 +58,7 @@ class CanvasColumnTest {
         return CanvasColumn.in(
                 Files.write(folder.resolve("canvas.csv"), export),
                 Map.of(title, List.of(marks)),
-                student -> Account.of(student).identifiers());
+                student -> Account.of(student).identifiers(), List.of(), Fixtures.noExports());
     }
 
     private CanvasColumn filled(String export, Mark... marks) throws Exception {

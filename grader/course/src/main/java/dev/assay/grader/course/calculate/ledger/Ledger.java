@@ -133,6 +133,11 @@ public final class Ledger {
                 .findFirst();
     }
 
+    /** What earlier revisions say about those that count. */
+    public Snapshot.Origins origins() {
+        return snapshot.origins();
+    }
+
     /** The rubrics that the course file names, by lab. */
     public Map<String, Rubric> rubrics() {
         return Collections.unmodifiableMap(snapshot.rubrics());

@@ -53,7 +53,7 @@ public record ClassFeedback(
                 one.files().items().forEach((path, file) -> files.add(folder + "/" + path, file.bytes()));
                 table.add(List.of(student.id(), student.name(), student.email(), folder, one.text()));
                 // A platform shows a group's file to every member, so it must not have one member's corrections.
-                packages.filter(_ -> !mark.basis().isWithheld()).ifPresent(all ->
+                packages.filter(_ -> !mark.basis().isWithheld() || mark.reportedAttempt().isPresent()).ifPresent(all ->
                         all.add(mark, parcel(one), (_, _) -> parcel(writer.writeForGroup(mark).orElse(one))));
             }, () -> silent.add(mark.student()));
         }

@@ -40,10 +40,9 @@ final class FeedbackWriter {
 
     /** What belongs to a mark; empty if there is neither a submission nor a grade. */
     Optional<StudentFeedback> write(Mark mark) {
-        if (mark.basis().isWithheld()) {
-            return Optional.of(withoutReport(mark, List.of("Your final grade is not available yet.")));
-        }
-        return write(mark, true).or(() -> mark.points().map(_ -> withoutReport(mark, explanation(mark))));
+        return write(mark, true).or(() -> mark.points().isPresent() || mark.basis().isWithheld()
+                ? Optional.of(withoutReport(mark, explanation(mark)))
+                : Optional.empty());
     }
 
     private StudentFeedback withoutReport(Mark mark, List<String> lines) {
@@ -84,6 +83,9 @@ final class FeedbackWriter {
     }
 
     private static List<String> explanation(Mark mark) {
+        if (mark.basis().isWithheld()) {
+            return List.of("Your final grade is not available yet.");
+        }
         String points = mark.points().map(hundredths -> "Your final grade is %s of %s points. "
                 .formatted(Points.words(hundredths), Points.words(mark.lab().maxPoints()))).orElse("");
         return Stream.concat(Stream.of((points + mark.remark()).strip()),

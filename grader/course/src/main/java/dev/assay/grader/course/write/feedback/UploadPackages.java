@@ -73,7 +73,9 @@ public final class UploadPackages {
      */
     public void add(Mark mark, Parcel parcel, BinaryOperator<Parcel> forGroup) {
         Person person = ledger.classList().withId(mark.student().id()).orElseThrow();
-        List<Attempt> own = ledger.counted(mark.labId(), mark.student().id());
+        List<Attempt> own = mark.basis().isWithheld()
+                ? mark.basis().standing().attempts()
+                : ledger.counted(mark.labId(), mark.student().id());
         Optional<String> file = names.canvas(person, own);
         Optional<String> folder = names.moodle(person, own);
         if (file.isPresent()) {

@@ -1,0 +1,61 @@
+package dev.assay.grader.course.model;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * An entry of a lab's {@code items} in the course file.
+ *
+ * @param name a column's title, or a value in the column {@code item}; case does not matter
+ * @param min hundredths of a point, like {@code max}; for a deduction, both limit the amount that is subtracted
+ * @param isOptional whether a student may have no points for it
+ */
+public record RubricItem(String name, Kind kind, int min, int max, boolean isOptional) {
+    /** The most that an item can add or subtract, in hundredths of a point. */
+    public static final int LIMIT = 100_000;
+
+    private static final Pattern DEDUCTION = Pattern.compile(
+            "(?iu)deduct|penalt|malus|abz[uü]g|\\bminus\\b|(?:points|marks) (?:off|lost)\\b|\\blost (?:points|marks)");
+
+    /** What the course file says about an item. */
+    public enum Kind {
+        /** Only its name is given, so its numbers are added as they are. */
+        LISTED,
+        POINTS,
+        /** Its numbers are subtracted, whatever their sign. */
+        DEDUCTION,
+        IGNORED
+    }
+
+    /** An item without a range. */
+    public static RubricItem named(String name, Kind kind) {
+        return new RubricItem(name, kind, -LIMIT, LIMIT, kind == Kind.IGNORED);
+    }
+
+    /** The item with this name; empty if there is none. */
+    public static Optional<RubricItem> find(List<RubricItem> items, String name) {
+        return items.stream().filter(item -> item.name.equalsIgnoreCase(name)).findFirst();
+    }
+
+    /** Whether the items are a complete declaration, and more than a list of names. */
+    public static boolean areDeclared(List<RubricItem> items) {
+        return items.stream().anyMatch(item -> item.kind != Kind.LISTED);
+    }
+
+    /** Whether a name is a reason to doubt that its points are meant to be added. */
+    public static boolean soundsLikeDeduction(String name) {
+        return DEDUCTION.matcher(name.replace('_', ' ')).find();
+    }
+
+    /** What a cell adds to the grade. */
+    public int effect(int written) {
+        return kind == Kind.DEDUCTION ? -Math.abs(written) : written;
+    }
+
+    /** Whether a cell is in the item's range. */
+    public boolean allows(int written) {
+        int amount = kind == Kind.DEDUCTION ? Math.abs(written) : written;
+        return amount >= min && amount <= max;
+    }
+}

@@ -1,0 +1,399 @@
+package dev.assay.grader.course;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.course.calculate.Problem;
+import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.StoredScore;
+import dev.assay.grader.course.people.ClassList;
+import dev.assay.grader.course.read.CourseJson;
+import dev.assay.grader.course.read.MoodleWorksheet;
+import dev.assay.grader.course.update.CourseFolder;
+import dev.assay.grader.course.update.GradingSettings;
+import dev.assay.grader.course.update.UpdateReport;
+import dev.assay.grader.course.write.CanvasColumn;
+import dev.assay.grader.course.write.ExportedCells;
+import dev.assay.grader.course.write.FilledWorksheet;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Each doubt withholds only the grades that it concerns, and the remedy in its message gives the right ones. */
+class RemedyTest {
+    private static final String RUBRIC = ", 'testPoints': 80, 'rubric': 'rubric.csv'";
+    private static final String ROSTER =
+            "student,path,submitted_at/ada,a,2020-10-09 17:00/bo,b,2020-10-09 18:00/cy,c,2020-10-09 19:00";
+
+    @TempDir
+    private Path folder;
+
+    private FakeCourse course;
+
+    @BeforeEach
+    void prepare() throws Exception {
+        course = new FakeCourse(folder);
+
+        course.project("a", 100);
+        course.project("b", 75);
+        course.project("c", 50);
+        write("class.csv", "student,name/ada,Ada Ash/bo,Bo Birch/cy,Cy Cedar");
+        write("roster.csv", ROSTER);
+    }
+
+    @AfterEach
+    void close() {
+        course.close();
+    }
+
+    private Path write(String file, String rows) throws IOException {
+        return course.write(file, rows.replace('/', '\n'));
+    }
+
+    private void update(String labFields, String students) throws Exception {
+        course.write("course.json", """
+                {'schema': 'assay/course/v1', 'timeZone': 'Europe/Berlin', 'classList': 'class.csv',
+                 'late': {'percentPerDay': 10}, 'students': {%s},
+                 'labs': {'kv': {'due': '2020-10-09 23:59', 'submissions': 'roster.csv' %s}}}
+                """.formatted(students, labFields).replace('\'', '"'));
+        course.update();
+    }
+
+    private String exported(String lab) {
+        return course.term().releasedMarks(lab).stream()
+                .map(mark -> mark.points().map(StoredScore::points).orElse("-"))
+                .collect(Collectors.joining(" "));
+    }
+
+    private void assertExported(String grades, ProblemType... blocking) {
+        assertEquals(
+                List.of(blocking),
+                course.term().problems().stream()
+                        .filter(Problem::isBlocking)
+                        .map(Problem::type)
+                        .toList(),
+                course.warnings());
+        assertEquals(grades, exported("kv"), course.warnings());
+    }
+
+    private static String proposal(String message) {
+        return ", "
+                + message.substring(message.indexOf("\"items\""))
+                        .lines()
+                        .findFirst()
+                        .orElseThrow();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "student,Report,Penalty points/ada,10,3/bo,12,0/cy,9,2 | - 72 - | 87 72 47",
+                "student,Max heap,Report/ada,5,10/bo,4,8/cy,3,6 | - - - | 95 72 49",
+                "student,Max heap,Prime number,Report/ada,5,1,10/bo,5,1,8/cy,5,1,6 | - - - | 96 74 52",
+                "student,A,B,Punkte/ada,5,4,9/bo,4,3,7/cy,3,1,4 | - - - | 89 67 44",
+                "student,A,B,Total/ada,5,4,9/bo,4,3,1/cy,3,1,4 | 89 - 44 | 89 67 44",
+                "student,A,Student ID,Max points,Total/ada,5,17,20,5/bo,4,18,20,4/cy,-3,19,20,-3 | 85 64 37 | 85 64 37",
+                "student,Report/ada,13.3333333333/bo,12.125/cy,9 | 93.33 72.13 49 | 93.33 72.13 49",
+                "Name,SID,Student,Total Score,Max Points,Status,Submission ID,Submission Time,Lateness (H:M:S),View Count,1: Report (20.0 pts)"
+                        + "/A,ada,ada,15,20,Graded,9001,2020-10-09,00:00:00,2,15/B,bo,bo,12,20,Graded,9002,2020-10-09,00:00:00,4,12"
+                        + "/C,cy,cy,9,20,Graded,9003,2020-10-09,00:00:00,0,9 | 95 72 49 | 95 72 49"
+            })
+    void theProposedDeclarationSettlesEveryDoubtAboutColumns(String rubric, String before, String after)
+            throws Exception {
+        write("rubric.csv", rubric);
+        update(RUBRIC, "");
+        assertEquals(before, exported("kv"), course.warnings());
+        assertTrue(course.warnings().contains("assumes this formula"), course.warnings());
+        update(RUBRIC + proposal(course.warnings()), "");
+        assertExported(after);
+        assertEquals("", course.warnings());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "student,report,style/ada,10,/bo,11,-2/cy,9,2 | 90 - 47 | OUT_OF_RANGE",
+                "student,report,bonus/ada,10,/bo,10,1/cy,9, | 90 - 49 | DOUBTFUL_ITEM",
+                "student,item,points/ada,report,10/bo,report,5/bo,reprot,1/cy,report,9 | 90 - 49 | DOUBTFUL_ITEM",
+                "student,item,points/ada,report,10/bo,style,1/cy,report,9 | 90 - 49 | ITEM_MISSING",
+                "student,report/ada,10/bo,good/cy,9 | 90 - 49 | INVALID_POINTS",
+                "student,report/ada,10/bo,7,5/cy,9 | 90 - 49 | INVALID_POINTS",
+                "student,report/ada,10/bo,5/cy,9/visitor,3 | 90 65 49 | UNKNOWN_RECIPIENT",
+                "student,report/ada,10/bo,5/cy,9/adda,3 | - 65 49 | UNKNOWN_RECIPIENT"
+            })
+    void aBadRowWithholdsOnlyTheGradesThatItCouldChange(String rubric, String grades, ProblemType problem)
+            throws Exception {
+        write("rubric.csv", rubric);
+        update(
+                RUBRIC + ", 'items': {'Report': {'max': 10}, 'Style': {'max': 5, 'deduction': true, 'optional': true}}",
+                "");
+        assertExported(grades, problem);
+        write("rubric.csv", "student,report,style/ada,10,/bo,8,-2/cy,9,2");
+        course.update();
+        assertExported("90 66 47");
+    }
+
+    @Test
+    void aListedItemThatStudentsLackWithholdsTheirGrades() throws Exception {
+        String rows = "student,item,points/ada,report,10/ada,demo,8/bo,report,9/cy,report,7/cy,style,-1";
+        write("rubric.csv", rows);
+        update(RUBRIC + ", 'items': ['report', 'demo', 'style']", "");
+        assertExported("98 - -", ProblemType.ITEM_MISSING);
+        write("rubric.csv", rows + "/bo,demo,1/cy,demo,0");
+        course.update();
+        assertExported("98 70 46");
+    }
+
+    @Test
+    void classPointsRefusesDoubtfulColumnsUntilTheyAreDeclared() throws Exception {
+        update("", "");
+        Path file = write("points.csv", "student,Max heap,Penalty points,Report/cy,5,3,10");
+        String message = assertThrows(UnusableDataException.class, () -> course.importPoints(file))
+                .getMessage();
+        assertExported("100 75 50");
+        update(
+                ", 'items': {'Max heap': {'max': 5, 'optional': true}, 'Penalty points': {'max': 5, 'deduction': true, 'optional': true}, 'Report': {'max': 10, 'optional': true}}",
+                "");
+        course.importPoints(file);
+        assertExported("100 75 62");
+        assertTrue(proposal(message).contains("\"Penalty points\": {\"max\": 3, \"deduction\": true"), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rubric.csv", "copy.csv"})
+    void aRubricCountsInOneLab(String file) throws Exception {
+        write("rubric.csv", "student,Report/ada,15/bo,12/cy,9");
+        write(file, "student,Report/ada,15/bo,12/cy,9");
+        update(RUBRIC + "}, 'two': {'submissions': 'roster.csv', 'testPoints': 80, 'rubric': '" + file + "'", "");
+        assertExported("95 72 49", ProblemType.REUSED_RUBRIC);
+        assertEquals("- - -", exported("two"));
+        for (String name : List.of("rubric.csv", file)) {
+            write(name, "student,lab,Report/ada,kv,15/bo,kv,12/cy,kv,9/ada,two,1/bo,two,2/cy,two,3");
+        }
+        course.update();
+        assertExported("95 72 49");
+        assertEquals("81 62 43", exported("two"));
+    }
+
+    @Test
+    void theColumnsOfMarkedAnswersAreNoItems() throws Exception {
+        update("", "");
+        course.importPoints(write("answers.csv", "student,item,points,reason,response 1,expected 1,correct 1/cy,questions,5,x,7,7,1"));
+        assertExported("100 75 55");
+    }
+
+    @Test
+    void aSetGradeKeepsItsScale() throws Exception {
+        String grade = "'cy': {'grade': {'kv': {'points': 18, 'reason': 'Oral exam.' %s}}}";
+        update(", 'maxPoints': 20", grade.formatted(""));
+        update(", 'maxPoints': 100", grade.formatted(""));
+        update(", 'maxPoints': 100, 'column': 'Lab 1'", grade.formatted(""));
+        assertExported("100 75 -", ProblemType.SET_ON_OTHER_SCALE);
+        update(", 'maxPoints': 100", grade.formatted(", 'outOf': 20"));
+        assertExported("100 75 90");
+    }
+
+    @Test
+    void anOlderCopyStaysAProblemUntilWhatItRevertedIsBack() throws Exception {
+        String old = "student,Report/ada,15/bo,8/cy,9";
+        write("rubric.csv", old);
+        update(RUBRIC, "");
+        write("rubric.csv", old.replace("bo,8", "bo,12"));
+        course.update();
+        Files.setLastModifiedTime(write("rubric.csv", old), FileTime.fromMillis(0));
+        Files.setLastModifiedTime(folder.resolve("course.json"), FileTime.fromMillis(0));
+        course.update();
+        write("rubric.csv", old.replace("cy,9", "cy,10"));
+        course.update();
+        assertExported("- - -", ProblemType.OLD_COPY);
+        assertTrue(course.warnings().contains("[Report of bo]"), course.warnings());
+        write("rubric.csv", "student,Report/ada,15/bo,12/cy,10");
+        course.update();
+        assertExported("95 72 50");
+    }
+
+    @Test
+    void aSectionIsNoTeamAndItsMembersSeeOnlyTheirOwnWork() throws Exception {
+        write("roster.csv", ROSTER.replace("student,", "group,student,").replace("/", "/Monday,"));
+        update("", "");
+        assertExported("- - -", ProblemType.IMPLAUSIBLE_TEAM);
+        assertEquals(
+                List.of(100_00, 75_00, 50_00),
+                course.term().releasedMarks("kv").stream()
+                        .map(mark -> mark.reportedAttempt().orElseThrow().points())
+                        .toList());
+        write("roster.csv", ROSTER.replace("student,", "section,student,").replace("/", "/Monday,"));
+        course.update();
+        assertExported("100 75 50");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "ada,a,2020-10-09 17:00",
+                "ada,a,2020-10-09 17:00/bo,a,2020-10-09 18:00/cy,a,2020-10-09 19:00",
+                "ada,c,2020-10-09 17:00/bo,b,2020-10-09 18:00/cy,a,2020-10-09 19:00",
+                "ada,a,2020-10-09 17:00/bo,b,2020-10-09 18:00"
+            })
+    void aRealTeamIsNotQuestioned(String rows) throws Exception {
+        write("roster.csv", "student,path,submitted_at/" + rows);
+        write("groups.csv", "student,group/ada,red/bo,red/cy,red");
+        update(", 'groups': 'groups.csv'", "");
+        assertExported("100 100 100");
+        assertEquals("", course.warnings());
+    }
+
+    @Test
+    void anExtensionCanBeADateAndTime() throws Exception {
+        write("roster.csv", ROSTER.replace("10-09", "10-12"));
+        String due = "'%s': {'due': {'kv': '2020-10-12 17:30'}}";
+        update("", due.formatted("ada") + ", " + due.formatted("bo"));
+        assertExported("100 67.5 35");
+        update("", due.formatted("ada").replace("10-12", "10-02"));
+        assertExported("- 52.5 35", ProblemType.CONTRADICTORY_RULES);
+    }
+
+    private List<String> notes() {
+        List<String> notes = new ArrayList<>();
+        new UpdateReport(course.book, List.of("kv")).printNotes(notes::add);
+        return notes;
+    }
+
+    @Test
+    void aStudentWhoEnrollsAgainIsNamedOnce() throws Exception {
+        update("", "");
+        update("", "'cy': {'dropped': 'Left.'}");
+        write("class.csv", "student/ada/bo");
+        course.update();
+        assertEquals(List.of(), notes());
+        write("class.csv", "student/ada/bo/cy");
+        course.update();
+        assertTrue(notes().getFirst().contains("enrolled again"));
+        course.update();
+        assertEquals(List.of(), notes());
+        assertEquals(1, course.term().attention().size());
+        update("", "");
+        assertExported("100 75 50");
+    }
+
+    @Test
+    void hiddenFilesDoNotChangeALab() throws Exception {
+        update("", "");
+        Path lab = course.write("pack/labs/kv/lab.json", "25 points").getParent();
+        CourseFolder files = new CourseFolder(CourseJson.read(folder.resolve("course.json")), course.book, _ -> {});
+        files.settingFiles("kv").record(Optional.of(lab));
+        course.write("pack/labs/kv/src/.DS_Store", "finder");
+        files.checkIsCurrent(List.of());
+        assertExported("100 75 50");
+        course.write("pack/labs/kv/src/Test.java", "class Test {}");
+        files.checkIsCurrent(List.of());
+        assertExported("- - -", ProblemType.OTHER_SETTINGS);
+    }
+
+    @Test
+    void overridesThatAreAddedAfterGradingAskForARegrade() throws Exception {
+        update("", "");
+        new GradingSettings("", "").record(course.book, "kv", "lab");
+        course.write("weights.json", "{}");
+        update(", 'overrides': 'weights.json'", "");
+        new CourseFolder(CourseJson.read(folder.resolve("course.json")), course.book, _ -> {})
+                .checkIsCurrent(List.of());
+        assertExported("- - -", ProblemType.OTHER_SETTINGS);
+        assertTrue(course.warnings().contains("regrade"), course.warnings());
+    }
+
+    private ExportedCells cells() {
+        return new ExportedCells(
+                course.book.history()::exported, course.book.ledger().classList());
+    }
+
+    /** Exports into a Canvas gradebook with these cells, and returns the new ones. */
+    private String canvas(Object... before) throws Exception {
+        Path file = write(
+                "canvas.csv",
+                "Student,ID,SIS User ID,Lab (7)/Ada Ash,1,ada,%s/Bo Birch,2,bo,%s/Cy Cedar,3,cy,%s".formatted(before));
+        ExportedCells cells = cells();
+        CanvasColumn filled = CanvasColumn.in(
+                file,
+                Map.of("Lab", course.term().releasedMarks("kv")),
+                student -> course.person(student.id()).identifiers(),
+                List.of(),
+                cells);
+        cells.save(course.book.history());
+        return new String(filled.file(), StandardCharsets.UTF_8)
+                .lines()
+                .skip(1)
+                .map(line -> line.replaceFirst(".*,", ""))
+                .toList()
+                .toString();
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.assay.grader.course.store.ClassStoreTest#places")
+    void anExportClearsItsOwnCellsAndKeepsTheInstructors(String place) throws Exception {
+        course.close();
+        course = FakeCourse.in(folder, place);
+        update("", "'bo': {'excused': ['kv']}");
+        assertEquals("[100, EX, EX]", canvas("", "", "EX"));
+        update("", "");
+        course.decide(new Decision.Withdraw(course.latest("ada")));
+        assertEquals("[, 75, EX]", canvas("100.00", "EX", "EX"));
+        assertEquals("[40, 75, 50]", canvas("40", "75", ""));
+        course.book.erase(course.person("ada"), "On request.");
+        assertEquals(Set.of("bo", "cy"), course.book.history().exported("kv").keySet());
+    }
+
+    @Test
+    void aWorksheetKnowsItsLabAndLosesAWithdrawnGrade() throws Exception {
+        String rows = "Identifier,Full name,Email address,Status,Grade,Maximum grade,Last modified (submission)"
+                + "/Participant 7,Ada Ash,ada@example.org,Submitted for grading,,100.00,9 October 2020 12:00";
+        Path sheet = write("sheet.csv", rows);
+        course.project("in/Ada Ash_7_assignsubmission_file", 90);
+        course.grade("kv", "in", Optional.of("sheet.csv"));
+        ClassList people = course.book.ledger().classList();
+        assertFalse(FilledWorksheet.isOfAnotherAssignment(MoodleWorksheet.read(sheet), "kv", people));
+        assertTrue(FilledWorksheet.isOfAnotherAssignment(
+                MoodleWorksheet.read(write("essay.csv", rows.replace(" 7", " 97"))), "kv", people));
+        assertTrue(fill(sheet).contains(",90,100.00"));
+        Attempt attempt = course.book.ledger().attempts("kv").getFirst();
+        course.decide(new Decision.Withdraw(
+                new Decision.SubmissionRef("kv", attempt.stored().account(), attempt.digest(), Optional.empty())));
+        assertTrue(fill(sheet).contains(",,100.00"));
+    }
+
+    private String fill(Path sheet) throws Exception {
+        ExportedCells cells = cells();
+        Files.write(
+                sheet,
+                FilledWorksheet.of(
+                                MoodleWorksheet.read(sheet),
+                                course.term().marks(),
+                                course.book.ledger().classList(),
+                                cells)
+                        .file());
+        cells.save(course.book.history());
+        return Files.readString(sheet);
+    }
+}
