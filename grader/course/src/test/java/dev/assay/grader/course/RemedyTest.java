@@ -199,7 +199,8 @@ class RemedyTest {
     @Test
     void theColumnsOfMarkedAnswersAreNoItems() throws Exception {
         update("", "");
-        course.importPoints(write("answers.csv", "student,item,points,reason,response 1,expected 1,correct 1/cy,questions,5,x,7,7,1"));
+        course.importPoints(write(
+                "answers.csv", "student,item,points,reason,response 1,expected 1,correct 1/cy,questions,5,x,7,7,1"));
         assertExported("100 75 55");
     }
 

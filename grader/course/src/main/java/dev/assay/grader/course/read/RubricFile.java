@@ -31,7 +31,16 @@ public final class RubricFile {
     private static final int MAX_REASON_CHARS = 1_000;
 
     private static final String[] RECIPIENT = Stream.of(
-                    List.of("student", "id", "email", "email address", "student id", "login", "username", "group", "team"),
+                    List.of(
+                            "student",
+                            "id",
+                            "email",
+                            "email address",
+                            "student id",
+                            "login",
+                            "username",
+                            "group",
+                            "team"),
                     Columns.IDS,
                     Columns.EMAIL)
             .flatMap(List::stream)
@@ -82,8 +91,9 @@ public final class RubricFile {
      * @param say gets the summary rows that were skipped
      * @throws UnusableDataException if it has no header
      */
-    public static Rubric read(Path file, String name, String labId, Collection<String> labs, List<RubricItem> items, Consumer<String> say)
- throws IOException, UnusableDataException {
+    public static Rubric read(
+            Path file, String name, String labId, Collection<String> labs, List<RubricItem> items, Consumer<String> say)
+            throws IOException, UnusableDataException {
         RubricFile rubric = DelimitedTable.read(file)
                 .fromHeader(table -> table.column(RECIPIENT) >= 0
                         && !new RubricFile(table, name, items).pointColumns().isEmpty())
@@ -121,7 +131,10 @@ public final class RubricFile {
         List<Line> lines = all.stream()
                 .filter(line -> number(line.row(), column).isPresent())
                 .toList();
-        if (lines.isEmpty() || column == table.column(RECIPIENT) || column == table.column(ITEM) || (table.column(ITEM) >= 0 && ANSWER.matcher(title).matches())) {
+        if (lines.isEmpty()
+                || column == table.column(RECIPIENT)
+                || column == table.column(ITEM)
+                || (table.column(ITEM) >= 0 && ANSWER.matcher(title).matches())) {
             return;
         }
         Predicate<Line> isSum = line -> points(line.row(), column)
@@ -138,7 +151,8 @@ public final class RubricFile {
         boolean isTotal =
                 TOTAL.matcher(title).matches() || RESULT.matcher(title).matches();
         String words = title.replace('_', ' ');
-        if (ID.matcher(words).matches() || Stream.of(RECIPIENT).anyMatch(id -> table.column(id) == column)
+        if (ID.matcher(words).matches()
+                || Stream.of(RECIPIENT).anyMatch(id -> table.column(id) == column)
                 || lines.stream().allMatch(line -> points(line.row(), column).isEmpty())
                 || (isTotal && lines.stream().allMatch(isSum))
                 || (items.isEmpty() && (RECORD_KEEPING.matcher(words).matches() || isMaximum(words, counted)))) {
