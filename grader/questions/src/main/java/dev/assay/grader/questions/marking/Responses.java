@@ -74,7 +74,8 @@ final class Responses {
             }
         }
         List<Response> all = new ArrayList<>();
-        for (CsvRow row : table.body()) {
+        // No row is skipped as a summary, because an answer sheet of a student called Sum would look like one.
+        for (CsvRow row : table.rows().subList(1, table.rows().size())) {
             // Moodle writes a hyphen for a question that was not answered.
             List<String> answers = IntStream.rangeClosed(1, count)
                     .mapToObj(number -> DelimitedTable.cell(row, columns.get(number)))

@@ -234,6 +234,7 @@ public record DelimitedTable(String place, List<CsvRow> rows, Text text, List<De
     /** A message that names the summary rows that {@link #body} leaves out; empty if there are none. */
     public Optional<String> summaryNote() {
         return Optional.of(summaryRows().entrySet().stream()
+                        .filter(row -> !row.getValue().equals("Points Possible")) // Every Canvas gradebook has it.
                         .map(row -> "row %d (%s)".formatted(row.getKey(), row.getValue()))
                         .collect(Collectors.joining(", ")))
                 .filter(list -> !list.isEmpty())
