@@ -113,7 +113,11 @@ final class Candidate {
 
     /** Grades the solution. The result is empty if {@link #obstacles} keep it from running at all. */
     Optional<ReferenceRun> run(
-            Installation program, Compiler compiler, Examiner examiner, ExaminationProgress progress) {
+            Installation program,
+            Compiler compiler,
+            Examiner examiner,
+            PlainResults plain,
+            ExaminationProgress progress) {
         Compiled compiled = compiler.compile(
                 SubmittedSources.of(
                         sources.reference().stream().map(Source::file).toList(), List.of()),
@@ -148,7 +152,7 @@ final class Candidate {
                 new Lab(manifest, lab.folder()),
                 manifest.tests(),
                 admitted.classes(),
-                request -> examiner.examine(request, progress));
+                new Repeats(request -> examiner.examine(request, progress), plain::fails));
         return Optional.of(ReferenceRaces.tolerate(lab.manifest(), grade, raceNotes));
     }
 

@@ -1,8 +1,8 @@
 package dev.assay.grader.importer;
 
 import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.junit.TestMethod;
-import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.LabManifest.Test;
@@ -73,15 +73,15 @@ record FailedTests(RuntimeChoice.Tried tried, ReferenceRun run) {
                                 .formatted(runtime, Notes.count(left, "test"))
                         : "\nNo test with points passes, so there is nothing to import until you fix this.");
         failed.stream()
+                .filter(test -> !tried.failsPlainly(test))
                 .map(run.failures()::get)
                 .filter(outcome ->
                         outcome.rule().equals("FORBIDDEN") && !outcome.file().isEmpty())
                 .map(Outcome::file)
-                .filter(file -> setup.has(Capability.UNMODIFIED_LIBRARIES)
-                        && tried.candidate().sources.testedClasses().size() > 1)
+                .filter(_ -> tried.candidate().sources.testedClasses().size() > 1)
                 .findFirst()
-                .ifPresent(file ->
-                        lines.add("If the course wrote %s, add --supplied %1$s instead. Its code is then trusted."
+                .ifPresent(file -> lines.add(
+                        "If the course wrote %s, add --runtime standard --supplied %1$s instead. Its code is then trusted."
                                 .formatted(file)));
         if (causes.size() > 1) {
             lines.add("\nOther causes:");
@@ -117,7 +117,9 @@ record FailedTests(RuntimeChoice.Tried tried, ReferenceRun run) {
     private String comparison(Test test) {
         PlainResults plain = tried.plain().orElseGet(PlainResults::new);
         if (plain.fails(test)) {
-            return "\n    This also fails when JUnit runs the unchanged project in the sandbox.";
+            return "\n    This also fails when JUnit runs the unchanged project in the sandbox (%s)."
+                    .formatted(PrintableText.line(
+                            plain.failed.get(PlainResults.key(test.method())).replaceFirst(".*\\.", ""), 100));
         }
         if (!plain.passes(test.method())) {
             return "";

@@ -15,7 +15,9 @@ final class PlainResults {
     /** For each method that began, how many cases ended. */
     final Map<String, Integer> cases = new TreeMap<>();
 
-    final Set<String> failed = new TreeSet<>();
+    /** For each method that failed, the class of its first exception. */
+    final Map<String, String> failed = new TreeMap<>();
+
     final Set<String> skipped = new TreeSet<>();
     final Set<String> unselected = new TreeSet<>();
 
@@ -29,6 +31,7 @@ final class PlainResults {
     final Map<String, FileUse> files = new TreeMap<>();
 
     private final Set<String> reloading = new HashSet<>();
+    private String thrown = "";
 
     /** The class of the order that is running, and its method or else the class again. */
     String type = "";
@@ -65,7 +68,8 @@ final class PlainResults {
             }
             case FINISHED -> running = type;
             case CASE -> cases.merge(subject, 1, Integer::sum);
-            case FAILED -> failed.add(subject);
+            case THROWN -> thrown = subject;
+            case FAILED -> failed.putIfAbsent(subject, thrown);
             case SKIPPED -> skipped.add(subject);
             case UNSELECTED -> unselected.add(subject);
             case TOO_SLOW -> slow.add(running);
@@ -84,7 +88,7 @@ final class PlainResults {
     }
 
     boolean fails(LabManifest.Test test) {
-        return failed.contains(key(test.method()));
+        return failed.containsKey(key(test.method()));
     }
 
     /** Whether JUnit ignored the test, or gave it up because of an assumption. */
@@ -94,14 +98,14 @@ final class PlainResults {
 
     boolean passes(String method) {
         return cases.containsKey(key(method))
-                && !failed.contains(key(method))
+                && !failed.containsKey(key(method))
                 && !skipped.contains(key(method))
                 && !unfinished.contains(key(method));
     }
 
     /** Whether JUnit found the method in the classes that it was given. */
     boolean found(String method) {
-        return cases.containsKey(key(method)) || failed.contains(key(method)) || skipped.contains(key(method));
+        return cases.containsKey(key(method)) || failed.containsKey(key(method)) || skipped.contains(key(method));
     }
 
     /** Whether the test read a class file that had already been loaded. */

@@ -112,6 +112,15 @@ final class ProjectFiles {
         return Collections.unmodifiableSortedMap(contents);
     }
 
+    /** Whether a path from the root is that of a source in a folder for tests. */
+    boolean isTestSource(String path) {
+        return isSource(path) && TEST_FOLDER.matcher(path).matches();
+    }
+
+    String pathOf(Path file) {
+        return relative(root, file);
+    }
+
     /** Whether a path from the root is that of one of the {@link #sources}. */
     boolean isSource(String path) {
         return path.endsWith(".java") && (!isStandard(root) || path.matches("src/[^/]+/java/.*"));

@@ -1,7 +1,6 @@
 package dev.assay.grader.importer;
 
 import dev.assay.exam.protocol.ExaminationOrder;
-import dev.assay.exam.protocol.Finished;
 import dev.assay.grader.admit.AdmissionCheck;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.ExaminationProgress;
@@ -62,13 +61,10 @@ final class RuntimeChoice {
                     .orElse(Long.MAX_VALUE);
         }
 
-        /** A test that reaches a trap has not shown why it fails in plain JUnit. */
+        /** No runtime can do better on a test that JUnit itself fails or skips. */
         private boolean isMismatch(Map.Entry<LabManifest.Test, Outcome> failure) {
-            return !(failsPlainly(failure.getKey())
-                            || plain.filter(results -> results.skips(failure.getKey()))
-                                    .isPresent())
-                    || failure.getValue().rule().equals("FORBIDDEN")
-                    || failure.getValue().rule().equals(Finished.UNSUPPORTED);
+            return plain.filter(results -> results.fails(failure.getKey()) || results.skips(failure.getKey()))
+                    .isEmpty();
         }
 
         boolean failsPlainly(LabManifest.Test test) {
@@ -156,7 +152,7 @@ final class RuntimeChoice {
             if (tried.isEmpty() || tried.getLast().mismatches() > 0) {
                 progress.accept("building the lab for the %s runtime".formatted(runtime.word()));
                 Candidate candidate = new Candidate(sources, runtime, start, scratch, program, compiler);
-                tried.add(new Tried(candidate, run(candidate, runtimes.getLast() != runtime), plain));
+                tried.add(new Tried(candidate, run(candidate, plain, runtimes.getLast() != runtime), plain));
             }
         }
         Tried best = Collections.min(tried, Comparator.comparingLong(Tried::mismatches));
@@ -182,7 +178,7 @@ final class RuntimeChoice {
         return best;
     }
 
-    private Optional<ReferenceRun> run(Candidate candidate, boolean hasAlternative) {
+    private Optional<ReferenceRun> run(Candidate candidate, Optional<PlainResults> plain, boolean hasAlternative) {
         ExaminationProgress watcher = new ExaminationProgress() {
             @Override
             public void started(LabManifest.Test test, int index, int count) {
@@ -198,7 +194,7 @@ final class RuntimeChoice {
             }
         };
         try {
-            return candidate.run(program, compiler, examiner, watcher);
+            return candidate.run(program, compiler, examiner, plain.orElseGet(PlainResults::new), watcher);
         } catch (TooSlow e) {
             candidate.obstacles.addFirst(e.getMessage());
             return Optional.empty();

@@ -271,9 +271,8 @@ final class SourceRoles {
     private Split split(List<JavaFile> tests, List<JavaFile> helpers) {
         Globs globs = new Globs("--hidden", options.hidden());
         List<JavaFile> all = concat(tests, helpers);
-        List<String> files = project.contents().keySet().stream()
-                .filter(path -> !project.isSource(path) && !path.endsWith("/"))
-                .toList();
+        // This finds most typing errors at once. Which of the other files the lab has is known only later.
+        List<String> files = List.copyOf(project.contents().keySet());
         globs.requireEachToSelect(all, files);
         Globs published = new Globs("--public", options.published());
         published.requireEachToSelect(all, files);

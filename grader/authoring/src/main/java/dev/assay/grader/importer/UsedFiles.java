@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The files of a project that its tests need.
@@ -37,6 +38,15 @@ record UsedFiles(Map<String, Visibility> users, List<String> sourceFolders) {
         });
         Globs hidden = new Globs("--hidden", options.hidden());
         Globs published = new Globs("--public", options.published());
+        List<JavaFile> tests =
+                JavaFile.of(Stream.concat(lab.publicTests().sources().stream(), lab.hiddenTests().sources().stream())
+                        .toList());
+        List<String> known = Stream.concat(
+                        files.values().stream().map(project::pathOf),
+                        project.contents().keySet().stream().filter(project::isTestSource))
+                .toList();
+        hidden.requireEachToSelect(tests, known);
+        published.requireEachToSelect(tests, known);
         Visibility ofUnused = lab.hiddenTests().sources().isEmpty() ? Visibility.PUBLIC : Visibility.HIDDEN;
         SortedMap<String, byte[]> open = new TreeMap<>();
         SortedMap<String, byte[]> secret = new TreeMap<>();
@@ -52,10 +62,12 @@ record UsedFiles(Map<String, Visibility> users, List<String> sourceFolders) {
                 tooLarge.add(key.replace(ExaminationOrder.WORKING_FILE, ""));
                 continue;
             }
-            boolean isHidden = hidden.select(key)
-                    || (!published.select(key)
-                            && earlier.isHidden()
-                                    .getOrDefault(key, users.getOrDefault(key, ofUnused) == Visibility.HIDDEN));
+            String path = project.pathOf(files.get(key));
+            // A submission may read the program's own resources at other times than the solution does.
+            boolean isForHidden =
+                    users.getOrDefault(key, ofUnused) == Visibility.HIDDEN && !path.startsWith("src/main/resources/");
+            boolean isHidden = hidden.select(path)
+                    || (!published.select(path) && earlier.isHidden().getOrDefault(key, isForHidden));
             (isHidden ? secret : open)
                     .put(
                             isFolder ? key + ExaminationOrder.FOLDER_MARK : key,

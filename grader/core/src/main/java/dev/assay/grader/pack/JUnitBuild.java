@@ -50,7 +50,7 @@ public record JUnitBuild(
         List<Path> usedLibraries,
         SortedMap<String, byte[]> libraries,
         Map<String, byte[]> reference) {
-    private static final Pattern IMPORT = Pattern.compile("(?m)^\\s*import\\s+(?:static\\s+)?([\\w.*]+);");
+    private static final Pattern IMPORT = Pattern.compile("(?m)(?<=^|;)\\s*import\\s+(?:static\\s+)?([\\w.*]+);");
 
     /** Resources are sent to the test process with each submission. */
     public static final int MAX_RESOURCE_BYTES = 8 << 20;

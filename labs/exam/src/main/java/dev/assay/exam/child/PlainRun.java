@@ -199,6 +199,8 @@ public final class PlainRun implements TestExecutionListener {
     @Override
     public void executionFinished(TestIdentifier node, TestExecutionResult result) {
         method(node).filter(_ -> node.isTest()).ifPresent(method -> send(Kind.CASE, method));
+        result.getThrowable()
+                .ifPresent(thrown -> send(Kind.THROWN, thrown.getClass().getName()));
         if (result.getStatus() != TestExecutionResult.Status.SUCCESSFUL) {
             sendForAll(result.getStatus() == TestExecutionResult.Status.FAILED ? Kind.FAILED : Kind.SKIPPED, node);
         }

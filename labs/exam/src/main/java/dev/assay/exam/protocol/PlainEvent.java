@@ -20,6 +20,8 @@ public record PlainEvent(Kind kind, String subject) {
         CASE,
         /** A method has ended. */
         FINISHED,
+        /** The class of the exception that the next events are about. */
+        THROWN,
         /** A method, one of its cases, or the class around it has failed. */
         FAILED,
         /** JUnit has ignored a method, or one of its assumptions has failed. */
