@@ -156,7 +156,10 @@ final class ManualPoints {
         return claims.containsKey(studentId) && claims.get(studentId).containsKey(item);
     }
 
-    /** The students whose grade a row could change. An unknown name may mean a similar one, or anyone without a row for the item. */
+    /**
+     * The students whose grade a row could change. An unknown name may mean a similar one, or anyone without a row for
+     * the item.
+     */
     private List<String> affected(Rubric.Row row, Set<String> calculated) {
         List<Person> named =
                 groups.getOrDefault(row.recipient(), student(row).stream().toList());

@@ -264,7 +264,9 @@ public final class Term {
                         .equals(Optional.of(mark.student())));
     }
 
-    /** The problems without the notes that the last update has shown. A proposed rubric stays while it is the remedy. */
+    /**
+     * The problems without the notes that the last update has shown. A proposed rubric stays while it is the remedy.
+     */
     public List<Problem> news() {
         Set<String> shown = new HashSet<>(
                 List.of(ledger.setting("", Setting.SHOWN_NOTES).orElse("").split(" ", -1)));

@@ -29,8 +29,10 @@ public record Snapshot(
     /**
      * What earlier revisions say about the latest ones.
      *
-     * @param oldCopies the outdated copies that are in force, or that later edits were based on, each with the entries that it has reverted
-     * @param gradeScales the lab's maximum when a grade was set, if it has changed since; by the student's key in the course file
+     * @param oldCopies the outdated copies that are in force, or that later edits were based on, each with the entries
+     *     that it has reverted
+     * @param gradeScales the lab's maximum when a grade was set, if it has changed since; by the student's key in the
+     *     course file
      */
     public record Origins(Map<Revision, List<String>> oldCopies, Map<ReportedGrade.Key, Integer> gradeScales) {}
 

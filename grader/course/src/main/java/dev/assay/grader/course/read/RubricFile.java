@@ -202,7 +202,10 @@ public final class RubricFile {
                         : Optional.empty());
     }
 
-    /** Hundredths, rounded because a formula can give any number of decimal places; empty if the cell has no valid points. */
+    /**
+     * Hundredths, rounded because a formula can give any number of decimal places; empty if the cell has no valid
+     * points.
+     */
     private static Optional<Integer> points(CsvRow row, int column) {
         return number(row, column)
                 .filter(number -> number.abs().compareTo(MAX_POINTS) <= 0)

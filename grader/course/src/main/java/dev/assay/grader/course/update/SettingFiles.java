@@ -118,7 +118,10 @@ public record SettingFiles(CourseFolder folder, CourseFile course, String labId,
         return digests;
     }
 
-    /** @param isAsReleased whether to include hidden files and use this system's separator and order, as earlier releases did */
+    /**
+     * @param isAsReleased whether to include hidden files and use this system's separator and order, as earlier
+     *     releases did
+     */
     private static String sourceDigest(Path labFolder, boolean isAsReleased) throws IOException {
         Function<Path, String> name = file -> labFolder
                 .relativize(file)

@@ -13,7 +13,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The values that exports have written into platforms' files, which tells them from what an instructor has entered there. All of a student's values are kept, because only the instructor knows which export was uploaded.
+ * The values that exports have written into platforms' files, which tells them from what an instructor has entered
+ * there. All of a student's values are kept, because only the instructor knows which export was uploaded.
  */
 public final class ExportedCells {
     private final Function<String, Map<String, Set<String>>> earlier;
