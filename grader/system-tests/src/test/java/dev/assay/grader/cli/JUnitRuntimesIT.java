@@ -48,6 +48,8 @@ class JUnitRuntimesIT {
                     "@org.junit.jupiter.api.Test void %1$s() throws Exception { Cases.%1$s(); }\n".formatted(parts[0]));
             expected.put(parts[0], parts[1]);
         }
+        // With threads, a timeout does not extend the budget.
+        expected.put("keepsLongTimeout", runtime.equals("threads") ? "FUEL" : "-");
         submission.put("Cases.java", code + "}");
         Map<String, String> project = new TreeMap<>(Map.of(
                 "src/main/java/Cases.java",
@@ -72,7 +74,7 @@ class JUnitRuntimesIT {
         Scorecard card = ScoreJson.read(Files.readAllBytes(folder.resolve("assay-out/score.json")));
         Map<String, Scorecard.TestScore> results =
                 card.tests().stream().collect(Collectors.toMap(Scorecard.TestScore::title, test -> test));
-        assertEquals(expected.size() + 12, results.size());
+        assertEquals(expected.size() + 11, results.size());
         assertAll(results.values().stream().map(test -> () -> {
             if (test.title().contains("exceeds")) {
                 assertTrue(test.hasFailed() && test.message().orElseThrow().contains(" 10 ms"), test::toString);

@@ -51,7 +51,8 @@ final class JUnitListener implements TestExecutionListener {
 
     /** The listener runs {@code refill} to give a test method its budgets, to which timeouts may add the extra. */
     JUnitListener(ExaminationOrder.Test test, JUnitVerdicts verdicts, long extraFuel, Runnable refill) {
-        this.extraFuel = extraFuel;
+        // With threads, the budget is that of each of many schedules, and the scheduler sets its clock by it.
+        this.extraFuel = test.threads().isPresent() ? 0 : extraFuel;
         this.runsWithClass = test.runsWithClass();
         this.timeoutFactor = test.timeoutFactor();
         this.hasThreads = test.threads().isPresent();
