@@ -80,7 +80,6 @@ public final class Scheduler {
     /** The time during which every thread waited. */
     long idleNanos;
 
-
     boolean wokeSpuriously;
 
     private final ScheduledThread main = current;
