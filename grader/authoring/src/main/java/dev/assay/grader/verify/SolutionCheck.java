@@ -180,7 +180,7 @@ final class SolutionCheck {
     /** A design rule's finding needs none: students read it whole. */
     private boolean lacksStatement(Outcome outcome) {
         return outcome.status() == Outcome.Status.FAILED
-                && (outcome.statement().isEmpty() || outcome.statement().contains("…"))
+                && outcome.statement().isEmpty()
                 && lab.manifest().design().stream().noneMatch(rule -> rule.test().equals(Optional.of(outcome.testId())));
     }
 }
