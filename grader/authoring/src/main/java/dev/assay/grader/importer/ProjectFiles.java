@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -43,7 +44,7 @@ final class ProjectFiles {
     private final Path named;
 
     private final Path root;
-    private final SortedMap<String, Path> contents = new TreeMap<>();
+    private final NavigableMap<String, Path> contents = new TreeMap<>();
 
     /**
      * Looks at a folder. If it is not a project itself but contains exactly one, that one is meant.
@@ -108,7 +109,7 @@ final class ProjectFiles {
     }
 
     /** The project's files and folders, by their paths from its root. Those of folders end with a slash. */
-    SortedMap<String, Path> contents() {
+    NavigableMap<String, Path> contents() {
         return Collections.unmodifiableSortedMap(contents);
     }
 

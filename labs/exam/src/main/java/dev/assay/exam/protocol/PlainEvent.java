@@ -47,6 +47,7 @@ public record PlainEvent(Kind kind, String subject) {
     }
 
     /** Writes and flushes the event. */
+    @SuppressWarnings("EnumOrdinal") // Both ends of the pipe are of the same build.
     public void write(DataOutputStream out) throws IOException {
         out.writeByte(kind.ordinal());
         out.writeUTF(subject);

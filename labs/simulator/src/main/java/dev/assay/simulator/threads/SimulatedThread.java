@@ -409,6 +409,7 @@ public class SimulatedThread extends SimulatedObject implements Runnable {
     /** Only the library calls this, and nothing depends on it. */
     public void setContextClassLoader(ClassLoader loader) {}
 
+    @SuppressWarnings("DoNotCallSuggester") // Thread.stop always throws too.
     public final void stop() {
         throw new UnsupportedOperationException();
     }

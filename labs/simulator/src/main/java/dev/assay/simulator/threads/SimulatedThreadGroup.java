@@ -46,6 +46,7 @@ public class SimulatedThreadGroup extends SimulatedObject implements SimulatedTh
         return name;
     }
 
+    @SuppressWarnings("ReferenceEquality") // A subclass may override equals.
     public final boolean parentOf(SimulatedThreadGroup group) {
         int outside = Fuel.enter(1);
         boolean isParent = group == this || (group != null && parentOf(group.parent));
