@@ -227,7 +227,11 @@ public final class FakeCourse implements AutoCloseable {
     public void importList(String name, String text) throws Exception {
         Imports.add(
                 book,
-                ClassListFile.read(write(name, text), Source.of("", Source.Role.COMMAND, name, zone), remarks::add),
+                ClassListFile.read(
+                        write(name, text),
+                        Source.of("", Source.Role.COMMAND, name, zone),
+                        book::isListed,
+                        remarks::add),
                 false);
     }
 
@@ -235,7 +239,10 @@ public final class FakeCourse implements AutoCloseable {
         Imports.add(
                 book,
                 ClassListFile.read(
-                        file, Source.of(lab, Source.Role.COMMAND, Place.name(folder, file), zone), remarks::add),
+                        file,
+                        Source.of(lab, Source.Role.COMMAND, Place.name(folder, file), zone),
+                        book::isListed,
+                        remarks::add),
                 false);
     }
 

@@ -168,6 +168,12 @@ record ProblemScenarios(FakeCourse course) {
                     roster(ON_TIME + "cy,weak,2020-10-09 23:00");
                     groups("ada,Monday\nbo,Monday\ncy,Monday");
                 };
+            case SEVERAL_SUBMITTERS ->
+                () -> {
+                    course.project("weak", 30);
+                    roster("bo,weak,2020-10-09 21:00\nada,full,2020-10-09 22:00");
+                    groups("ada,Monday\nbo,Monday");
+                };
             case DROPPED_BUT_LISTED -> () -> update(ROSTER, "'bo': {'dropped': 'Left.'}");
             case UNLISTED -> () -> roster("cy,full,2020-10-09 22:00");
             case AMBIGUOUS_ACCOUNTS ->

@@ -108,6 +108,8 @@ class RemedyTest {
             delimiter = '|',
             value = {
                 "student,Report,Penalty points/ada,10,3/bo,12,0/cy,9,2 | - 72 - | 87 72 47",
+                "student,Report,Late,Style errors/ada,10,3,0/bo,12,0,0/cy,9,0,2 | - 72 - | 87 72 47",
+                "student,points,bonus/ada,10,2/bo,12,/cy,9, | - 72 49 | 92 72 49",
                 "student,Max heap,Report/ada,5,10/bo,4,8/cy,3,6 | - - - | 95 72 49",
                 "student,Max heap,Prime number,Report/ada,5,1,10/bo,5,1,8/cy,5,1,6 | - - - | 96 74 52",
                 "student,A,B,Punkte/ada,5,4,9/bo,4,3,7/cy,3,1,4 | - - - | 89 67 44",
@@ -137,6 +139,9 @@ class RemedyTest {
                 "student,report,bonus/ada,10,/bo,10,1/cy,9, | 90 - 49 | DOUBTFUL_ITEM",
                 "student,item,points/ada,report,10/bo,report,5/bo,reprot,1/cy,report,9 | 90 - 49 | DOUBTFUL_ITEM",
                 "student,item,points/ada,report,10/bo,style,1/cy,report,9 | 90 - 49 | ITEM_MISSING",
+                "student,report,demo/ada,10,/bo,10,80%/cy,9, | 90 - 49 | DOUBTFUL_ITEM",
+                "student,report,Style ded./ada,10,/bo,10,2 pts/cy,9, | 90 - 49 | DOUBTFUL_ITEM",
+                "student,item,points/ada,report,10/bo,report,5/cy,report,9/visitor,style,3 | 90 65 49 | UNKNOWN_RECIPIENT",
                 "student,report/ada,10/bo,good/cy,9 | 90 - 49 | INVALID_POINTS",
                 "student,report/ada,10/bo,7,5/cy,9 | 90 - 49 | INVALID_POINTS",
                 "student,report/ada,10/bo,5/cy,9/visitor,3 | 90 65 49 | UNKNOWN_RECIPIENT",
@@ -152,6 +157,24 @@ class RemedyTest {
         write("rubric.csv", "student,report,style/ada,10,/bo,8,-2/cy,9,2");
         course.update();
         assertExported("90 66 47");
+    }
+
+    @Test
+    void aCourseKeepsItsIdsWhenAColumnThatWasUnknownIsRecognized() throws Exception {
+        write("class.csv", "email,name/ada@example.edu,Ada Ash/bo@example.edu,Bo Birch");
+        write("roster.csv", "student,path,submitted_at/ada@example.edu,a,2020-10-09 17:00");
+        update("", "");
+        write(
+                "class.csv",
+                "NetID,email,name/aa1,ada@example.edu,Ada Ash/bb2,bo@example.edu,Bo Birch/cc3,cy@example.edu,Cy Cedar");
+        write("roster.csv", "student,path,submitted_at/ada@example.edu,a,2020-10-09 17:00/bb2,b,2020-10-09 18:00");
+        course.update();
+        assertExported("100 75 -");
+        assertEquals(
+                List.of("ada@example.edu", "bo@example.edu", "cy@example.edu"),
+                course.term().releasedMarks("kv").stream()
+                        .map(mark -> mark.student().id())
+                        .toList());
     }
 
     @Test
@@ -263,7 +286,9 @@ class RemedyTest {
         write("groups.csv", "student,group/ada,red/bo,red/cy,red");
         update(", 'groups': 'groups.csv'", "");
         assertExported("100 100 100");
-        assertEquals("", course.warnings());
+        assertTrue(
+                course.term().problems().stream().allMatch(note -> note.type() == ProblemType.SEVERAL_SUBMITTERS),
+                course.warnings());
     }
 
     @Test

@@ -112,7 +112,7 @@ class UpdateTest {
                 "ada,report,175,x | - 53 | ABOVE_MAXIMUM",
                 "ada,report,TBD,x | - 53 | EMPTY_RUBRIC_CELL",
                 "ada,report,1,x/ada@example.org,Report,2,x | - 53 | POINTS_TWICE",
-                "ada,report,1,x/adda,demo,2,x | - - | UNKNOWN_RECIPIENT"
+                "ada,report,1,x/adda,demo,2,x | - 53 | UNKNOWN_RECIPIENT"
             })
     void aDoubtfulRubricRowBlocks(String rows, String grades, ProblemType problem) throws Exception {
         course.write("rubric.csv", RUBRIC + "bo,report,5,x\n" + rows.replace('/', '\n'));

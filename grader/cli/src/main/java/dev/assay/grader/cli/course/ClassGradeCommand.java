@@ -202,7 +202,7 @@ final class ClassGradeCommand extends LabCommand {
         if (groups != null) {
             try {
                 Source source = Source.of(labId, Source.Role.COMMAND, store.name(groups), Optional.empty());
-                Imports.add(grades, ClassListFile.read(groups, source, store::say), false);
+                Imports.add(grades, ClassListFile.read(groups, source, grades::isListed, store::say), false);
             } catch (UnusableDataException unfit) {
                 throw usage("--groups: " + unfit.getMessage());
             }

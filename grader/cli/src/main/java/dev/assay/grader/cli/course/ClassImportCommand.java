@@ -47,7 +47,10 @@ final class ClassImportCommand extends LabCommand {
             Set<String> accounts = new HashSet<>();
             for (Path file : files) {
                 Reading list = ClassListFile.read(
-                        file, Source.of("", Source.Role.COMMAND, store.name(file), Optional.empty()), store::say);
+                        file,
+                        Source.of("", Source.Role.COMMAND, store.name(file), Optional.empty()),
+                        grades::isListed,
+                        store::say);
                 Imports.add(grades, list, false);
                 Set<String> own = list.facts().stream().map(Fact::account).collect(Collectors.toSet());
                 terminal.out().println(file + ": " + Wording.count(own.size(), "student"));

@@ -157,8 +157,8 @@ final class ManualPoints {
     }
 
     /**
-     * The students whose grade a row could change. An unknown name may mean a similar one, or anyone without a row for
-     * the item.
+     * The students whose grade a row could change. An unknown name may mean a similar one, or anyone who lacks an
+     * item that most students have.
      */
     private List<String> affected(Rubric.Row row, Set<String> calculated) {
         List<Person> named =
@@ -174,8 +174,10 @@ final class ManualPoints {
                                                 .flatMap(name -> groups.get(name).stream()))
                                 .map(Person::id))
                 .collect(Collectors.toSet());
+        boolean isUsual = !declared(row.item()).isOptional()
+                && 2 * calculated.stream().filter(id -> hasRow(id, row.item())).count() >= calculated.size();
         return calculated.stream()
-                .filter(id -> similar.contains(id) || !hasRow(id, row.item()))
+                .filter(id -> similar.contains(id) || (isUsual && !hasRow(id, row.item())))
                 .toList();
     }
 

@@ -110,6 +110,7 @@ record PeopleChecks(Ledger ledger, Problems problems) {
     private void checkTeams(String labId, Map<String, List<Person>> groups) {
         Map<String, Integer> submitters = new TreeMap<>();
         Set<String> erratic = new HashSet<>();
+        Set<String> unequal = new HashSet<>();
         groups.forEach((team, members) -> {
             if (ledger.fact(labId, members.getFirst(), Fact.Kind.TEAM).isEmpty()) {
                 return;
@@ -125,6 +126,9 @@ record PeopleChecks(Ledger ledger, Problems problems) {
                     .toList();
             if (versions.size() > 1) {
                 submitters.put(team, versions.size());
+            }
+            if (versions.stream().map(Attempt::points).distinct().count() > 1) {
+                unequal.add(team);
             }
             for (int i = 1; i < versions.size(); i++) {
                 int gain = versions.get(i).points() - versions.get(i - 1).points();
@@ -144,6 +148,8 @@ record PeopleChecks(Ledger ledger, Problems problems) {
                     || (count >= MIN_INDEPENDENT_SUBMITTERS && erratic.contains(team))) {
                 List<String> ids = groups.get(team).stream().map(Person::id).toList();
                 problems.add(ProblemType.IMPLAUSIBLE_TEAM, labId, ids, team + " " + ids, Evidence.of(team, ids));
+            } else if (unequal.contains(team)) {
+                problems.note(ProblemType.SEVERAL_SUBMITTERS, labId, team);
             }
         });
     }

@@ -153,9 +153,13 @@ public enum ProblemType {
             Reach.POINTS,
             "a name in the rubric is both a group and a student, and counts as the group; rename the" + " group"),
     POINTS_TWICE(
-            Kind.CONFLICTING, Reach.POINTS, "an item has points twice, and only the last row counts; keep one row"),
+            Kind.CONFLICTING,
+            Reach.POINTS,
+            "an item has points twice, and only the last row counts; keep one row or column"),
     CONTRADICTORY_RULES(
-            Kind.CONFLICTING, Reach.ATTEMPTS, "the exceptions for a student contradict each other; keep one"),
+            Kind.CONFLICTING,
+            Reach.ATTEMPTS,
+            "a student's exception contradicts another one or the deadline; correct or remove it"),
     CONTRADICTED_ACTION(
             Kind.CONFLICTING,
             Reach.ATTEMPTS,
@@ -217,6 +221,8 @@ public enum ProblemType {
             "the rubric is not declared, so Assay assumes this formula; check the proposed items, and paste them into the lab in the course file"),
     DROPPED_BUT_LISTED(
             "dropped, but on a newer class list; if they have enrolled again, remove dropped from the course file, or undo the drop"),
+    SEVERAL_SUBMITTERS(
+            "members of a group have submitted work with different scores, and share one score; if it is a section, remove or rename the column group"),
     CHANGED_UPLOAD("the code has changed, but its row has kept its time; fix the time if this is a resubmission"),
     SIMILAR_ITEMS("two rubric items with similar names both count; check the spelling"),
     IGNORED_COLUMNS("rubric columns with numbers do not count; if one holds points, declare it in the lab's items"),

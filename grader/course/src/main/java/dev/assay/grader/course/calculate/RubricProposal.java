@@ -73,7 +73,8 @@ public final class RubricProposal {
                             + (isDeduction || 2 * all.getCount() <= most ? ", \"optional\": true" : ""));
         });
         return fields.entrySet().stream()
-                .map(field -> new JsonPrimitive(field.getKey()) + ": {" + field.getValue() + "}")
+                .map(field -> new JsonPrimitive(field.getKey().equals(Rubric.UNNAMED_ITEM) ? "points" : field.getKey())
+                        + ": {" + field.getValue() + "}")
                 .collect(Collectors.joining(", ", "\"items\": {", "}"));
     }
 }

@@ -13,6 +13,9 @@ import java.util.stream.Stream;
  * @param files the names of the files, including those without rows
  */
 public record Rubric(List<String> files, List<Row> rows, List<Flaw> flaws) {
+    /** The item of a row that has only a column "points". */
+    public static final String UNNAMED_ITEM = "the rubric";
+
     /** The rubric of a lab that has none. */
     public static final Rubric NONE = new Rubric(List.of(), List.of(), List.of());
 

@@ -16,7 +16,9 @@ public record RubricItem(String name, Kind kind, int min, int max, boolean isOpt
     public static final int LIMIT = 100_000;
 
     private static final Pattern DEDUCTION = Pattern.compile(
-            "(?iu)deduct|penalt|malus|abz[uü]g|\\bminus\\b|(?:points|marks) (?:off|lost)\\b|\\blost (?:points|marks)");
+            "(?iu)deduct|penalt|malus|abz[uü]g|\\bminus\\b|(?:points|marks) (?:off|lost)\\b|\\blost (?:points|marks)"
+                    + "|^late(?:ness| submission)?$|plagiar|(?:mistakes|violations|(?:style|compiler?) errors)$|^errors$"
+                    + "|^missing (?:javadoc|comments|files?|tests|readme)");
 
     /** What the course file says about an item. */
     public enum Kind {

@@ -19,9 +19,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -72,10 +75,11 @@ public final class ClassListFile {
     /**
      * Reads a class list, or the groups of the source's lab if it has one.
      *
+     * @param isListed whether an account with this key is on a class list already; such accounts keep their keys
      * @throws UnusableDataException if it identifies no student or lacks the groups, or if it was named on the command
      *     line and has a row that cannot be used
      */
-    public static Reading read(Path file, Source source, Consumer<String> say)
+    public static Reading read(Path file, Source source, Predicate<String> isListed, Consumer<String> say)
             throws IOException, UnusableDataException {
         ClassListFile list = open(file);
         boolean isGroups = !source.labId().isEmpty();
@@ -84,7 +88,7 @@ public final class ClassListFile {
                     "%s has no column \"group\"; add one with each student's group".formatted(file));
         }
         DoubtfulRows doubts = new DoubtfulRows(list.table, say);
-        List<Fact> facts = list.facts(isGroups, doubts, say);
+        List<Fact> facts = list.facts(isGroups, list.olderKeys(isListed), doubts, say);
         if (source.role() == Source.Role.COMMAND && doubts.firstError().isPresent()) {
             throw new UnusableDataException(doubts.firstError().get());
         }
@@ -109,7 +113,27 @@ public final class ClassListFile {
         return !ids.isEmpty() || email >= 0 || canvas >= 0 || github >= 0;
     }
 
-    private List<Fact> facts(boolean isGroups, DoubtfulRows doubts, Consumer<String> say) {
+    /**
+     * Version 0.2.0 knew fewer id columns, and kept Brightspace's "#". A course that began with it keeps its keys,
+     * because exports and acceptances refer to them.
+     */
+    private Function<CsvRow, Optional<String>> olderKeys(Predicate<String> isListed) {
+        Set<Integer> titled = Columns.OLDER_IDS.stream().map(table::column).collect(Collectors.toSet());
+        List<Integer> older = ids.stream().filter(titled::contains).toList();
+        List<CsvRow> body = table.body();
+        return Stream.of("", "#")
+                .<Function<CsvRow, Optional<String>>>map(prefix ->
+                        row -> identifiers(row, older).stream().findFirst().map(prefix::concat))
+                .filter(keys -> body.stream()
+                        .anyMatch(row -> keys.apply(row)
+                                .filter(key -> !key.equals(identifiers(row, ids).getFirst()) && isListed.test(key))
+                                .isPresent()))
+                .findFirst()
+                .orElse(_ -> Optional.empty());
+    }
+
+    private List<Fact> facts(
+            boolean isGroups, Function<CsvRow, Optional<String>> olderKeys, DoubtfulRows doubts, Consumer<String> say) {
         List<Fact> facts = new ArrayList<>();
         Map<String, Student> seen = new HashMap<>();
         int role = table.column("role", "roles", "rolle", "rollen");
@@ -121,7 +145,9 @@ public final class ClassListFile {
                 staff++;
                 continue;
             }
-            List<String> identifiers = identifiers(row);
+            List<String> identifiers = Stream.concat(olderKeys.apply(row).stream(), identifiers(row, ids).stream())
+                    .distinct()
+                    .toList();
             String fullName = fullName(row);
             if (identifiers.isEmpty()
                     && (!fullName.isEmpty()
@@ -193,9 +219,9 @@ public final class ClassListFile {
     }
 
     /** The best id first. */
-    private List<String> identifiers(CsvRow row) {
+    private List<String> identifiers(CsvRow row, List<Integer> idColumns) {
         return Stream.of(
-                        ids.stream().flatMap(column -> nonEmpty(row, column)),
+                        idColumns.stream().flatMap(column -> nonEmpty(row, column)),
                         Stream.of(DelimitedTable.cell(row, email)).filter(Identifier::isAddress),
                         nonEmpty(row, github).map(Identifier::github),
                         nonEmpty(row, canvas).map(Identifier::canvas))
@@ -218,7 +244,7 @@ public final class ClassListFile {
                         Stream.of((DelimitedTable.cell(row, firstName) + " " + DelimitedTable.cell(row, lastName))
                                 .strip()),
                         // GitHub Classroom's identifier is often a name.
-                        identifiers(row).stream()
+                        identifiers(row, ids).stream()
                                 .filter(text -> Identifier.parse(text).kind() == Identifier.Kind.NAME))
                 .flatMap(Function.identity())
                 .filter(text -> !text.isEmpty())

@@ -66,6 +66,10 @@ public final class RubricFile {
 
     private static final Pattern RESULT = Pattern.compile("(?i)(?:final |overall )?(?:score|grade|result|percent|%)");
 
+    /** Points with a unit, such as "80%", "4/5" or "2 pts". */
+    private static final Pattern POINTS_AS_TEXT = Pattern.compile(
+            "(?i)[-+]?\\d+(?:[.,]\\d+)? *(?:%|(?:/|of|out of) *\\d+|(?:p|pts?|points?|marks?|punkte?)\\.?)");
+
     private final DelimitedTable table;
     private final String name;
     private final List<RubricItem> items;
@@ -131,6 +135,14 @@ public final class RubricFile {
         List<Line> lines = all.stream()
                 .filter(line -> number(line.row(), column).isPresent())
                 .toList();
+        if (lines.isEmpty() && !counted.contains(column) && !isNoItem(column)) {
+            all.stream()
+                    .filter(line -> POINTS_AS_TEXT
+                            .matcher(DelimitedTable.value(line.row(), column))
+                            .matches())
+                    .forEach(line ->
+                            addFlaw(Flaw.Kind.UNCOUNTED, line, column, "has points as text, and does not count"));
+        }
         if (lines.isEmpty()
                 || column == table.column(RECIPIENT)
                 || column == table.column(ITEM)
@@ -164,6 +176,14 @@ public final class RubricFile {
         } else {
             lines.forEach(line -> addFlaw(Flaw.Kind.UNCOUNTED, line, column, "has numbers, but does not count"));
         }
+    }
+
+    /** Whether a column explains or sums up the points. */
+    private boolean isNoItem(int column) {
+        return column == table.column(REASON)
+                || column == table.column(ITEM)
+                || Stream.of(TOTAL, RESULT, RECORD_KEEPING, ANSWER)
+                        .anyMatch(titles -> titles.matcher(title(column)).matches());
     }
 
     /** "Max points" and "Report max" are maximums, but "Max heap" is one only beside an item named "Heap". */
@@ -279,7 +299,7 @@ public final class RubricFile {
             Rubric.Row owner = new Rubric.Row(rowLab, who, "", Optional.empty(), why, new Place(name, row.number()));
             List<Rubric.Row> cells = new ArrayList<>();
             for (int column : columns) {
-                String title = hasItemColumns ? title(column) : cellOr(row, item, "the rubric");
+                String title = hasItemColumns ? title(column) : cellOr(row, item, Rubric.UNNAMED_ITEM);
                 Rubric.Row cell = cell(owner, title, points(row, column));
                 String text = DelimitedTable.value(row, column);
                 if (!error.isEmpty()) {

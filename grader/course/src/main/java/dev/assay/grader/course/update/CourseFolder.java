@@ -133,7 +133,8 @@ public final class CourseFolder {
         }
         List<Reading> readings = new ArrayList<>();
         for (Path file : files) {
-            readings.add(ClassListFile.read(file, Source.of(labId, role, name(file), Optional.empty()), say));
+            readings.add(ClassListFile.read(
+                    file, Source.of(labId, role, name(file), Optional.empty()), book::isListed, say));
         }
         add(revision.get(), "", readings);
         for (Reading reading : readings) {

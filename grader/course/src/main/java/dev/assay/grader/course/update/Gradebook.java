@@ -43,6 +43,13 @@ public final class Gradebook implements AutoCloseable {
         return ledger;
     }
 
+    /** Whether a class list has an account with exactly this key. */
+    public boolean isListed(String accountKey) {
+        return ledger().classList().owner(accountKey).stream()
+                .flatMap(person -> person.accounts().stream())
+                .anyMatch(account -> account.isListed() && account.key().equals(accountKey));
+    }
+
     /**
      * Corrects the points of an attempt, in place of any earlier correction of the same test or of the sum.
      *

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The values that exports have written into platforms' files, which tells them from what an instructor has entered
@@ -32,7 +33,10 @@ public final class ExportedCells {
         Map<String, Set<String>> byAccount = stored.computeIfAbsent(mark.labId(), earlier);
         return people.withId(mark.student().id()).stream()
                 .flatMap(person -> person.accounts().stream())
-                .flatMap(account -> byAccount.getOrDefault(account.key(), Set.of()).stream())
+                // A corrected class list may have made the earlier key an alias.
+                .flatMap(
+                        account -> Stream.concat(Stream.of(account.key(), account.email()), account.aliases().stream()))
+                .flatMap(key -> byAccount.getOrDefault(key, Set.of()).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 

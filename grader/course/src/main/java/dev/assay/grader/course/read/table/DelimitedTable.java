@@ -49,7 +49,7 @@ public record DelimitedTable(String place, List<CsvRow> rows, Text text, List<De
     private static final Pattern FORMULA_ERROR =
             Pattern.compile("#(?:NULL|DIV/0|VALUE|REF|NUM|SPILL|CALC)!|#NAME\\?|#\\S+ \\(formula .*\\)");
     private static final Pattern SUMMARY = Pattern.compile("(?i)(?:(?:grand |sub|class )?(?:totals?|average|mean|median)"
-            + "|sum|summe|gesamt|durchschnitt|mittelwert|avg|count|minimum|out of|(?:std|standard)\\.? ?dev(?:iation)?"
+            + "|sum|summe|gesamt|durchschnitt|mittelwert|avg|highest|lowest|count|minimum|out of|(?:std|standard)\\.? ?dev(?:iation)?"
             + "|maximum|(?:max(?:imum)?\\.?|total|possible|available|average) (?:points|marks|score|possible)"
             + "|(?:points|marks) (?:possible|available)|possible)(?:[ :]\\P{L}*)?");
     /** Max and Min are also people's names. */
