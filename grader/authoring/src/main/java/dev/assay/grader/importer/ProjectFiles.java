@@ -110,7 +110,7 @@ final class ProjectFiles {
 
     /** The project's files and folders, by their paths from its root. Those of folders end with a slash. */
     NavigableMap<String, Path> contents() {
-        return Collections.unmodifiableSortedMap(contents);
+        return Collections.unmodifiableNavigableMap(contents);
     }
 
     /** Whether a path from the root is that of a source in a folder for tests. */
