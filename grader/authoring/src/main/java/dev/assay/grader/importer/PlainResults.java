@@ -40,8 +40,8 @@ final class PlainResults {
 
     /** What has happened to a file until it was first overwritten. */
     static final class FileUse {
-        /** The class of the order that used it first. */
-        final String firstClass;
+        /** The class of the order that opened it first, or else the one that inspected it first. */
+        String firstClass;
 
         /** The methods and classes for which it matters what the file was at the start. */
         final Set<String> dependents = new HashSet<>();
@@ -49,6 +49,7 @@ final class PlainResults {
         boolean isRead;
         boolean isChanged;
         private boolean isReplaced;
+        private boolean isOpened;
 
         FileUse(String firstClass) {
             this.firstClass = firstClass;
@@ -76,6 +77,11 @@ final class PlainResults {
             case RELOADED -> reloading.add(running);
             case INSPECTED, READ, UPDATED, REPLACED -> {
                 FileUse use = files.computeIfAbsent(subject, _ -> new FileUse(type));
+                // Walking a folder inspects every file in it, which must not make the hidden tests' data public.
+                if (!use.isOpened && event.kind() != PlainEvent.Kind.INSPECTED) {
+                    use.isOpened = true;
+                    use.firstClass = type;
+                }
                 use.isReplaced |= event.kind() == PlainEvent.Kind.REPLACED;
                 use.isChanged |= use.isReplaced || event.kind() == PlainEvent.Kind.UPDATED;
                 use.isRead |= event.kind() == PlainEvent.Kind.READ;

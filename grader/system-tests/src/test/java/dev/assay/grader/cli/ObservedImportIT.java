@@ -67,7 +67,7 @@ class ObservedImportIT {
             class TillTest {
                 static String read(String path) throws Exception { return Files.readString(Path.of(path)).strip(); }
                 @Test void adds() throws Exception { assertEquals(read(System.getProperty("prices") + ".csv"), "" + Till.add(3, 4)); }
-                @Test void fakes() { assertNotNull(Till.fake()); }
+                @Test void fakes() throws Exception { Files.walk(Path.of("tables")).toList(); assertNotNull(Till.fake()); }
                 @Test void saves() throws Exception { Till.save(); assertEquals("due", read("slips/slip.txt")); }
                 @Test void logs() throws Exception { Till.log(); assertTrue(read("till.log").endsWith("sold")); }
                 @Test void stock() throws Exception { Files.writeString(Path.of("stock.txt"), read("stock.txt") + "0"); assertEquals("" + Till.add(30, 0), read("stock.txt")); }
