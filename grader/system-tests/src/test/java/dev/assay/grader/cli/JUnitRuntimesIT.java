@@ -50,12 +50,20 @@ class JUnitRuntimesIT {
         }
         // With threads, a timeout does not extend the budget.
         expected.put("keepsLongTimeout", runtime.equals("threads") ? "FUEL" : "-");
+        expected.put(
+                "waitsBesideTimer",
+                Map.of("deterministic", "FORBIDDEN", "threads", "assertion", "standard", "CPU_TIME")
+                        .get(runtime));
+        // On a real JVM, this copying takes about as long as the allowance that every timeout gets.
+        if (runtime.equals("standard")) {
+            submission.computeIfPresent("Work.java", (_, text) -> text.replace("n > 88_000; n--", "n > 0;"));
+        }
         submission.put("Cases.java", code + "}");
         Map<String, String> project = new TreeMap<>(Map.of(
                 "src/main/java/Cases.java",
                 solution + "}",
                 "src/main/java/Work.java",
-                "class Work { static void endless() { return; } static void heavy() { return; } static void sleep() throws Exception { return; } }",
+                "class Work { static void drain() { return; } static void await() throws Exception { return; } static void endless() { return; } static void heavy() { return; } static void sleep() throws Exception { return; } }",
                 "src/test/java/CasesTest.java",
                 tests + "}",
                 "src/test/resources/junit-platform.properties",
@@ -74,7 +82,7 @@ class JUnitRuntimesIT {
         Scorecard card = ScoreJson.read(Files.readAllBytes(folder.resolve("assay-out/score.json")));
         Map<String, Scorecard.TestScore> results =
                 card.tests().stream().collect(Collectors.toMap(Scorecard.TestScore::title, test -> test));
-        assertEquals(expected.size() + 11, results.size());
+        assertEquals(expected.size() + 12, results.size());
         assertAll(results.values().stream().map(test -> () -> {
             if (test.title().contains("exceeds")) {
                 assertTrue(test.hasFailed() && test.message().orElseThrow().contains(" 10 ms"), test::toString);
@@ -84,6 +92,9 @@ class JUnitRuntimesIT {
             }
         }));
         assertTrue(results.get("windowOpened").message().orElseThrow().contains("Model.java:18"));
+        if (runtime.equals("threads")) {
+            assertTrue(results.get("waitsBesideTimer").message().orElseThrow().contains("in await (Work.java:"));
+        }
         if (runtime.equals("standard")) {
             // The tests sleep, but the real time that they take is no count of instructions.
             assertFalse(Pattern.compile("\"fuelSpent\": ?[1-9]\\d{6}")

@@ -87,6 +87,11 @@ final class ThreadVerdicts {
                         .stating(
                                 "Threads waited forever, because no other thread could wake them.",
                                 "Check that every wait is ended by a signal on every path, and that locks are always released and taken in one order.");
+            case ThreadFailure.Overdue(ThreadFailure.Deadlock(String waits, Site site)) -> {
+                String text = "The test was still waiting long after its timeout.";
+                yield at(site, FaultAttribution.ASSERTION, text + " These threads were waiting:\n" + waits)
+                        .stating(text, "Check that every wait is ended by a signal on every path.");
+            }
             case ThreadFailure.Assertion(AssertionError error) -> explained(error);
             case ThreadFailure.TooManyThreads(Site site) -> {
                 String text = "More than " + Scheduler.MAX_THREADS

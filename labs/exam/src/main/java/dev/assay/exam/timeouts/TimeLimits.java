@@ -1,5 +1,6 @@
 package dev.assay.exam.timeouts;
 
+import dev.assay.simulator.fuel.Bulk;
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.junit.RunningTest;
 import dev.assay.simulator.fuel.junit.VirtualClock;
@@ -59,6 +60,7 @@ public final class TimeLimits {
         hasThreads = hasSimulatedThreads;
         factor = timeoutFactor;
         OPEN.clear();
+        Bulk.setTimed(false);
         exceeded = Optional.empty();
     }
 
@@ -155,9 +157,16 @@ public final class TimeLimits {
     private static void limitInstructions() {
         if (factor > 0 && !RunningTest.IS_STANDARD) {
             long total = Long.MAX_VALUE;
+            long waitNanos = Long.MAX_VALUE;
             for (Limit limit : OPEN) {
                 long allowed = limit.allowed().toNanos() * INSTRUCTIONS_PER_NANO;
                 total = Math.min(total, limit.instructionsAtStart() + allowed);
+                waitNanos = Math.min(
+                        waitNanos, limit.allowed().toNanos() - limit.waiting().getAsLong());
+            }
+            Bulk.setTimed(!OPEN.isEmpty());
+            if (hasThreads) {
+                Timeouts.limitWaits(waitNanos);
             }
             Fuel.limitTo(total, OPEN.isEmpty() ? Math.min(extraFuel, timedFuel) : extraFuel);
         }

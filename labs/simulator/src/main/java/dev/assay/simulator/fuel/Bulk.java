@@ -37,7 +37,19 @@ public final class Bulk {
         }
     };
 
+    private static boolean isTimed;
+
     private Bulk() {}
+
+    /** Sets whether the running code has a declared timeout, whose rate assumes that no instruction does much work. */
+    public static void setTimed(boolean hasTimeout) {
+        isTimed = hasTimeout;
+    }
+
+    /** So many elements of an array are moved. */
+    public static void moved(int count) {
+        Fuel.charge(Math.max(count, 0) >> (isTimed ? 1 : 3));
+    }
 
     /** So many characters or elements are looked at or moved. */
     public static void of(int count) {

@@ -46,6 +46,9 @@ public final class Scheduler {
     /** An initializer that yields this often is waiting for another thread, which cannot run until it has finished. */
     private static final int MAX_INITIALIZER_POLLS = 10_000;
 
+    /** A test may wait this often after its timeout, so that one which ends can report how long it took. */
+    private static final int MAX_OVERDUE_WAITS = 1_000;
+
     private static final int POINT_STEPS = 40;
     private static final int SWITCH_STEPS = 600;
     private static final int THREAD_STEPS = 5_000;
@@ -79,6 +82,11 @@ public final class Scheduler {
 
     /** The time during which every thread waited. */
     long idleNanos;
+
+    /** Where a declared timeout ends. */
+    long maxIdleNanos = FOREVER;
+
+    private int overdueWaits;
 
     boolean wokeSpuriously;
 
@@ -410,6 +418,9 @@ public final class Scheduler {
             long jump = Math.max(0, timed.first().deadlineNanos - VirtualClock.elapsedNanos());
             skippedNanos += jump;
             idleNanos += jump;
+            if (idleNanos > maxIdleNanos && ++overdueWaits > MAX_OVERDUE_WAITS) {
+                throw fail(new ThreadFailure.Overdue(unfinishedWaits().orElseGet(() -> Deadlocks.of(alive))));
+            }
         }
         wakeDue();
         return choices.successor(current, runnable);

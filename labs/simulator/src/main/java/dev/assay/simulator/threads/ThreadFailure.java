@@ -11,6 +11,9 @@ public sealed interface ThreadFailure {
     /** Threads wait forever. The text has a line for each. */
     record Deadlock(String waits, Site site) implements ThreadFailure {}
 
+    /** The test was still waiting long after its timeout, while a timer or a loop that sleeps kept running. */
+    record Overdue(Deadlock waiting) implements ThreadFailure {}
+
     /** An assertion failed in another thread than the test's. */
     record Assertion(AssertionError error) implements ThreadFailure {}
 

@@ -10,7 +10,7 @@ public final class SystemMethods {
 
     @SuppressWarnings("SuspiciousSystemArraycopy")
     public static void arraycopy(Object from, int fromIndex, Object to, int toIndex, int length) {
-        Bulk.of(length);
+        Bulk.moved(length);
         System.arraycopy(from, fromIndex, to, toIndex, length);
     }
 
