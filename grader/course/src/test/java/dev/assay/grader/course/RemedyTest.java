@@ -109,6 +109,7 @@ class RemedyTest {
             value = {
                 "student,Report,Penalty points/ada,10,3/bo,12,0/cy,9,2 | - 72 - | 87 72 47",
                 "student,Report,Late,Style errors/ada,10,3,0/bo,12,0,0/cy,9,0,2 | - 72 - | 87 72 47",
+                "student,item,points/ada,A,5/ada,B,4/ada,Total,9/bo,A,4/bo,B,3/bo,Total,1/cy,A,3/cy,B,1/cy,Total,4 | 89 - 44 | 89 67 44",
                 "student,points,bonus/ada,10,2/bo,12,/cy,9, | - 72 49 | 92 72 49",
                 "student,Max heap,Report/ada,5,10/bo,4,8/cy,3,6 | - - - | 95 72 49",
                 "student,Max heap,Prime number,Report/ada,5,1,10/bo,5,1,8/cy,5,1,6 | - - - | 96 74 52",
@@ -142,6 +143,7 @@ class RemedyTest {
                 "student,report,demo/ada,10,/bo,10,80%/cy,9, | 90 - 49 | DOUBTFUL_ITEM",
                 "student,report,Style ded./ada,10,/bo,10,2 pts/cy,9, | 90 - 49 | DOUBTFUL_ITEM",
                 "student,item,points/ada,report,10/bo,report,5/cy,report,9/visitor,style,3 | 90 65 49 | UNKNOWN_RECIPIENT",
+                "student,item,points/ada,report,10/bo,report,5/cy,report,9/ob,style,3 | 90 - 49 | UNKNOWN_RECIPIENT",
                 "student,report/ada,10/bo,good/cy,9 | 90 - 49 | INVALID_POINTS",
                 "student,report/ada,10/bo,7,5/cy,9 | 90 - 49 | INVALID_POINTS",
                 "student,report/ada,10/bo,5/cy,9/visitor,3 | 90 65 49 | UNKNOWN_RECIPIENT",
@@ -175,6 +177,15 @@ class RemedyTest {
                 course.term().releasedMarks("kv").stream()
                         .map(mark -> mark.student().id())
                         .toList());
+    }
+
+    @Test
+    void aSecondHeaderWithOtherColumnsIsRefused() throws Exception {
+        update("", "");
+        Path file = write("points.csv", "student,report,demo/ada,1,2/student,demo,report/bo,2,1");
+        String message = assertThrows(UnusableDataException.class, () -> course.importPoints(file))
+                .getMessage();
+        assertTrue(message.contains("row 3 is a second header"), message);
     }
 
     @Test

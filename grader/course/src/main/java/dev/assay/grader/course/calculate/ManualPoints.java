@@ -177,8 +177,18 @@ final class ManualPoints {
         boolean isUsual = !declared(row.item()).isOptional()
                 && 2 * calculated.stream().filter(id -> hasRow(id, row.item())).count() >= calculated.size();
         return calculated.stream()
-                .filter(id -> similar.contains(id) || (isUsual && !hasRow(id, row.item())))
+                .filter(id -> similar.contains(id)
+                        || differBySwap(id, row.recipient())
+                        || (isUsual && !hasRow(id, row.item())))
                 .toList();
+    }
+
+    /** Whether two neighboring characters have changed places, which in a short id is too much for {@link NearName}. */
+    private static boolean differBySwap(String id, String text) {
+        return id.length() == text.length()
+                && IntStream.range(1, id.length())
+                        .anyMatch(at -> text.equalsIgnoreCase(
+                                id.substring(0, at - 1) + id.charAt(at) + id.charAt(at - 1) + id.substring(at + 1)));
     }
 
     /** The claim of the highest rank that has points; of equal ones the last. */

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -61,6 +62,8 @@ public final class RubricFile {
     private static final Pattern MAXIMUM =
             Pattern.compile("(?i)\\b(?:max|maximum|out of|possible|available)\\b|^(?:of|von|/)$");
     private static final Pattern TOTAL = Pattern.compile("(?i).*\\b(?:(?:sub)?total|sum|summe|gesamt)\\b.*");
+    private static final Pattern TOTAL_ROW =
+            Pattern.compile("(?i)(?:(?:grand |sub)?total(?: points| score| marks)?|sum|summe|gesamt):?");
     /** The further columns that {@code class answers} writes. */
     private static final Pattern ANSWER = Pattern.compile("(?:response|expected|correct) \\d+");
 
@@ -106,8 +109,12 @@ public final class RubricFile {
                         "%s: its header must name the columns student, item, points and reason, or student and one column for each of the lab's items"
                                 .formatted(name)));
         rubric.table.summaryNote().ifPresent(say);
+        rubric.requireOneHeader();
         List<Integer> counted = rubric.pointColumns();
         List<Line> lines = rubric.readRows(labId, labs, counted);
+        if (items.isEmpty() && rubric.table.column(ITEM) >= 0) {
+            rubric.separateTotalRows();
+        }
         for (int column = 0; column < rubric.table.rows().getFirst().size(); column++) {
             if (items.isEmpty()
                     || (RubricItem.areDeclared(items)
@@ -116,6 +123,39 @@ public final class RubricFile {
             }
         }
         return new Rubric(List.of(name), rubric.rows, rubric.flaws);
+    }
+
+    /** The body has no repetitions of the header, so this one has other columns, or the same in another order. */
+    private void requireOneHeader() throws UnusableDataException {
+        int recipient = table.column(RECIPIENT);
+        for (CsvRow row : table.body()) {
+            if (DelimitedTable.cell(row, recipient).equalsIgnoreCase(title(recipient))
+                    && IntStream.range(0, row.size())
+                            .noneMatch(column -> number(row, column).isPresent())) {
+                throw new UnusableDataException(
+                        "%s: row %d is a second header with other columns; give all rows the same columns, or move these rows to another file"
+                                .formatted(name, row.number()));
+            }
+        }
+    }
+
+    /** With a row for each item, a student's total is a row too. It does not count, and is doubted if it is not the sum. */
+    private void separateTotalRows() {
+        record Owner(String labId, String recipient) {}
+        Predicate<Rubric.Row> isTotal = row -> TOTAL_ROW.matcher(row.item()).matches();
+        Map<Owner, Integer> sums = rows.stream()
+                .filter(isTotal.negate())
+                .collect(Collectors.groupingBy(
+                        row -> new Owner(row.labId(), row.recipient()),
+                        Collectors.summingInt(row -> row.points().orElse(0))));
+        Predicate<Rubric.Row> sumsUp = isTotal.and(row -> sums.containsKey(new Owner(row.labId(), row.recipient())));
+        rows.stream()
+                .filter(sumsUp)
+                .forEach(row -> flaws.add(
+                        row.points().equals(Optional.of(sums.get(new Owner(row.labId(), row.recipient()))))
+                                ? new Flaw(Flaw.Kind.IGNORED, row, "does not count")
+                                : new Flaw(Flaw.Kind.TOTAL, row, "is not the sum of the items")));
+        rows.removeIf(sumsUp);
     }
 
     private String title(int column) {
