@@ -72,6 +72,7 @@ class TypedDecisionsTest {
                 && SEARCHES.contains(call.getName())
                 && call.getOrigin().getMethodCallsFromSelf().stream()
                         .filter(other -> other.getLineNumber() == call.getLineNumber())
+                        .filter(other -> other.getTarget().getRawReturnType().isEquivalentTo(String.class))
                         .map(JavaAccess::getName)
                         .anyMatch(MESSAGES::contains);
     }
