@@ -103,8 +103,18 @@ public final class ProjectImport {
         BuildFiles buildFiles = new BuildFiles(project.root());
         Surefire surefire = options.tests().isEmpty() ? buildFiles.surefire : buildFiles.surefire.inAllClasses();
         EarlierImport earlier = EarlierImport.in(pack, start);
-        JUnitSources all =
-                withBuild(new SourceRoles(options, project, surefire, earlier, notes).sources(), buildFiles, scratch);
+        JUnitSources found;
+        int earlierNotes = notes.size();
+        try {
+            found = new SourceRoles(options, project, surefire, earlier, notes).sources();
+        } catch (SourceRoles.NoneSelected e) {
+            // Such a course runs its tests in another way, such as from an IDE.
+            notes.subList(earlierNotes, notes.size()).clear();
+            notes.add("Maven's Surefire would run none of the tests, so its selection was not applied.");
+            surefire = Surefire.ALL;
+            found = new SourceRoles(options, project, surefire, earlier, notes).sources();
+        }
+        JUnitSources all = withBuild(found, buildFiles, scratch);
         progress.accept("compiling the project");
         JUnitSources sources =
                 new CompilableSources(program, compiler, causes).of(all, buildFiles.release(), options.skipsFailing());

@@ -207,6 +207,11 @@ final class SourceRoles {
         return Optional.empty();
     }
 
+    /** The project has tests, but Surefire's patterns match none of them. */
+    static final class NoneSelected extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
     /** The files that declare or inherit tests, as far as {@code --tests} or else Surefire selects them. */
     private List<JavaFile> selectedTests(List<JavaFile> candidates) {
         // A class may also inherit its tests from a library, or mark them with a library's annotation.
@@ -233,9 +238,7 @@ final class SourceRoles {
                         : wanted.select(file))
                 .toList();
         if (selected.isEmpty()) {
-            throw new InvalidLab(
-                    List.of("Maven's Surefire would run none of these tests: %s\nAdd --tests '*' to import them all."
-                            .formatted(Notes.places(found))));
+            throw new NoneSelected();
         }
         return selected;
     }

@@ -61,6 +61,7 @@ class RealProjectsIT {
         assertPrints(
                 command + " --supplied Record --hidden Inherited",
                 "2 hidden tests",
+                "its selection was not applied",
                 "Demo.java:1",
                 "series.md has code of Series.java");
 
