@@ -76,6 +76,7 @@ public final class ProjectImport {
                 List.of(),
                 List.of(),
                 List.of(),
+                List.of(),
                 new JUnitSettings(List.of(), Map.of(), Set.of(), List.of()));
     }
 

@@ -93,6 +93,7 @@ public final class TestList {
                 : Optional.of(listed.stream().mapToInt(Test::points).sum() / listed.size());
         List<Part> parts = new ArrayList<>(old.parts());
         Set<String> takenIds = old.tests().stream().map(Test::id).collect(Collectors.toCollection(HashSet::new));
+        old.rules().forEach(rule -> takenIds.add(rule.id()));
         for (TestMethod method : byMethod.values()) {
             String part = partByClass.computeIfAbsent(method.testClass(), _ -> addPart(parts, method.classTitle()));
             String id = IntStream.iterate(1, number -> number + 1)
@@ -117,7 +118,8 @@ public final class TestList {
         Set<String> ids = listed.stream().map(Test::id).collect(Collectors.toSet());
         listed.replaceAll(test ->
                 test.withNeeds(test.needs().stream().filter(ids::contains).toList()));
-        parts.removeIf(part -> listed.stream().noneMatch(test -> test.part().equals(part.id())));
+        parts.removeIf(part -> listed.stream().noneMatch(test -> test.part().equals(part.id()))
+                && old.rules().stream().noneMatch(rule -> rule.part().equals(part.id())));
         return LabManifest.ofJUnit(
                 old.id(),
                 old.title(),
@@ -125,6 +127,7 @@ public final class TestList {
                 old.fuelPerTest(),
                 parts,
                 listed,
+                old.rules(),
                 old.guidance().closed().stream()
                         .filter(id -> parts.stream().anyMatch(part -> part.id().equals(id)))
                         .toList(),

@@ -25,7 +25,7 @@ final class JUnitManifestJson {
     private static final long MAX_FUEL = 1_000_000_000_000L;
 
     /** A relative path that stays within the working folder. */
-    private static final Pattern FOLDER = Pattern.compile("(?!/|(.*/)?\\.\\.(/|$))[^:\\\\]+");
+    static final Pattern FOLDER = Pattern.compile("(?!/|(.*/)?\\.\\.(/|$))[^:\\\\]+");
 
     private static final int MAX_TIMEOUT_FACTOR = 1_000;
 
@@ -52,6 +52,7 @@ final class JUnitManifestJson {
                 "fuelPerTest",
                 "closed",
                 "skipped",
+                "codeRules",
                 "parts",
                 "tests");
         lab.get("schema").oneOf(LabManifest.SCHEMA);
@@ -77,6 +78,7 @@ final class JUnitManifestJson {
                 lab.get("fuelPerTest").longValue(1, MAX_FUEL),
                 lab.get("parts").list(JUnitManifestJson::part),
                 tests,
+                ManifestReader.optionalList(lab.get("codeRules"), CodeRuleJson::read),
                 strings(lab.get("closed")),
                 new JUnitSettings(
                         lab.get("classes").list(JsonValue::string),
@@ -159,7 +161,7 @@ final class JUnitManifestJson {
                 test.get("method").string());
     }
 
-    private static int hundredths(JsonValue value) {
+    static int hundredths(JsonValue value) {
         BigDecimal points = value.decimal();
         if (points.signum() < 0
                 || points.compareTo(MAX_POINTS) > 0
@@ -209,6 +211,11 @@ final class JUnitManifestJson {
         json.addProperty("fuelPerTest", lab.fuelPerTest());
         addUnlessEmpty(json, "closed", lab.guidance().closed());
         addUnlessEmpty(json, "skipped", settings.skipped());
+        if (!lab.rules().isEmpty()) {
+            JsonArray rules = new JsonArray();
+            lab.rules().forEach(rule -> rules.add(CodeRuleJson.write(rule)));
+            json.add("codeRules", rules);
+        }
         JsonArray parts = new JsonArray();
         for (Part part : lab.parts()) {
             JsonObject one = new JsonObject();
@@ -229,8 +236,7 @@ final class JUnitManifestJson {
         json.addProperty("part", test.part());
         json.addProperty("title", test.title());
         json.addProperty("visibility", test.visibility().word());
-        BigDecimal points = BigDecimal.valueOf(test.points(), 2).stripTrailingZeros();
-        json.addProperty("points", new BigDecimal(points.toPlainString()));
+        json.addProperty("points", decimal(test.points()));
         json.addProperty("hint", test.hint());
         if (test.isHidden() || test.feedback() != Feedback.HINT) {
             json.addProperty("feedback", test.feedback().word());
@@ -249,7 +255,11 @@ final class JUnitManifestJson {
         return json;
     }
 
-    private static void addUnlessEmpty(JsonObject json, String name, List<String> texts) {
+    static BigDecimal decimal(int hundredths) {
+        return new BigDecimal(BigDecimal.valueOf(hundredths, 2).stripTrailingZeros().toPlainString());
+    }
+
+    static void addUnlessEmpty(JsonObject json, String name, List<String> texts) {
         if (!texts.isEmpty()) {
             json.add(name, ManifestWriter.PRETTY.toJsonTree(texts));
         }

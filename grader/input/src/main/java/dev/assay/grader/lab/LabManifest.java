@@ -34,6 +34,7 @@ import java.util.stream.Stream;
  * @param design rules about how a submission is built, in their order
  * @param guidance hints by rule, closed parts and stress tests
  * @param junit present in a JUnit lab, whose contract, studentPackage, entry and solution are empty
+ * @param rules the code rules of a JUnit lab, in their order
  */
 public record LabManifest(
         String id,
@@ -49,7 +50,8 @@ public record LabManifest(
         List<Test> tests,
         List<DesignRule> design,
         Guidance guidance,
-        Optional<JUnitSettings> junit) {
+        Optional<JUnitSettings> junit,
+        List<CodeRule> rules) {
 
     /** The {@code schema} of every lab.json that this grader reads. */
     public static final String SCHEMA = "assay/lab/v1";
@@ -62,36 +64,67 @@ public record LabManifest(
         parts = List.copyOf(parts);
         tests = List.copyOf(tests);
         design = List.copyOf(design);
+        rules = List.copyOf(rules);
     }
 
     /**
      * A JUnit lab, unchecked.
      *
-     * @param parts their points are ignored and become the sums of their tests
-     * @param tests their points are weights, which are scaled to {@link #MAX_POINTS}
+     * @param parts their points are ignored and become the sums of their tests and rules
+     * @param tests their points and those of the rules are weights, which are scaled to {@link #MAX_POINTS}
      * @param closed the ids of the closed parts
      */
     public static LabManifest ofJUnit(
             String id, String title, String version, long fuelPerTest, List<Part> parts, List<Test> tests,
-            List<String> closed, JUnitSettings settings) {
-        Iterator<Integer> shares = Overrides.share(MAX_POINTS, tests.stream().map(Test::points).toList()).iterator();
-        List<Test> scaled = tests.stream().map(test -> test.withPoints(shares.next())).toList();
-        List<Part> summed = parts.stream()
-                .map(part -> new Part(
-                        part.id(),
-                        part.title(),
-                        scaled.stream().filter(test -> test.part().equals(part.id())).mapToInt(Test::points).sum()))
-                .toList();
+            List<CodeRule> rules, List<String> closed, JUnitSettings settings) {
+        List<Integer> weights =
+                Stream.concat(tests.stream().map(Test::points), rules.stream().map(CodeRule::points)).toList();
+        Iterator<Integer> shares = Overrides.share(MAX_POINTS, weights).iterator();
+        List<Test> scaledTests = tests.stream().map(test -> test.withPoints(shares.next())).toList();
+        List<CodeRule> scaledRules = rules.stream().map(rule -> rule.withPoints(shares.next())).toList();
+        LabManifest lab = new LabManifest(
+                id, title, version, "", "", "", "", 0, fuelPerTest, parts, scaledTests, List.of(),
+                new Guidance(List.of(), closed, List.of()), Optional.of(settings), scaledRules);
+        Part ofRules = CodeRule.DEFAULT_PART;
+        boolean lacksPart = !lab.testsOf(ofRules).isEmpty() && parts.stream().noneMatch(part -> part.id().equals(ofRules.id()));
+        return (lacksPart ? lab.withPart(ofRules) : lab).withSummedParts();
+    }
+
+    private LabManifest withSummedParts() {
+        return withParts(parts.stream()
+                .map(part -> new Part(part.id(), part.title(), testsOf(part).stream().mapToInt(Test::points).sum()))
+                .toList());
+    }
+
+    /** What a score lists: the tests, and then the code rules that are more than advice. */
+    public List<Test> entries() {
+        return Stream.concat(tests.stream(), rules.stream().filter(rule -> !rule.isAdvice()).map(CodeRule::entry)).toList();
+    }
+
+    /** The code rule of this id, if there is one. */
+    public Optional<CodeRule> rule(String ruleId) {
+        return rules.stream().filter(rule -> rule.id().equals(ruleId)).findFirst();
+    }
+
+    /** The settings of the lab's Checkstyle rule. A checked manifest has at most one. */
+    public Optional<CodeRule.Checkstyle> checkstyle() {
+        return rules.stream()
+                .flatMap(rule -> rule.check() instanceof CodeRule.Checkstyle style ? Stream.of(style) : Stream.empty())
+                .findFirst();
+    }
+
+    /** This manifest with only the code rules of these ids, unchecked. */
+    public LabManifest withRulesOf(Collection<String> ids) {
         return new LabManifest(
-                id, title, version, "", "", "", "", 0, fuelPerTest, summed, scaled, List.of(),
-                new Guidance(List.of(), closed, List.of()), Optional.of(settings));
+                id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts, tests, design,
+                guidance, junit, rules.stream().filter(rule -> ids.contains(rule.id())).toList());
     }
 
     /** This JUnit lab with other settings. */
     public LabManifest with(JUnitSettings settings) {
         return new LabManifest(
                 id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts, tests, design,
-                guidance, Optional.of(settings));
+                guidance, Optional.of(settings), rules);
     }
 
     /** Whether the lab's tests are ordinary JUnit tests, without a contract and without simulation. */
@@ -116,7 +149,7 @@ public record LabManifest(
             List<DesignRule> design, Guidance guidance) {
         this(
                 id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts, tests, design,
-                guidance, Optional.empty());
+                guidance, Optional.empty(), List.of());
     }
 
     /** A lab without guidance. */
@@ -344,7 +377,7 @@ public record LabManifest(
     /** This manifest with other tests, unchecked; {@link #problems} checks it. */
     public LabManifest withTests(List<Test> others) {
         return new LabManifest(
-                id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts, others, design, guidance, junit);
+                id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts, others, design, guidance, junit, rules);
     }
 
     /** This manifest with the tests that a lab's classes declare, stress tests among them; unchecked. */
@@ -353,7 +386,7 @@ public record LabManifest(
                 .collect(Collectors.partitioningBy(test -> test.part().equals(Guidance.STRESS.id())));
         return new LabManifest(
                 id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts,
-                byStress.get(false), design, new Guidance(guidance.rules(), guidance.closed(), byStress.get(true)), junit);
+                byStress.get(false), design, new Guidance(guidance.rules(), guidance.closed(), byStress.get(true)), junit, rules);
     }
 
     /** This manifest with one more part, unchecked. */
@@ -365,7 +398,7 @@ public record LabManifest(
     public LabManifest withParts(List<Part> others) {
         return new LabManifest(
                 id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest,
-                others, tests, design, guidance, junit);
+                others, tests, design, guidance, junit, rules);
     }
 
     /** This manifest without its stress tests. */
@@ -379,11 +412,12 @@ public record LabManifest(
             LabManifest open = withPublicTests();
             return new LabManifest(
                     id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest,
-                    open.parts, open.tests, List.of(), guidance, junit.map(settings -> settings.with(setup().threads().forStress())));
+                    open.parts, open.tests, List.of(), guidance, junit.map(settings -> settings.with(setup().threads().forStress())),
+                    List.of()).withSummedParts();
         }
         return new LabManifest(
                 id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest,
-                List.of(Guidance.STRESS), guidance.stress(), List.of(), guidance, junit);
+                List.of(Guidance.STRESS), guidance.stress(), List.of(), guidance, junit, List.of());
     }
 
     /** This manifest with the tests that students have, and the parts that they are in. Only open tests have points. */
@@ -395,16 +429,10 @@ public record LabManifest(
                         test.hint(), test.feedback(),
                         test.needs().stream().filter(need -> !isHidden(need)).toList(), test.method()))
                 .toList();
-        List<Part> theirs = parts.stream()
-                .filter(part -> open.stream().anyMatch(test -> test.part().equals(part.id())))
-                .map(part -> new Part(
-                        part.id(),
-                        part.title(),
-                        open.stream().filter(test -> test.part().equals(part.id())).mapToInt(Test::points).sum()))
-                .toList();
-        return new LabManifest(
-                id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, theirs, open,
-                designForStudents(), guidance, junit);
+        LabManifest theirs = new LabManifest(
+                id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts, open,
+                designForStudents(), guidance, junit, rules);
+        return theirs.withParts(parts.stream().filter(part -> !theirs.testsOf(part).isEmpty()).toList()).withSummedParts();
     }
 
     /**
@@ -417,7 +445,7 @@ public record LabManifest(
                 .toList();
         return new LabManifest(
                 id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts, told,
-                designForStudents(), guidance, junit.map(JUnitSettings::forStudents));
+                designForStudents(), guidance, junit.map(JUnitSettings::forStudents), rules);
     }
 
     private List<DesignRule> designForStudents() {
@@ -451,9 +479,10 @@ public record LabManifest(
         return Stream.concat(tests.stream(), guidance.stress().stream()).distinct().toList();
     }
 
-    /** The test or stress test of this id, if there is one. */
+    /** The test, stress test or {@linkplain #entries entry} of a rule of this id, if there is one. */
     public Optional<Test> test(String testId) {
-        return Stream.concat(tests.stream(), guidance.stress().stream()).filter(test -> test.id().equals(testId)).findFirst();
+        return Stream.concat(tests.stream(), guidance.stress().stream()).filter(test -> test.id().equals(testId)).findFirst()
+                .or(() -> rule(testId).filter(rule -> !rule.isAdvice()).map(CodeRule::entry));
     }
 
     /**
@@ -468,9 +497,9 @@ public record LabManifest(
                 .orElseThrow(() -> new IllegalArgumentException("lab %s has no part \"%s\"".formatted(id, partId)));
     }
 
-    /** The tests of a part, in their order. */
+    /** The {@linkplain #entries entries} of a part, in their order. */
     public List<Test> testsOf(Part part) {
-        return tests.stream().filter(test -> test.part().equals(part.id())).toList();
+        return entries().stream().filter(test -> test.part().equals(part.id())).toList();
     }
 
     /** The text of the lab.json that states this manifest: UTF-8, LF, two spaces, fields in a fixed order. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What must hold between the values of a manifest, stated so that a lab's author knows what to change. */
 final class ManifestRules {
@@ -33,6 +34,7 @@ final class ManifestRules {
         problemsOfHead();
         tests();
         design();
+        codeRules();
         points();
         needs();
         return List.copyOf(problems);
@@ -131,6 +133,23 @@ final class ManifestRules {
             }
             rule.test().filter(test -> lab.test(test).isEmpty()).ifPresent(test -> say(
                     "design rule \"%s\" refers to the test \"%s\", which does not exist", rule.kind().word(), test));
+        }
+    }
+
+    private void codeRules() {
+        Set<String> ids = new HashSet<>(lab.tests().stream().map(LabManifest.Test::id).toList());
+        List<String> parts = lab.parts().stream().map(LabManifest.Part::id).toList();
+        for (CodeRule rule : lab.rules()) {
+            form(SHORT_ID, rule.id(), "the id of a code rule", "letters and digits, like \"R1\"");
+            if (!ids.add(rule.id())) {
+                say("code rule \"%s\" has the id of a test or of another rule; rename it", rule.id());
+            }
+            Stream.concat(Stream.of(rule.part()).filter(part -> !part.equals(CodeRule.DEFAULT_PART.id())), rule.requiredFor().stream())
+                    .filter(part -> !parts.contains(part))
+                    .forEach(part -> say("code rule \"%s\" names the part \"%s\"; the parts are %s", rule.id(), part, parts));
+        }
+        if (lab.rules().stream().filter(rule -> rule.check() instanceof CodeRule.Checkstyle).count() > 1) {
+            say("there are several code rules of the kind \"checkstyle\"; merge their configurations");
         }
     }
 

@@ -61,8 +61,8 @@ public record Overrides(LabManifest stated, SortedMap<String, Integer> parts, So
     private List<String> problems(String place) {
         List<String> problems = new ArrayList<>();
         for (String id : off) {
-            if (stated.test(id).isEmpty()) {
-                List<String> known = stated.tests().stream().map(LabManifest.Test::id).toList();
+            if (stated.test(id).isEmpty() && stated.rule(id).isEmpty()) {
+                List<String> known = stated.entries().stream().map(LabManifest.Test::id).toList();
                 problems.add("%s: \"off\" lists the test \"%s\", which %s does not have; %s".formatted(
                         place, id, stated.id(), NearName.of(id, known)
                                 .map("did you mean \"%s\"?"::formatted)
@@ -110,7 +110,9 @@ public record Overrides(LabManifest stated, SortedMap<String, Integer> parts, So
         return new LabManifest(
                 stated.id(), stated.title(), stated.version(), stated.contract(), stated.studentPackage(),
                 stated.entry(), stated.solution(), stated.skeletonFloor(), stated.fuelPerTest(), theirParts, tests,
-                design, stated.guidance(), stated.junit());
+                design, stated.guidance(), stated.junit(), stated.rules().stream()
+                        .map(rule -> off.contains(rule.id()) || rule.isAdvice() ? rule.asAdvice() : rule.withPoints(worth.get(rule.id())))
+                        .toList());
     }
 
     /** What is otherwise, for people: {@code part A weighs 40; without D2, E3}. */
@@ -126,7 +128,7 @@ public record Overrides(LabManifest stated, SortedMap<String, Integer> parts, So
     /** The ids of the tests that have points in the lab as it states itself, and none here. */
     public Set<String> worthless() {
         LabManifest graded = manifest();
-        return stated.tests().stream()
+        return stated.entries().stream()
                 .filter(test -> test.points() > 0)
                 .map(LabManifest.Test::id)
                 .filter(id -> graded.test(id).map(LabManifest.Test::points).orElse(0) == 0)
@@ -134,7 +136,7 @@ public record Overrides(LabManifest stated, SortedMap<String, Integer> parts, So
     }
 
     private List<LabManifest.Test> testsOf(String partId) {
-        return stated.tests().stream()
+        return stated.entries().stream()
                 .filter(test -> test.part().equals(partId) && !off.contains(test.id()))
                 .toList();
     }

@@ -116,6 +116,7 @@ final class FileFormatsTest {
                 1_000,
                 List.of(new LabManifest.Part("A", "StackTest", 0)),
                 tests,
+                List.of(),
                 List.of("A"),
                 new JUnitSettings(List.of("Stack"), Map.of("A2", 5_000L), Set.of("A2"), List.of("StackTest#slow"))
                         .timing(Map.of("A2", 3)));

@@ -1,0 +1,137 @@
+package dev.assay.grader.lab;
+
+import com.google.gson.JsonObject;
+import dev.assay.grader.io.JsonValue;
+import dev.assay.grader.lab.CodeRule.Banned;
+import dev.assay.grader.lab.CodeRule.Check;
+import dev.assay.grader.lab.CodeRule.Checkstyle;
+import dev.assay.grader.lab.CodeRule.Structure;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reads and writes one element of {@code codeRules} in lab.json. */
+final class CodeRuleJson {
+    private static final Pattern VERSION = Pattern.compile("\\d+(\\.\\d+){1,3}");
+    private static final int MAX_TOLERATED_FINDINGS = 10_000;
+
+    private static final Check[] KINDS = Stream.<Check>concat(
+                    Stream.of(new Banned(List.of(), List.of(), List.of()), new Checkstyle("", "", 0)),
+                    Stream.of(Structure.values()))
+            .toArray(Check[]::new);
+
+    private CodeRuleJson() {}
+
+    static CodeRule read(JsonValue rule) {
+        Check check = check(rule);
+        List<CodeName> in = check == Structure.RECURSIVE
+                ? names(rule.get("in"), CodeName.MEMBER, "a method, such as \"Deque#get\"")
+                : scope(rule.get("in"));
+        if (check == Structure.RECURSIVE && in.isEmpty()) {
+            rule.get("in").expected("a list of the methods that must be recursive, such as [\"Deque#get\"]");
+        }
+        return new CodeRule(
+                rule.get("id").string(),
+                check,
+                in,
+                scope(rule.get("except")),
+                rule.get("title").ifPresent().map(JsonValue::string).orElse(""),
+                rule.get("hint").ifPresent().map(JsonValue::string).orElse(""),
+                rule.get("part").ifPresent().map(JsonValue::string).orElse(CodeRule.DEFAULT_PART.id()),
+                rule.get("points").ifPresent().map(JUnitManifestJson::hundredths).orElse(0),
+                ManifestReader.optionalList(rule.get("requiredFor"), JsonValue::string));
+    }
+
+    private static Check check(JsonValue rule) {
+        Check kind = rule.get("kind").oneOf(KINDS, Check::kind);
+        if (!rule.get("kind").string().equals(kind.kind())) {
+            // The fields of an unknown kind would only repeat that problem.
+            return kind;
+        }
+        return switch (kind) {
+            case Banned _ -> {
+                only(rule, "in", "except", "classes", "methods", "allow");
+                String aClass = "a class or package, such as \"java.util.LinkedList\" or \"java.util.*\"";
+                Banned banned = new Banned(
+                        names(rule.get("classes"), CodeName.CLASS_OR_PACKAGE, aClass),
+                        names(rule.get("methods"), CodeName.MEMBER, "a method, such as \"java.util.Arrays#sort\""),
+                        names(rule.get("allow"), CodeName.CLASS_OR_PACKAGE, aClass));
+                if (banned.classes().isEmpty() && banned.methods().isEmpty()) {
+                    rule.reject("bans nothing; add \"classes\" or \"methods\"");
+                }
+                yield banned;
+            }
+            case Checkstyle _ -> {
+                only(rule, "version", "config", "maxFindings");
+                yield new Checkstyle(
+                        rule.get("version").string(VERSION, "a version of Checkstyle in quotes, such as \"10.21.0\""),
+                        rule.get("config")
+                                .string(JUnitManifestJson.FOLDER, "a file in the lab's folder, such as \"checkstyle.xml\""),
+                        rule.get("maxFindings")
+                                .ifPresent()
+                                .map(number -> number.intValue(0, MAX_TOLERATED_FINDINGS))
+                                .orElse(0));
+            }
+            case Structure structure -> {
+                only(rule, "in", "except");
+                yield structure;
+            }
+        };
+    }
+
+    private static void only(JsonValue rule, String... fields) {
+        rule.only(Stream.concat(
+                        Stream.of("id", "kind", "title", "hint", "part", "points", "requiredFor"), Stream.of(fields))
+                .toArray(String[]::new));
+    }
+
+    private static List<CodeName> scope(JsonValue list) {
+        return names(list, CodeName.CLASS_OR_MEMBER, "a class or member, such as \"Deque\" or \"Deque#toList\"");
+    }
+
+    private static List<CodeName> names(JsonValue list, Pattern form, String expectation) {
+        return ManifestReader.optionalList(list, name -> CodeName.of(name.string(form, expectation)));
+    }
+
+    static JsonObject write(CodeRule rule) {
+        JsonObject json = new JsonObject();
+        json.addProperty("id", rule.id());
+        json.addProperty("kind", rule.check().kind());
+        if (!rule.title().isEmpty()) {
+            json.addProperty("title", rule.title());
+        }
+        switch (rule.check()) {
+            case Banned banned -> {
+                add(json, "classes", banned.classes());
+                add(json, "methods", banned.methods());
+                add(json, "allow", banned.allow());
+            }
+            case Checkstyle style -> {
+                json.addProperty("version", style.version());
+                json.addProperty("config", style.config());
+                if (style.maxFindings() > 0) {
+                    json.addProperty("maxFindings", style.maxFindings());
+                }
+            }
+            case Structure _ -> {}
+        }
+        add(json, "in", rule.in());
+        add(json, "except", rule.except());
+        if (!rule.part().equals(CodeRule.DEFAULT_PART.id())) {
+            json.addProperty("part", rule.part());
+        }
+        if (rule.points() > 0) {
+            json.addProperty("points", JUnitManifestJson.decimal(rule.points()));
+        }
+        add(json, "requiredFor", rule.requiredFor());
+        if (!rule.hint().isEmpty()) {
+            json.addProperty("hint", rule.hint());
+        }
+        return json;
+    }
+
+    private static void add(JsonObject json, String field, List<?> names) {
+        JUnitManifestJson.addUnlessEmpty(
+                json, field, names.stream().map(Object::toString).toList());
+    }
+}
