@@ -10,6 +10,7 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -37,6 +38,12 @@ public record Lab(
 
     /** The file name of {@link #librariesJar}. */
     public static final String LIBRARIES = "libraries.jar";
+
+    /** The file name of {@link #checkstyleJar}. */
+    public static final String CHECKSTYLE = "checkstyle.jar";
+
+    /** The file name of {@link #checkstyleConfigJar}. */
+    public static final String CHECKSTYLE_CONFIG = "checkstyle-config.jar";
 
     /** The file name of {@link #runJar}. */
     public static final String RUN = "run.jar";
@@ -69,6 +76,21 @@ public record Lab(
     /** In a JUnit lab, the libraries that everyone gets whole, merged. Most labs have no such file. */
     public Path librariesJar() {
         return folder.resolve(LIBRARIES);
+    }
+
+    /** In a lab with a Checkstyle rule, the course's version of Checkstyle, merged with its dependencies. */
+    public Path checkstyleJar() {
+        return folder.resolve(CHECKSTYLE);
+    }
+
+    /** In a lab with a Checkstyle rule, the configuration and the files that it refers to. */
+    public Path checkstyleConfigJar() {
+        return folder.resolve(CHECKSTYLE_CONFIG);
+    }
+
+    /** The files in {@link #checkstyleConfigJar}, by path. */
+    public SortedMap<String, byte[]> checkstyleConfig() throws IOException {
+        return contents(checkstyleConfigJar());
     }
 
     /** The tests that students have, and the test bed that all tests share. */
@@ -129,6 +151,14 @@ public record Lab(
                     update(digest, jar);
                 }
             }
+            if (Files.exists(checkstyleConfigJar())) {
+                update(digest, checkstyleConfigJar());
+                // Checksums from the jar's directory, because unpacking Checkstyle would slow down every command.
+                try (ZipFile zip = new ZipFile(checkstyleJar().toFile())) {
+                    zip.stream().forEach(entry ->
+                            update(digest, (entry.getName() + " " + entry.getCrc()).getBytes(StandardCharsets.UTF_8)));
+                }
+            }
             for (String choice : List.of(
                     overrides.map(wanted -> "overrides: " + wanted.words()).orElse(""),
                     courseKey.map(key -> "key: " + key.fingerprint()).orElse(""))) {
@@ -143,6 +173,13 @@ public record Lab(
 
     private static void update(MessageDigest digest, Path jar) throws IOException {
         update(digest, jar.getFileName().toString().getBytes(StandardCharsets.UTF_8));
+        contents(jar).forEach((name, bytes) -> {
+            update(digest, name.getBytes(StandardCharsets.UTF_8));
+            update(digest, bytes);
+        });
+    }
+
+    private static SortedMap<String, byte[]> contents(Path jar) throws IOException {
         TreeMap<String, byte[]> contents = new TreeMap<>();
         try (ZipFile zip = new ZipFile(jar.toFile())) {
             for (ZipEntry entry : (Iterable<ZipEntry>) zip.stream().map(ZipEntry.class::cast)::iterator) {
@@ -152,10 +189,7 @@ public record Lab(
                 }
             }
         }
-        contents.forEach((name, bytes) -> {
-            update(digest, name.getBytes(StandardCharsets.UTF_8));
-            update(digest, bytes);
-        });
+        return contents;
     }
 
     /** Feeds the length first, so that moving a byte from one thing to the next changes the digest. */

@@ -211,6 +211,11 @@ final class ChildFactory implements ChildProcess.Source {
         return sandbox.sandboxStatus();
     }
 
+    @Override
+    public ToolSandbox tools() {
+        return new ToolSandbox(sandbox);
+    }
+
     /** All that children of this installation may be given, whatever their lab. */
     private List<Path> files() {
         List<Path> files = new ArrayList<>(installation.childJars());
@@ -221,7 +226,9 @@ final class ChildFactory implements ChildProcess.Source {
                 if (Files.isDirectory(labs)) {
                     try (Stream<Path> all = Files.walk(labs, 2)) {
                         // In a single-use container, the test process must be unable to read the lab's other jars.
-                        all.filter(file -> file.getFileName().toString().endsWith(isSingleUse ? Lab.LIBRARIES : ".jar"))
+                        all.filter(file -> isSingleUse
+                                        ? file.endsWith(Lab.LIBRARIES) || file.endsWith(Lab.CHECKSTYLE)
+                                        : file.toString().endsWith(".jar"))
                                 .forEach(files::add);
                     }
                 }

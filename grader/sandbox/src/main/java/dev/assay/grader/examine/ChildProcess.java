@@ -6,6 +6,7 @@ import dev.assay.grader.lab.Lab;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -77,6 +78,11 @@ interface ChildProcess extends AutoCloseable {
         /** Starts a confined child for the comparison run of an import. */
         default ChildProcess startPlainRun(boolean usesMockito) throws IOException {
             throw new IOException("there is no such child");
+        }
+
+        /** Confines other tools as these children are confined. */
+        default ToolSandbox tools() {
+            return ToolSandbox.around(List.of());
         }
 
         /** Ends the children that wait for another submission, if any are kept. */

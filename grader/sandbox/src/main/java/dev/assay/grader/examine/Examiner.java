@@ -105,6 +105,11 @@ public final class Examiner {
         return children.sandboxStatus();
     }
 
+    /** Runs other tools in the sandbox of the test processes. */
+    public ToolSandbox tools() {
+        return children.tools();
+    }
+
     /** Whether children for a lab are started with a cache; makes it when there is none, which takes seconds. */
     public CacheUse cacheUse(Lab lab) {
         return children.cacheUse(lab);

@@ -90,6 +90,13 @@ final class JvmChildProcess implements ChildProcess {
      * @param cache what makes the start cheap, if there is such a thing
      */
     static JvmChildProcess start(SandboxDetection sandbox, JvmStart start, CacheUse cache) throws IOException {
+        return start(sandbox, start, cache, List.of(), ProcessLimits.STANDARD);
+    }
+
+    /** The same with other limits, and with further files or folders that the child may read. */
+    static JvmChildProcess start(
+            SandboxDetection sandbox, JvmStart start, CacheUse cache, List<Path> inputs, ProcessLimits limits)
+            throws IOException {
         // Between two looks, somebody who has built anew may have tidied it away.
         Optional<Path> file = cache.file().filter(Files::isReadable);
         List<String> more = new ArrayList<>(file.isPresent() ? cache.flags() : List.of());
@@ -98,8 +105,8 @@ final class JvmChildProcess implements ChildProcess {
             more.add(temporaryFiles(Path.of(".")));
             List<Path> readable = new ArrayList<>(start.classPath());
             file.ifPresent(readable::add);
-            return new JvmChildProcess(
-                    isolation.get().start(start.command(more), readable, ProcessLimits.STANDARD), () -> {});
+            readable.addAll(inputs);
+            return new JvmChildProcess(isolation.get().start(start.command(more), readable, limits), () -> {});
         }
         Path folder = Files.createTempDirectory(folderPrefix());
         more.add(temporaryFiles(folder));

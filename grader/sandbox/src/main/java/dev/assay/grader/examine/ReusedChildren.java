@@ -70,6 +70,11 @@ final class ReusedChildren implements ChildProcess.Source {
     }
 
     @Override
+    public ToolSandbox tools() {
+        return source.tools();
+    }
+
+    @Override
     public boolean confinesWriting() {
         return source.confinesWriting();
     }

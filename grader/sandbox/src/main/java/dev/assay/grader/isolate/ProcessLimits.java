@@ -34,6 +34,11 @@ public record ProcessLimits(long cpuSeconds, long addressSpaceBytes, int openFil
     private static final int ADDRESS_SPACE = 9;
     private static final int MESSAGE_QUEUES = 12;
 
+    /** The same limits with another CPU time. */
+    public ProcessLimits withCpuSeconds(long seconds) {
+        return new ProcessLimits(seconds, addressSpaceBytes, openFiles, writtenBytes, processes);
+    }
+
     /** Sets them for a process, for good (prlimit(2)); no core dump, no locked memory, no message queues besides. */
     int impose(Kernel kernel, int pid, boolean countsProcesses) throws IOException {
         try (Arena arena = Arena.ofConfined()) {

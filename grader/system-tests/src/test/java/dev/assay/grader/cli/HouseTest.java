@@ -223,6 +223,7 @@ class HouseTest {
     void voices() {
         // The compiler's process has a standard output too; it is how it answers us. So does a probe in a child.
         noClasses().that().resideOutsideOfPackage(room("cli")).and().doNotHaveSimpleName("CompilerMain")
+                .and().doNotHaveSimpleName("CheckstyleMain")
                 .and().doNotHaveSimpleName("BlockProbe").and().doNotHaveSimpleName("CallProbe")
                 .should(GeneralCodingRules.ACCESS_STANDARD_STREAMS)
                 .check(GRADER);

@@ -14,7 +14,7 @@ set --
 if @single.use@; then
     # Without Landlock, only file permissions protect the hidden tests and the program.
     chmod -R go-w "$source"
-    find "$source/assay/labs" -type f ! -name libraries.jar -exec chmod go-rwx {} +
+    find "$source/assay/labs" -type f ! -name libraries.jar ! -name checkstyle.jar -exec chmod go-rwx {} +
     set -- --single-use-container
 fi
 
