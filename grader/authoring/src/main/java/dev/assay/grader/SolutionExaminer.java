@@ -8,7 +8,7 @@ import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.compile.IncrementalCompiler;
 import dev.assay.grader.coverage.Coverage;
-import dev.assay.grader.design.DesignReview;
+import dev.assay.grader.design.Review;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.intake.Diagnostic;
@@ -36,6 +36,7 @@ public final class SolutionExaminer {
     private final Compiler.Contract contract;
     private final AdmissionCheck admissionCheck;
     private final boolean refusesTraps;
+    private final Review.Style style;
 
     /**
      * @param installation where the kit and the simulator are
@@ -45,6 +46,14 @@ public final class SolutionExaminer {
     public SolutionExaminer(
             Installation installation, Lab lab, Compiler compiler, Function<ExaminationRequest,
             ExaminationResult> examine) {
+        this(installation, lab, compiler, examine, Review.Style.NONE);
+    }
+
+    /** An examiner that can also check the lab's Checkstyle rule, if a request lists that among its tests. */
+    public SolutionExaminer(
+            Installation installation, Lab lab, Compiler compiler, Function<ExaminationRequest, ExaminationResult> examine,
+            Review.Style style) {
+        this.style = style;
         this.lab = lab;
         this.examine = examine;
         this.contract = Compiler.Contract.of(lab, installation);
@@ -59,6 +68,7 @@ public final class SolutionExaminer {
             Function<ExaminationRequest, ExaminationResult> examine, boolean refusesTraps) {
         this.refusesTraps = refusesTraps;
         this.lab = other.lab;
+        this.style = other.style;
         this.process = other.process;
         this.compiler = compiler;
         this.contract = other.contract;
@@ -159,13 +169,21 @@ public final class SolutionExaminer {
     }
 
     private SolutionResult examine(Compiled.Classes classes, ExaminationRequest request) {
-        return switch (examine.apply(request)) {
-            case ExaminationResult.Trouble trouble -> new SolutionResult.Unknown(trouble.message());
-            case ExaminationResult.Outcomes outcomes -> new SolutionResult.Examined(
-                    standsForRule(request.tests())
-                            ? DesignReview.of(lab.manifest(), classes, contract.classPath()).judged(outcomes).outcomes()
-                            : outcomes.outcomes());
-        };
+        LabManifest manifest = lab.manifest();
+        List<String> ids = request.tests().stream().map(LabManifest.Test::id).toList();
+        Lab reviewed = new Lab(manifest.withRulesOf(ids), lab.folder());
+        List<LabManifest.Test> tests = request.tests().stream().filter(test -> manifest.rule(test.id()).isEmpty()).toList();
+        try {
+            return switch (examine.apply(request.withTests(tests))) {
+                case ExaminationResult.Trouble trouble -> new SolutionResult.Unknown(trouble.message());
+                case ExaminationResult.Outcomes outcomes -> new SolutionResult.Examined(
+                        standsForRule(tests) || !reviewed.manifest().rules().isEmpty()
+                                ? Review.of(reviewed, classes, contract.classPath(), style).judged(outcomes).outcomes()
+                                : outcomes.outcomes());
+            };
+        } catch (Review.Failure failure) {
+            return new SolutionResult.Unknown(failure.getMessage());
+        }
     }
 
     /** Whether one of these tests fails when a design rule is broken. Otherwise a review would be for nothing. */

@@ -5,9 +5,10 @@ import dev.assay.grader.admit.AdmissionCheck;
 import dev.assay.grader.admit.ReferenceSolution;
 import dev.assay.grader.admit.Refusal;
 import dev.assay.grader.aot.AotCaches;
+import dev.assay.grader.checkstyle.CheckstyleRun;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
-import dev.assay.grader.design.DesignReview;
+import dev.assay.grader.design.Review;
 import dev.assay.grader.examine.ExaminationProgress;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.ExaminationResult;
@@ -60,6 +61,7 @@ public final class Grader implements AutoCloseable {
     private final Compiler compiler;
     private final Examiner examiner;
     private final SubmissionBuilder builder;
+    private final CheckstyleRun checkstyle;
     private final Map<String, SortedMap<String, byte[]>> references = new ConcurrentHashMap<>();
     private final List<Thread> preparations = new ArrayList<>();
     private final Object versionLock = new Object();
@@ -86,6 +88,7 @@ public final class Grader implements AutoCloseable {
         this.compiler = compiler;
         this.examiner = examiner;
         this.builder = new SubmissionBuilder(installation, compiler);
+        this.checkstyle = new CheckstyleRun(examiner.tools(), caches);
     }
 
     /** A grader that uses existing start-up caches, but does not delay a verdict to build missing ones. */
@@ -107,6 +110,7 @@ public final class Grader implements AutoCloseable {
     public void buildCaches(Lab lab) {
         compiler.cacheUse();
         examiner.cacheUse(lab);
+        lab.manifest().checkstyle().ifPresent(_ -> checkstyle.cacheUse(lab));
     }
 
     /** Whether a process had to start without a cache that can be built. */
@@ -362,12 +366,10 @@ public final class Grader implements AutoCloseable {
                 ExaminationRequest request) {
             // While the child is at work, we are not.
             Thread.ofPlatform().daemon().name("grader's version").start(Grader.this::version);
-            // A JUnit lab has no design rules, and its package may lack the library that checks them.
-            FutureTask<Optional<DesignReview>> review = new FutureTask<>(() -> !manifest.has(Capability.CONTRACT)
-                    ? Optional.empty()
-                    : Optional.of(DesignReview.of(manifest, classes, contract(lab))));
-            Thread.ofPlatform().daemon().name("review of the design").start(review);
             TestChoice.Chosen chosen = choice.apply(request, classes, compiler, installation);
+            Lab reviewed = manifest.rules().isEmpty() ? lab : chosen.request().lab();
+            FutureTask<Review> review = new FutureTask<>(() -> Review.of(reviewed, classes, contract(lab), checkstyle::on));
+            Thread.ofPlatform().daemon().name("review").start(review);
             ExaminationResult examined = in("examine", () -> keptProcess
                     .map(kept -> kept.examine(chosen.request(), choice.own(), watcher))
                     .orElseGet(() -> examiner.examine(chosen.request(), watcher)));
@@ -376,14 +378,14 @@ public final class Grader implements AutoCloseable {
                 case ExaminationResult.Outcomes outcomes -> {
                     Scorer scorer = new Scorer(
                             chosen.request().lab().manifest(), GradeInputs.of(version(), request), SEED_FACTOR);
-                    Optional<DesignReview> design;
+                    Review design;
                     try {
                         design = of(review);
                     } catch (ExecutionException e) {
                         yield new Graded.Trouble(e.getCause().getMessage(), run);
                     }
                     List<Diagnostic> warnings = new ArrayList<>(classes.warnings());
-                    design.ifPresent(found -> warnings.addAll(found.advice()));
+                    warnings.addAll(design.advice());
                     warnings.addAll(chosen.warnings());
                     if (isUnconfined()) {
                         warnings.add(new Diagnostic("", 0, 0, Diagnostic.Severity.WARNING,
@@ -392,7 +394,7 @@ public final class Grader implements AutoCloseable {
                     yield new Graded.Verdict(
                             scorer.graded(
                                     submission, warnings, trapped, unwritten,
-                                    design.map(found -> found.judged(outcomes)).orElse(outcomes)),
+                                    design.judged(outcomes)),
                             submission.files(),
                             scorer.traces(outcomes),
                             run);
@@ -401,7 +403,7 @@ public final class Grader implements AutoCloseable {
             };
         }
 
-        private static Optional<DesignReview> of(FutureTask<Optional<DesignReview>> review) throws ExecutionException {
+        private static Review of(FutureTask<Review> review) throws ExecutionException {
             try {
                 return review.get();
             } catch (InterruptedException e) {

@@ -82,12 +82,13 @@ public record TestChoice(OwnTests own, List<String> only) {
                                     "Your own tests were not run, because they do not compile: " + one.message())));
             }
         }
+        LabManifest manifest = lab.manifest();
         if (!only.isEmpty()) {
+            manifest = manifest.withRulesOf(only);
             tests.removeIf(test -> !only.contains(test.id()));
             tests.replaceAll(LabManifest.Test::withoutNeeds);
         }
-        Lab chosen =
-                new Lab(lab.manifest().withPart(OwnTests.PART).withTests(tests).withPublicTests(), lab.folder());
+        Lab chosen = new Lab(manifest.withPart(OwnTests.PART).withTests(tests).withPublicTests(), lab.folder());
         return new Chosen(
                 new ExaminationRequest(
                         chosen, tests, classes, all.reference(), all.rootSeed(), all.seedFactor(), all.withTraces()),

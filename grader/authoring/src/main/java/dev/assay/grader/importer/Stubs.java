@@ -15,6 +15,7 @@ import com.sun.source.tree.StatementTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.SourcePositions;
+import dev.assay.grader.compile.ParsedSource;
 import dev.assay.grader.intake.SourceOutline;
 import dev.assay.grader.pack.JUnitSources.Source;
 import java.util.ArrayList;
@@ -55,7 +56,7 @@ final class Stubs {
     /** The starter code for each source. One with syntax errors is returned as it is; the build reports it or leaves it out. */
     static List<Source> of(List<Source> solution) {
         return solution.stream()
-                .map(source -> ParsedSource.of(source)
+                .map(source -> ParsedSource.of(source.text())
                         .map(parsed -> new Stubs(source.text(), parsed.unit(), parsed.positions(), new HashSet<>()))
                         .map(stubs -> new Source(source.path(), source.place(), stubs.write()))
                         .orElse(source))

@@ -3,6 +3,7 @@ package dev.assay.grader.importer;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
+import dev.assay.grader.compile.ParsedSource;
 import dev.assay.grader.pack.JUnitSources;
 import dev.assay.grader.pack.JUnitSources.Source;
 import java.util.List;
@@ -43,7 +44,7 @@ record UnselectedTests(List<String> unselected, List<String> selected) {
                 .filter(type -> !file.types().contains(type))
                 .toList();
         char[] text = source.text().toCharArray();
-        ParsedSource.of(source)
+        ParsedSource.of(source.text())
                 .ifPresent(parsed -> parsed.unit().getTypeDecls().forEach(type -> {
                     String prefix = parsed.unit().getPackageName() == null
                             ? ""

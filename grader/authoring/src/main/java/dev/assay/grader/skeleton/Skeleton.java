@@ -10,6 +10,7 @@ import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.pack.JUnitSources;
 import dev.assay.grader.pack.PackFiles;
+import dev.assay.grader.stub.Stripper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

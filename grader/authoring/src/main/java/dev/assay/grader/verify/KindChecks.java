@@ -2,6 +2,7 @@ package dev.assay.grader.verify;
 
 import dev.assay.grader.SolutionExaminer;
 import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.design.Review.Style;
 import dev.assay.grader.examine.DiscoveredTests;
 import dev.assay.grader.examine.DiscoveryFailed;
 import dev.assay.grader.examine.ExaminationRequest;
@@ -22,9 +23,9 @@ import java.util.function.Function;
 
 /** The steps of a verification that differ between labs with a contract and JUnit labs. */
 sealed interface KindChecks {
-    static KindChecks of(Lab lab, Installation installation, Compiler compiler, Verifier.Exam exam) {
+    static KindChecks of(Lab lab, Installation installation, Compiler compiler, Verifier.Exam exam, Style style) {
         return lab.manifest().isJUnit()
-                ? new OfJUnitLab(lab, installation, compiler, exam)
+                ? new OfJUnitLab(lab, installation, compiler, exam, style)
                 : new OfContractLab(lab, installation, compiler, exam);
     }
 
@@ -51,7 +52,8 @@ sealed interface KindChecks {
             VerifyOptions options,
             VerifyFindings findings) {}
 
-    record OfJUnitLab(Lab lab, Installation installation, Compiler compiler, Verifier.Exam exam) implements KindChecks {
+    record OfJUnitLab(Lab lab, Installation installation, Compiler compiler, Verifier.Exam exam, Style style)
+            implements KindChecks {
         @Override
         public Optional<Path> writeManifest() throws IOException {
             return ManifestUpdate.write(installation, lab, compiler, exam::examine);
@@ -70,7 +72,7 @@ sealed interface KindChecks {
         /** An imported solution may have forbidden calls that no test reaches, such as in its main method. */
         @Override
         public SolutionExaminer examiner(VerifyOptions options) {
-            return new SolutionExaminer(installation, lab, compiler, exam::examine);
+            return new SolutionExaminer(installation, lab, compiler, exam::examine, style);
         }
 
         @Override

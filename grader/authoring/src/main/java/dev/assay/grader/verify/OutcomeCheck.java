@@ -34,7 +34,7 @@ final class OutcomeCheck {
                 .filter(Outcome::hasPassed)
                 .mapToInt(outcome -> test(outcome).points())
                 .sum();
-        boolean metAll = outcomes.size() == manifest.tests().size();
+        boolean metAll = outcomes.size() == manifest.entries().size();
         boolean holds = switch (candidate.role()) {
             case REFERENCE, UNUSUAL -> passesAll(candidate, outcomes);
             case SKELETON -> scores(candidate, score);
@@ -51,8 +51,9 @@ final class OutcomeCheck {
      */
     private boolean passesAll(KnownSolution candidate, List<Outcome> outcomes) {
         List<Outcome> failed = outcomes.stream()
-                .filter(outcome -> !outcome.hasPassed())
-                .filter(outcome -> test(outcome).points() > 0
+                // A broken rule is reported once, not for each test that it deprives of points.
+                .filter(outcome -> !outcome.hasPassed() && manifest.rule(outcome.unmetNeed()).isEmpty())
+                .filter(outcome -> manifest.canCostPoints(test(outcome))
                         || candidate.role() == Role.REFERENCE && !test(outcome).isHidden())
                 .toList();
         if (!failed.isEmpty()) {
@@ -71,7 +72,7 @@ final class OutcomeCheck {
     }
 
     private static String line(Outcome outcome) {
-        return outcome.status() == Outcome.Status.SKIPPED
+        return outcome.status() == Outcome.Status.SKIPPED && outcome.message().isEmpty()
                 ? "%s: skipped, because it needs %s".formatted(outcome.testId(), outcome.unmetNeed())
                 : outcome.schedule() < 0
                 ? "%s: %s %s".formatted(outcome.testId(), outcome.rule(), outcome.message())

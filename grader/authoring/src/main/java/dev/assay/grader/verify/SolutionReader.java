@@ -68,7 +68,7 @@ final class SolutionReader {
         }
         for (Overlay one : overlays(folder, Overlay.Kind.UNUSUAL, reference.get())) {
             candidates.add(new KnownSolution(
-                    Role.UNUSUAL, one.name(), one.place(), one.submission(), manifest.tests(), List.of()));
+                    Role.UNUSUAL, one.name(), one.place(), one.submission(), manifest.entries(), List.of()));
         }
         // Other schedules are a question to correct solutions.
         if (options.seedFactor() == 1) {
@@ -88,7 +88,7 @@ final class SolutionReader {
         }
         try {
             SubmittedSources submission = new Intake().read(folder.toString());
-            candidates.add(new KnownSolution(role, role.word(), place, submission, manifest.tests(), List.of()));
+            candidates.add(new KnownSolution(role, role.word(), place, submission, manifest.entries(), List.of()));
             return Optional.of(submission);
         } catch (Rejected e) {
             findings.problems.add(place + ": " + e.getMessage());
@@ -113,15 +113,15 @@ final class SolutionReader {
         if (named.size() < one.caughtBy().size()) {
             return;
         }
-        if (named.getFirst().points() == 0) {
+        if (!manifest.canCostPoints(named.getFirst())) {
             findings.problems.add(("%s: its `caught by` line names \"%s\", which is worth no points; name a test in"
                     + " which the solution loses points")
                     .formatted(one.place(), named.getFirst().id()));
             return;
         }
         // Whether it catches a flaw is a question to a test alone, whatever became of the tests that it needs.
-        List<LabManifest.Test> met = (options.isMatrix() ? manifest.tests() : List.of(named.getFirst())).stream()
-                .filter(test -> test.points() > 0)
+        List<LabManifest.Test> met = (options.isMatrix() ? manifest.entries() : List.of(named.getFirst())).stream()
+                .filter(manifest::canCostPoints)
                 .map(test -> test.withNeeds(List.of()))
                 .toList();
         candidates.add(new KnownSolution(Role.FLAWED, one.name(), one.place(), one.submission(), met, one.caughtBy()));

@@ -34,8 +34,8 @@ final class TestCheck {
      * @param killers for each flawed solution that was examined the ids of the tests that it did not pass
      */
     KillMatrix matrix(Map<String, Set<String>> killers) {
-        List<String> ids = manifest.tests().stream()
-                .filter(test -> test.points() > 0)
+        List<String> ids = manifest.entries().stream()
+                .filter(manifest::canCostPoints)
                 .map(LabManifest.Test::id)
                 .toList();
         Map<String, Set<String>> caught = new TreeMap<>();

@@ -1,7 +1,10 @@
 package dev.assay.grader.verify;
 
 import dev.assay.grader.SolutionExaminer;
+import dev.assay.grader.aot.AotCaches;
+import dev.assay.grader.checkstyle.CheckstyleRun;
 import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.design.Review;
 import dev.assay.grader.examine.DiscoveredTests;
 import dev.assay.grader.examine.DiscoveryFailed;
 import dev.assay.grader.examine.ExaminationProgress;
@@ -33,6 +36,7 @@ public final class Verifier {
     private final Installation installation;
     private final Compiler compiler;
     private final Exam exam;
+    private final Review.Style style;
 
     /** Where examinations take place. */
     interface Exam {
@@ -66,10 +70,12 @@ public final class Verifier {
     public Verifier(Installation installation, Compiler compiler, Examiner examiner) {
         // Only packs have labs that are small enough for a serial start to pay.
         this(installation, compiler,
-                installation.packs().isEmpty() ? Exam.of(examiner) : new SerialStart(Exam.of(examiner)));
+                installation.packs().isEmpty() ? Exam.of(examiner) : new SerialStart(Exam.of(examiner)),
+                new CheckstyleRun(examiner.tools(), AotCaches.none())::on);
     }
 
-    Verifier(Installation installation, Compiler compiler, Exam exam) {
+    Verifier(Installation installation, Compiler compiler, Exam exam, Review.Style style) {
+        this.style = style;
         this.installation = installation;
         this.compiler = compiler;
         this.exam = exam;
@@ -80,7 +86,7 @@ public final class Verifier {
         Path folder = installation.labFolders().compiled(labId);
         Path file = installation.checkout(labId).resolve("labs").resolve(labId).resolve(Lab.MANIFEST);
         LabManifest head = LabManifest.readHead(file);
-        return KindChecks.of(new Lab(head, folder), installation, compiler, exam).writeManifest();
+        return KindChecks.of(new Lab(head, folder), installation, compiler, exam, style).writeManifest();
     }
 
     /**
@@ -94,7 +100,7 @@ public final class Verifier {
         LabManifest manifest = lab.manifest();
         Path checkout = installation.checkout(manifest.id());
         VerifyFindings findings = new VerifyFindings();
-        KindChecks kind = KindChecks.of(lab, installation, compiler, exam);
+        KindChecks kind = KindChecks.of(lab, installation, compiler, exam, style);
         List<String> obstacles = kind.checkManifest(findings);
         if (!obstacles.isEmpty()) {
             return VerifyReport.notRun(manifest.id(), manifest.title(), obstacles);

@@ -10,6 +10,7 @@ import dev.assay.grader.StressSearch;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.compile.TinyLab;
 import dev.assay.grader.coverage.BlockProbe;
+import dev.assay.grader.design.Review;
 import dev.assay.grader.examine.DiscoveredTests;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.ExaminationResult;
@@ -126,7 +127,7 @@ class VerifierTest {
     }
 
     private VerifyReport verify(VerifyOptions options) {
-        return new Verifier(stage, compiler, exam())
+        return new Verifier(stage, compiler, exam(), Review.Style.NONE)
                 .verify(new Lab(manifest, stage.labs().resolve("tiny")), options, VerifyProgress.NONE);
     }
 

@@ -8,6 +8,7 @@ import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitSettings;
 import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.TextFile;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -102,7 +103,9 @@ final class LabBuild {
     }
 
     private void compileJUnit(Compiler compiler) throws IOException {
-        JUnitBuild.of(JUnitSources.read(project, id), program, compiler)
+        JUnitSources all = JUnitSources.read(project, id);
+        LabManifest lab = LabManifest.readHead(sources.resolve(Lab.MANIFEST));
+        CodeRuleBuild.addedTo(JUnitBuild.of(all, program, compiler), lab, all, program, compiler)
                 .write(output)
                 .forEach(jar -> completed.put(jar, JUnitSettings.KIND));
     }

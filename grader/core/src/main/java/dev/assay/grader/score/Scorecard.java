@@ -261,6 +261,11 @@ public record Scorecard(
         public boolean isStretchGoal() {
             return isHidden && max == 0;
         }
+
+        /** Whether it earns nothing because of a code rule, although it did not fail. Its message says why. */
+        public boolean isNotCounted() {
+            return status == TestStatus.SKIPPED && rule.isPresent();
+        }
     }
 
     /**

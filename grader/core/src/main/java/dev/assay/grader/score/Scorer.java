@@ -64,7 +64,7 @@ public final class Scorer {
             SubmittedSources submission, List<Diagnostic> warnings, List<Refusal> trapped, UnwrittenCode unwritten,
             ExaminationResult.Outcomes outcomes) {
         Optional<String> start = closestToCause(outcomes, unwritten);
-        List<TestScore> tests = lab.tests().stream()
+        List<TestScore> tests = lab.entries().stream()
                 .map(test -> outcomes.of(test.id())
                         .map(outcome -> tested(test, outcome, start.equals(Optional.of(test.id())), unwritten))
                         .orElseGet(() -> ungraded(test)))
@@ -107,7 +107,7 @@ public final class Scorer {
      */
     public Scorecard ungradable(
             Optional<SubmittedSources> submission, List<Diagnostic> diagnostics, List<Refusal> refusals) {
-        List<TestScore> tests = lab.tests().stream().map(this::ungraded).toList();
+        List<TestScore> tests = lab.entries().stream().map(this::ungraded).toList();
         return scorecard(submission, Scorecard.Status.UNGRADABLE, tests, diagnostics, refusals, List.of());
     }
 
@@ -165,7 +165,7 @@ public final class Scorer {
      * A test that stopped at a stub is never chosen.
      */
     private Optional<String> closestToCause(ExaminationResult.Outcomes outcomes, UnwrittenCode unwritten) {
-        return lab.tests().stream()
+        return lab.entries().stream()
                 .filter(test -> test.points() > 0 || !test.isHidden())
                 .flatMap(test -> outcomes.of(test.id()).stream())
                 .filter(outcome -> !outcome.hasPassed() && outcome.status() != Outcome.Status.SKIPPED)
@@ -192,17 +192,17 @@ public final class Scorer {
                 statusOf(outcome.status()),
                 hasPassed ? test.points() : 0,
                 test.points(),
-                (lab.has(Capability.SIMULATED_THREADS) ? lab.setup().threads().schedules() : test.schedules()) * seedFactor,
+                (lab.has(Capability.SIMULATED_THREADS) && lab.rule(test.id()).isEmpty() ? lab.setup().threads().schedules() : test.schedules()) * seedFactor,
                 outcome.schedule() < 0 ? OptionalInt.empty() : OptionalInt.of(outcome.schedule()),
                 present(outcome.rule()),
-                outcome.status() == Outcome.Status.SKIPPED
+                outcome.status() == Outcome.Status.SKIPPED && outcome.message().isEmpty()
                         ? Optional.of("This test needs %s, which did not pass.".formatted(outcome.unmetNeed()))
                         : present(outcome.message()),
                 present(outcome.file()),
                 outcome.line() == 0 ? OptionalInt.empty() : OptionalInt.of(outcome.line()),
                 hint(test, outcome),
                 outcome.trace().map(run -> TRACES + test.id() + ".json"),
-                test.needs(),
+                Stream.concat(test.needs().stream(), present(outcome.unmetNeed()).stream()).distinct().toList(),
                 isHidden(test) && !hasPassed ? present(outcome.statement()) : Optional.empty(),
                 startHere,
                 unwritten.hasStopped(outcome),

@@ -3,6 +3,7 @@ package dev.assay.grader.update;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.assay.grader.io.Sha256;
+import dev.assay.grader.lab.CodeRule;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
@@ -67,7 +68,7 @@ public final class StudentProject {
     }
 
     /**
-     * Whether a submitted folder is a student project that has another version of the lab or lacks a public test. It
+     * Whether a submitted folder is a student project that has another version of the lab, other code rules, or lacks a public test. It
      * is false for any other submission, and does not notice changes to a handout or to the code of a test.
      */
     public static boolean isOutdated(Path submission, LabManifest current) {
@@ -80,6 +81,12 @@ public final class StudentProject {
             LabManifest own = LabManifest.read(file);
             Set<String> ids = own.tests().stream().map(LabManifest.Test::id).collect(Collectors.toSet());
             return !own.version().equals(current.version())
+                    || !own.rules().stream()
+                            .map(CodeRule::asAdvice)
+                            .toList()
+                            .equals(current.rules().stream()
+                                    .map(CodeRule::asAdvice)
+                                    .toList())
                     || current.tests().stream().anyMatch(test -> !test.isHidden() && !ids.contains(test.id()));
         } catch (InvalidLab damaged) {
             // An update replaces the damaged file too.

@@ -101,6 +101,7 @@ public record CodeRule(
 
     /** The rule as an entry of a score: a public test without a method. */
     public Test entry() {
-        return new Test(id, part, RuleText.title(this), Visibility.PUBLIC, points, 1, hint, Feedback.HINT, List.of(), "");
+        return new Test(
+                id, part, RuleText.title(this), Visibility.PUBLIC, points, 1, hint, Feedback.HINT, List.of(), "");
     }
 }

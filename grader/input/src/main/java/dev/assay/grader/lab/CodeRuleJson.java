@@ -38,7 +38,10 @@ final class CodeRuleJson {
                 rule.get("title").ifPresent().map(JsonValue::string).orElse(""),
                 rule.get("hint").ifPresent().map(JsonValue::string).orElse(""),
                 rule.get("part").ifPresent().map(JsonValue::string).orElse(CodeRule.DEFAULT_PART.id()),
-                rule.get("points").ifPresent().map(JUnitManifestJson::hundredths).orElse(0),
+                rule.get("points")
+                        .ifPresent()
+                        .map(JUnitManifestJson::hundredths)
+                        .orElse(0),
                 ManifestReader.optionalList(rule.get("requiredFor"), JsonValue::string));
     }
 
@@ -66,7 +69,9 @@ final class CodeRuleJson {
                 yield new Checkstyle(
                         rule.get("version").string(VERSION, "a version of Checkstyle in quotes, such as \"10.21.0\""),
                         rule.get("config")
-                                .string(JUnitManifestJson.FOLDER, "a file in the lab's folder, such as \"checkstyle.xml\""),
+                                .string(
+                                        JUnitManifestJson.FOLDER,
+                                        "a file in the lab's folder, such as \"checkstyle.xml\""),
                         rule.get("maxFindings")
                                 .ifPresent()
                                 .map(number -> number.intValue(0, MAX_TOLERATED_FINDINGS))

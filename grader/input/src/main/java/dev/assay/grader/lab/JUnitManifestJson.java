@@ -256,7 +256,8 @@ final class JUnitManifestJson {
     }
 
     static BigDecimal decimal(int hundredths) {
-        return new BigDecimal(BigDecimal.valueOf(hundredths, 2).stripTrailingZeros().toPlainString());
+        return new BigDecimal(
+                BigDecimal.valueOf(hundredths, 2).stripTrailingZeros().toPlainString());
     }
 
     static void addUnlessEmpty(JsonObject json, String name, List<String> texts) {

@@ -101,6 +101,11 @@ public record LabManifest(
         return Stream.concat(tests.stream(), rules.stream().filter(rule -> !rule.isAdvice()).map(CodeRule::entry)).toList();
     }
 
+    /** Whether failing an entry lowers the score: it has points, or is a rule that a part requires. */
+    public boolean canCostPoints(Test entry) {
+        return entry.points() > 0 || rule(entry.id()).isPresent();
+    }
+
     /** The code rule of this id, if there is one. */
     public Optional<CodeRule> rule(String ruleId) {
         return rules.stream().filter(rule -> rule.id().equals(ruleId)).findFirst();

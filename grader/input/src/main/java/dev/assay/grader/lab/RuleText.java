@@ -58,8 +58,9 @@ public final class RuleText {
     private static String worth(CodeRule rule) {
         List<String> effects = new ArrayList<>();
         if (rule.points() > 0) {
-            effects.add(BigDecimal.valueOf(rule.points(), 2).stripTrailingZeros().toPlainString()
-                    + (rule.points() == 100 ? " point" : " points"));
+            effects.add(
+                    BigDecimal.valueOf(rule.points(), 2).stripTrailingZeros().toPlainString()
+                            + (rule.points() == 100 ? " point" : " points"));
         }
         if (!rule.requiredFor().isEmpty()) {
             effects.add("required for the points of part%s %s"
@@ -69,37 +70,35 @@ public final class RuleText {
     }
 
     private static String demand(CodeRule rule) {
-        String demand =
-                switch (rule.check()) {
-                    case Banned(var classes, var methods, var allow) ->
-                        "Do not use %s.%s%s"
-                                .formatted(
-                                        names(Stream.concat(classes.stream(), methods.stream())
-                                                .toList()),
-                                        classes.isEmpty() ? "" : " Subtypes of a banned class are banned too.",
-                                        sentence("You may use %s.", allow));
-                    case Structure.PRIVATE_FIELDS ->
-                        "Make every field private, except for `static final` fields, the starter code's fields, and those of private classes.";
-                    case Structure.NO_NEW_PUBLIC_API ->
-                        "Add no public or protected classes, constructors, methods or fields to those of the assignment. You may override inherited methods.";
-                    case Structure.RECURSIVE ->
-                        sentence("Write %s recursively, or with a recursive helper method.", rule.in())
-                                .strip();
-                    case Structure.NO_LOOPS -> "Use no `for`, `while` or `do` loop.";
-                    case Checkstyle style ->
-                        "Checkstyle %s, with the course's configuration, must report %s."
-                                .formatted(
-                                        style.version(),
-                                        style.maxFindings() == 0
-                                                ? "no error or warning"
-                                                : "at most %d errors and warnings".formatted(style.maxFindings()));
-                };
-        String scope =
-                switch (rule.check()) {
-                    case Structure.RECURSIVE -> "";
-                    case Structure.NO_NEW_PUBLIC_API -> sentence("This applies to %s.", rule.in());
-                    default -> sentence("This applies to %s, including your code that is called from there.", rule.in());
-                };
+        String demand = switch (rule.check()) {
+            case Banned(var classes, var methods, var allow) ->
+                "Do not use %s.%s%s"
+                        .formatted(
+                                names(Stream.concat(classes.stream(), methods.stream())
+                                        .toList()),
+                                classes.isEmpty() ? "" : " Subtypes of a banned class are banned too.",
+                                sentence("You may use %s.", allow));
+            case Structure.PRIVATE_FIELDS ->
+                "Make every field private, except for `static final` fields, the starter code's fields, and those of private classes.";
+            case Structure.NO_NEW_PUBLIC_API ->
+                "Add no public or protected classes, constructors, methods or fields to those of the assignment. You may override inherited methods.";
+            case Structure.RECURSIVE ->
+                sentence("Write %s recursively, or with a recursive helper method.", rule.in())
+                        .strip();
+            case Structure.NO_LOOPS -> "Use no `for`, `while` or `do` loop.";
+            case Checkstyle style ->
+                "Checkstyle %s, with the course's configuration, must report %s."
+                        .formatted(
+                                style.version(),
+                                style.maxFindings() == 0
+                                        ? "no error or warning"
+                                        : "at most %d errors and warnings".formatted(style.maxFindings()));
+        };
+        String scope = switch (rule.check()) {
+            case Structure.RECURSIVE -> "";
+            case Structure.NO_NEW_PUBLIC_API -> sentence("This applies to %s.", rule.in());
+            default -> sentence("This applies to %s, including your code that is called from there.", rule.in());
+        };
         return demand + scope + sentence("Exempt: %s.", rule.except());
     }
 

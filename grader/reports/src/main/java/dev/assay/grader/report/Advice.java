@@ -57,6 +57,9 @@ public final class Advice {
         }
         boolean somethingWaits = card.tests().stream()
                 .anyMatch(test -> test.status() == TestStatus.SKIPPED && !test.isStretchGoal());
+        if (card.tests().stream().anyMatch(TestScore::isNotCounted)) {
+            return "Start with %s.".formatted(id(start));
+        }
         return (somethingWaits ? "Start with %s. The skipped tests will run once it passes." : "Only %s failed.")
                 .formatted(id(start));
     }

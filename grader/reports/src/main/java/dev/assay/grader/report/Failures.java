@@ -43,6 +43,11 @@ public final class Failures {
                 .toList();
     }
 
+    /** The heading of the list of {@link #skipped} tests. */
+    public static String skippedTitle(Scorecard card) {
+        return skipped(card).stream().anyMatch(TestScore::isNotCounted) ? "Not counted" : "Not run";
+    }
+
     /** A sentence about the stub that a failed test ran through, which may or may not be the cause. */
     public static Optional<String> todo(TestScore test) {
         return test.stub()

@@ -96,10 +96,11 @@ final class Markdown {
             return;
         }
         line("");
-        line("## Not run");
+        line("## " + Failures.skippedTitle(card));
         line("");
-        skipped.forEach(test -> line("- %s: %s: needs %s".formatted(
-                plain(test.id()), plain(test.title()), plain(String.join(", ", test.needs())))));
+        skipped.forEach(test -> line("- %s: %s: %s".formatted(
+                plain(test.id()), plain(test.title()),
+                plain(test.isNotCounted() ? test.message().orElseThrow() : "needs " + String.join(", ", test.needs())))));
     }
 
     private void notStarted(NotStarted work) {

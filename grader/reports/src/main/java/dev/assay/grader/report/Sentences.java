@@ -102,7 +102,7 @@ final class Sentences {
                 String rule = test.rule().map(one -> line(one) + ": ").orElse("");
                 yield test.message().map(message -> rule + lines(message)).orElse(NO_MORE);
             }
-            case SKIPPED -> "Not run: " + test.message().map(Sentences::lines)
+            case SKIPPED -> (test.isNotCounted() ? "Not counted: " : "Not run: ") + test.message().map(Sentences::lines)
                     .orElse("it depends on a test that did not pass.");
             case UNGRADED -> "Not run: the submission cannot be graded.";
         };

@@ -306,7 +306,7 @@ public final class TerminalCard {
         for (TestScore test : skipped) {
             String head = "%s %s  %s".formatted(style.isPlain() ? "-" : "○", safe(test.id()), safe(test.title()));
             line(paint(Colour.DIM, Cells.cut(head, width, ellipsis())));
-            indented("", "not run: " + test.message().orElse("it depends on a test that did not pass."), Colour.DIM);
+            indented("", (test.isNotCounted() ? "not counted: " : "not run: ") + test.message().orElse("it depends on a test that did not pass."), Colour.DIM);
         }
     }
 

@@ -127,8 +127,7 @@ final class Audit implements AutoCloseable {
                 default -> throw new IOException("unknown frame");
             }
         }
-        return failed(
-                "it reported more than %d findings".formatted(MAX_FINDINGS), "Reformat the code and try again.");
+        return failed("it reported more than %d findings".formatted(MAX_FINDINGS), "Reformat the code and try again.");
     }
 
     private Optional<Finding> finding(DataInputStream in) throws IOException {
@@ -177,8 +176,7 @@ final class Audit implements AutoCloseable {
     /** Names the file that was being checked, if any. */
     Failed failed(String cause, String remedy) {
         return new Failed("Checkstyle failed%s: %s. %s"
-                .formatted(
-                        currentFile.map(file -> " on " + file).orElse(""), cause.replaceFirst("\\.$", ""), remedy));
+                .formatted(currentFile.map(file -> " on " + file).orElse(""), cause.replaceFirst("\\.$", ""), remedy));
     }
 
     @Override

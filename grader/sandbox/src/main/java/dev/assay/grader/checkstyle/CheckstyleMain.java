@@ -78,7 +78,8 @@ final class CheckstyleMain {
             properties.load(in);
         }
         properties.setProperty(
-                CheckstyleRun.FILES_PROPERTY, folder.resolve(CheckstyleRun.FILES).toString());
+                CheckstyleRun.FILES_PROPERTY,
+                folder.resolve(CheckstyleRun.FILES).toString());
         Class<?> options = type("ConfigurationLoader$IgnoredModulesOptions");
         Object configuration = type("ConfigurationLoader")
                 .getMethod("loadConfiguration", String.class, type("PropertyResolver"), options)

@@ -41,7 +41,7 @@ import java.util.stream.Stream;
  *
  * @param findings sorted by rule, file and line
  */
-public record DesignReview(List<Finding> findings) {
+public record DesignReview(List<Finding> findings) implements Review {
     /** What breaks a rule in a hundred places is said of the first few. */
     private static final int MOST_PER_RULE = 10;
     private static final String RULE = "design";
@@ -68,7 +68,7 @@ public record DesignReview(List<Finding> findings) {
      * Reviews a submission, under limits on time and memory. A submission that exceeds them breaks every rule.
      *
      * @param classPath what it was compiled with
-     * @throws IllegalStateException if the review itself fails
+     * @throws Review.Failure if the review itself fails
      */
     public static DesignReview of(LabManifest lab, Compiled.Classes classes, List<Path> classPath) {
         if (lab.design().isEmpty()) {
@@ -81,7 +81,7 @@ public record DesignReview(List<Finding> findings) {
                     .formatted(e.getMessage());
             return new DesignReview(lab.design().stream().map(rule -> new Finding(rule, "", 0, what)).toList());
         } catch (ExecutionException e) {
-            throw new IllegalStateException(
+            throw new Failure(
                     "Assay failed while reviewing the design of this submission (%s). Please report this as a bug."
                             .formatted(e.getCause()),
                     e.getCause());
@@ -122,6 +122,7 @@ public record DesignReview(List<Finding> findings) {
     }
 
     /** The findings as advice: warnings beside those of the compiler. */
+    @Override
     public List<Diagnostic> advice() {
         return findings.stream()
                 .map(one -> new Diagnostic(one.file(), one.line(), 0, Diagnostic.Severity.WARNING,
@@ -130,6 +131,7 @@ public record DesignReview(List<Finding> findings) {
     }
 
     /** What the tests have found, and of tests that stand for a rule, what the review has found. */
+    @Override
     public ExaminationResult.Outcomes judged(ExaminationResult.Outcomes outcomes) {
         Map<String, Finding> first = new TreeMap<>();
         for (Finding finding : findings) {

@@ -1,7 +1,7 @@
 /**
- * Rules about how a submission is built, not about what it does: which classes keep clear of ports, that none depend on
- * each other in a circle, which names there are. A lab states them in its manifest, ArchUnit finds what breaks them.
- * Nothing of a submission runs here, and no points are awarded here.
+ * Rules about how a submission is built, not about what it does. A lab states them in its manifest. ArchUnit checks the
+ * design rules of a lab with a contract. The code rules of a JUnit lab need loops and call graphs, so they read class
+ * files directly. Nothing of a submission runs here. Begin with {@link dev.assay.grader.design.Review}.
  *
  * <p>Internal: not part of the supported API.
  */

@@ -91,7 +91,8 @@ record JUnitTraining(Installation installation, boolean hasThreads) implements T
                 List.of(),
                 JUnitSetup.DEFAULT.in(hasThreads ? JUnitRuntime.THREADS : JUnitRuntime.DETERMINISTIC));
         return new Lab(
-                LabManifest.ofJUnit("training", "Training", "1", FUEL, List.of(), tests, List.of(), List.of(), settings),
+                LabManifest.ofJUnit(
+                        "training", "Training", "1", FUEL, List.of(), tests, List.of(), List.of(), settings),
                 installation.home());
     }
 }

@@ -21,6 +21,8 @@ import dev.assay.grader.course.write.MarkTable;
 import dev.assay.grader.explore.Branch;
 import dev.assay.grader.explore.PlayFile;
 import dev.assay.grader.explore.PlayOutcome;
+import dev.assay.grader.lab.CodeName;
+import dev.assay.grader.lab.CodeRule;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitSettings;
 import dev.assay.grader.lab.LabManifest;
@@ -116,7 +118,16 @@ final class FileFormatsTest {
                 1_000,
                 List.of(new LabManifest.Part("A", "StackTest", 0)),
                 tests,
-                List.of(),
+                List.of(new CodeRule(
+                        "R1",
+                        new CodeRule.Banned(List.of(CodeName.of("java.util.*")), List.of(), List.of()),
+                        List.of(CodeName.of("Stack")),
+                        List.of(CodeName.of("Stack#toList")),
+                        "No collections",
+                        "Use an array.",
+                        "A",
+                        0,
+                        List.of("A"))),
                 List.of("A"),
                 new JUnitSettings(List.of("Stack"), Map.of("A2", 5_000L), Set.of("A2"), List.of("StackTest#slow"))
                         .timing(Map.of("A2", 3)));

@@ -141,7 +141,7 @@ public final class CheckCommand extends LabCommand {
             if (isUnknown) {
                 throw usage(("--test: test %s does not exist or does not compile; the supplied tests are %s. Select one of"
                         + " your own tests by its method, as in --test own.myMethod").formatted(
-                        id, String.join(", ", lab.manifest().tests().stream().map(LabManifest.Test::id).toList())));
+                        id, String.join(", ", lab.manifest().entries().stream().map(LabManifest.Test::id).toList())));
             }
         }
     }

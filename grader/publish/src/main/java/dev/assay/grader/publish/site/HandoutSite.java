@@ -2,6 +2,7 @@ package dev.assay.grader.publish.site;
 
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.RuleText;
 import dev.assay.grader.publish.Bundle;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -81,7 +82,7 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> warn
         Map<String, MarkdownDocument> handouts = new HashMap<>();
         for (LabManifest lab : shown) {
             if (tree.find(handout(lab)).isPresent()) {
-                handouts.put(lab.id(), MarkdownDocument.read(tree, handout(lab)));
+                handouts.put(lab.id(), MarkdownDocument.read(tree, handout(lab), text -> RuleText.addedTo(text, lab)));
             }
         }
         List<MarkdownDocument> guides = new ArrayList<>();

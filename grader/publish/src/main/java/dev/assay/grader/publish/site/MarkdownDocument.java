@@ -6,6 +6,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.commonmark.Extension;
@@ -53,8 +54,13 @@ final class MarkdownDocument {
      * @param path where it lies in its project, with slashes
      */
     static MarkdownDocument read(SourceTree tree, String path) throws IOException {
+        return read(tree, path, text -> text);
+    }
+
+    /** Reads a text and completes it. */
+    static MarkdownDocument read(SourceTree tree, String path, UnaryOperator<String> complete) throws IOException {
         Path file = tree.find(path).orElseThrow(() -> new NoSuchFileException(path));
-        return new MarkdownDocument(path, PARSER.parse(Files.readString(file)));
+        return new MarkdownDocument(path, PARSER.parse(complete.apply(Files.readString(file))));
     }
 
     /** Where it lies in the checkout. */

@@ -6,6 +6,7 @@ import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.RuleText;
 import dev.assay.grader.lab.SuppliedTests;
 import dev.assay.grader.pack.JUnitSources;
 import dev.assay.grader.publish.Bundle;
@@ -250,7 +251,7 @@ public final class StudentPackage {
             pages.put(page, Files.readString(installation.checkout().resolve(page)));
         }
         if (hasHandout()) {
-            pages.put(handout(), Files.readString(sources().resolve(handout())));
+            pages.put(handout(), RuleText.addedTo(Files.readString(sources().resolve(handout())), lab.manifest()));
             String figures = "handouts/figures/%s/".formatted(lab.manifest().id());
             if (Files.isDirectory(sources().resolve(figures))) {
                 bundle.addAll(figures, sources().resolve(figures));

@@ -18,7 +18,7 @@ record Status(String sign, String word, String style) {
             case PASSED -> new Status("✓", "passed", "passed");
             case FAILED -> new Status("✗", "failed", "failed");
             case SPENT -> new Status("✗", "over budget", "failed");
-            case SKIPPED -> new Status("○", "not run", "skipped");
+            case SKIPPED -> new Status("○", test.isNotCounted() ? "not counted" : "not run", "skipped");
             case UNGRADED -> new Status("–", "not graded", "skipped");
         };
     }

@@ -96,7 +96,7 @@ final class Tests {
     /** What was skipped, and why. */
     Optional<Element> notRun() {
         List<Element> items = Failures.skipped(card).stream().map(this::skipped).toList();
-        return section("not_run", "Not run", items.isEmpty()
+        return section("not_run", Failures.skippedTitle(card), items.isEmpty()
                 ? List.of()
                 : List.of(Element.of("ul", "skips").add(items)));
     }
@@ -126,7 +126,7 @@ final class Tests {
                 .add(Status.of(test).signOnly())
                 .text("span", "id", test.id())
                 .text(" " + test.title())
-                .add(why);
+                .add(test.isNotCounted() ? Element.of("span", "why").text(" " + test.message().orElseThrow()) : why);
     }
 
     // ------------------------------------------------------------------------------------------------------ all tests

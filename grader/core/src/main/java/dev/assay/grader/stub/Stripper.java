@@ -1,4 +1,4 @@
-package dev.assay.grader.skeleton;
+package dev.assay.grader.stub;
 
 import dev.assay.grader.lab.InvalidLab;
 import java.util.ArrayList;
@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * such a method gets a TODO comment, and throws if it has to return a value. Imports of the JDK that only the solution
  * needed go too, for they would tell how it works.
  */
-final class Stripper {
+public final class Stripper {
     private static final Pattern BEGIN = Pattern.compile("\\s*// BEGIN SOLUTION");
     private static final Pattern END = Pattern.compile("\\s*// END SOLUTION");
     private static final Pattern STUB = Pattern.compile("(\\s*)// STUB: ?(.*)");
@@ -42,7 +42,7 @@ final class Stripper {
      * @return the text without the solution; empty if nothing is left of it
      * @throws InvalidLab if regions are not closed, not opened, or within each other, or a mark is misspelled
      */
-    static Optional<String> strip(String place, String text) {
+    public static Optional<String> strip(String place, String text) {
         List<String> lines = text.lines().toList();
         Stripper stripper = new Stripper(place, lines);
         for (int i = 0; i < lines.size(); i++) {

@@ -1,4 +1,4 @@
-package dev.assay.grader.skeleton;
+package dev.assay.grader.stub;
 
 import java.util.Optional;
 import java.util.Set;

@@ -1,4 +1,4 @@
-package dev.assay.grader.skeleton;
+package dev.assay.grader.stub;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

@@ -1,10 +1,9 @@
-package dev.assay.grader.importer;
+package dev.assay.grader.compile;
 
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.SourcePositions;
 import com.sun.source.util.Trees;
-import dev.assay.grader.pack.JUnitSources.Source;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -19,16 +18,16 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 
 /** The syntax tree of a source. */
-record ParsedSource(CompilationUnitTree unit, SourcePositions positions) {
+public record ParsedSource(CompilationUnitTree unit, SourcePositions positions) {
     /** Empty if the source has syntax errors in old and new releases of Java. */
-    static Optional<ParsedSource> of(Source source) {
+    public static Optional<ParsedSource> of(String source) {
         return Stream.of("25", "17", "8")
                 .flatMap(release -> of(source, release).stream())
                 .findFirst();
     }
 
-    private static Optional<ParsedSource> of(Source source, String release) {
-        JavaFileObject file = SimpleJavaFileObject.forSource(URI.create("source:///Source.java"), source.text());
+    private static Optional<ParsedSource> of(String source, String release) {
+        JavaFileObject file = SimpleJavaFileObject.forSource(URI.create("source:///Source.java"), source);
         DiagnosticCollector<JavaFileObject> messages = new DiagnosticCollector<>();
         List<String> options = List.of("-proc:none", "-source", release);
         JavacTask task = (JavacTask) ToolProvider.getSystemJavaCompiler()

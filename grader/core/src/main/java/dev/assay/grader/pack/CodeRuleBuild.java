@@ -1,0 +1,78 @@
+package dev.assay.grader.pack;
+
+import dev.assay.grader.compile.Compiled;
+import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.design.Assignment;
+import dev.assay.grader.design.RuleNames;
+import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.junit.TestJar;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.stub.Stripper;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The step of building a JUnit lab that prepares its code rules. */
+final class CodeRuleBuild {
+    private CodeRuleBuild() {}
+
+    /**
+     * Adds the {@link Assignment} to the jars of a lab with code rules. The jars of other labs stay as they are.
+     *
+     * @throws InvalidLab if a rule names a class or member that does not exist
+     */
+    static JUnitBuild addedTo(
+            JUnitBuild build, LabManifest lab, JUnitSources sources, Installation program, Compiler compiler) {
+        if (lab.rules().isEmpty()) {
+            return build;
+        }
+        List<String> problems =
+                RuleNames.problems(lab.rules(), build.reference().values(), build.libraries(), sources.testedClasses());
+        if (!problems.isEmpty()) {
+            throw new InvalidLab(problems.stream()
+                    .map(problem -> "labs/%s/lab.json: %s".formatted(lab.id(), problem))
+                    .toList());
+        }
+        List<SourceFile> starter = starter(sources);
+        Collection<byte[]> starterClasses = !starter.isEmpty()
+                        && compiler.compileLab(
+                                        starter,
+                                        sources.solutionClassPath(program),
+                                        build.reference(),
+                                        sources.setup().release())
+                                instanceof Compiled.Classes compiled
+                ? compiled.bytes().values()
+                : List.of();
+        Assignment assignment = Assignment.of(
+                lab.rules(),
+                starter,
+                starterClasses,
+                build.reference().values(),
+                build.publicTests().with(build.hiddenTests()).classes().values());
+        TestJar facts = new TestJar(
+                new TreeMap<>(),
+                new TreeMap<>(),
+                new TreeMap<>(Map.of(Assignment.RESOURCE, assignment.text().getBytes(StandardCharsets.UTF_8))));
+        return new JUnitBuild(
+                build.contract().with(facts),
+                build.publicTests(),
+                build.hiddenTests(),
+                build.usedLibraries(),
+                build.libraries(),
+                build.reference());
+    }
+
+    private static List<SourceFile> starter(JUnitSources sources) {
+        if (!sources.starter().isEmpty()) {
+            return sources.starter().stream().map(JUnitSources.Source::file).toList();
+        }
+        return sources.reference().stream()
+                .flatMap(source -> Stripper.strip(source.place(), source.text()).stream()
+                        .map(text -> SourceFile.of(source.path(), text)))
+                .toList();
+    }
+}

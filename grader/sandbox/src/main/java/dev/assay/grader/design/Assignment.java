@@ -1,0 +1,214 @@
+package dev.assay.grader.design;
+
+import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.io.Sha256;
+import dev.assay.grader.lab.CodeRule;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.FieldModel;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.classfile.constantpool.PoolEntry;
+import java.lang.reflect.AccessFlag;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * What code rules need to know about a lab's starter code and solution. It is computed when the lab is built, and
+ * students get it, so it has names but no code.
+ */
+public final class Assignment {
+    /** The resource of the contract jar that has the {@link #text}. Only a lab with code rules has it. */
+    public static final String RESOURCE = "assignment.txt";
+
+    private enum Fact {
+        /** A class that is not private. */
+        CLASS,
+        /** A public or protected class or member. */
+        API,
+        /** A field that is not private. */
+        OPEN_FIELD,
+        /** A method that students have to write, as {@code Class#method}. */
+        TO_WRITE,
+        /** The digest of a source of the starter code. */
+        STARTER
+    }
+
+    private final SortedSet<String> facts = new TreeSet<>();
+
+    private Assignment() {}
+
+    /** Reads a {@link #text}. */
+    static Assignment parse(String text) {
+        Assignment assignment = new Assignment();
+        text.lines().forEach(assignment.facts::add);
+        return assignment;
+    }
+
+    /**
+     * Compares the starter code with the solution.
+     *
+     * @param starter its class files; empty if it does not compile, and the solution's API then stands for it
+     * @param tests the class files of all tests
+     */
+    public static Assignment of(
+            List<CodeRule> rules,
+            List<SourceFile> starterSources,
+            Collection<byte[]> starter,
+            Collection<byte[]> solution,
+            Collection<byte[]> tests) {
+        Assignment assignment = new Assignment();
+        starterSources.forEach(source -> assignment.add(Fact.STARTER, digest(source)));
+        ClassIndex start = new ClassIndex(starter, _ -> null);
+        ClassIndex solved = new ClassIndex(solution, _ -> null);
+        Set<String> tested = namesIn(tests);
+        start.program().forEach(type -> assignment.addApi(start, type, _ -> true));
+        for (ClassModel type : solved.program()) {
+            String name = ClassIndex.name(type);
+            if (start.isInProgram(name)) {
+                assignment.addApi(solved, type, tested::contains);
+            } else if (starter.isEmpty() || tested.contains(name)) {
+                assignment.addApi(solved, type, _ -> true);
+            }
+        }
+        List<MethodModel> toWrite = solved.program().stream()
+                .filter(type -> !solved.isPrivate(type))
+                .flatMap(type -> type.methods().stream())
+                .filter(method -> !method.flags().has(AccessFlag.PRIVATE) && !MethodBodies.isStub(method))
+                .filter(method -> !method.flags().has(AccessFlag.SYNTHETIC)
+                        && !name(method).startsWith("<"))
+                .filter(method -> inStarter(start, method)
+                        .map(MethodBodies::isStub)
+                        .orElse(tested.contains(signature(method))
+                                && (start.isInProgram(ClassIndex.owner(method))
+                                        || tested.contains(ClassIndex.owner(method)))))
+                .toList();
+        // A method that no test calls may be optional.
+        boolean someAreTested = toWrite.stream().map(Assignment::signature).anyMatch(tested::contains);
+        for (MethodModel method : toWrite) {
+            boolean isNamed = rules.stream()
+                    .flatMap(rule -> rule.in().stream())
+                    .anyMatch(named -> named.isOf(ClassIndex.owner(method)) && named.isMember(name(method)));
+            if (!someAreTested || isNamed || tested.contains(signature(method))) {
+                assignment.add(Fact.TO_WRITE, ClassIndex.owner(method) + "#" + name(method));
+            }
+        }
+        return assignment;
+    }
+
+    private static Optional<MethodModel> inStarter(ClassIndex start, MethodModel method) {
+        return start.find(ClassIndex.owner(method)).stream()
+                .flatMap(type -> type.methods().stream())
+                .filter(other -> signature(other).equals(signature(method)))
+                .findFirst();
+    }
+
+    /** The classes, and the signatures of the members, that class files refer to. */
+    private static Set<String> namesIn(Collection<byte[]> classFiles) {
+        Set<String> names = new HashSet<>();
+        for (byte[] bytes : classFiles) {
+            for (PoolEntry entry : ClassFile.of().parse(bytes).constantPool()) {
+                if (entry instanceof ClassEntry type) {
+                    names.add(type.asInternalName());
+                } else if (entry instanceof MemberRefEntry member) {
+                    names.add(signature(
+                            member.owner().asInternalName(),
+                            member.name().stringValue(),
+                            member.type().stringValue()));
+                }
+            }
+        }
+        return names;
+    }
+
+    private void addApi(ClassIndex index, ClassModel type, Predicate<String> isWanted) {
+        String prefix = ClassIndex.name(type) + "#";
+        if (index.isPrivate(type)) {
+            return;
+        }
+        add(Fact.CLASS, ClassIndex.name(type));
+        if (index.isPublic(type)) {
+            add(Fact.API, ClassIndex.name(type));
+        }
+        for (MethodModel method : type.methods()) {
+            if (ClassIndex.isPublic(method.flags().flags()) && isWanted.test(signature(method))) {
+                add(Fact.API, prefix + signature(method));
+            }
+        }
+        for (FieldModel field : type.fields()) {
+            String name = field.fieldName().stringValue();
+            if (!field.flags().has(AccessFlag.PRIVATE) && isWanted.test(name)) {
+                add(Fact.OPEN_FIELD, prefix + name);
+                if (ClassIndex.isPublic(field.flags().flags())) {
+                    add(Fact.API, prefix + name);
+                }
+            }
+        }
+    }
+
+    /** A method's name and parameter types. */
+    static String signature(MethodModel method) {
+        return signature(
+                ClassIndex.owner(method), name(method), method.methodType().stringValue());
+    }
+
+    private static String signature(String owner, String name, String descriptor) {
+        return (name.equals("<init>") ? owner : name) + descriptor.substring(0, descriptor.indexOf(')') + 1);
+    }
+
+    private static String name(MethodModel method) {
+        return method.methodName().stringValue();
+    }
+
+    private static String digest(SourceFile source) {
+        return Sha256.hex(source.text().replaceAll("\\s", "").getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void add(Fact fact, String subject) {
+        facts.add(fact + " " + subject);
+    }
+
+    /** Whether the assignment has this public class, {@code Class#field} or {@code Class#signature}. */
+    boolean hasInApi(String name) {
+        return facts.contains(Fact.API + " " + name);
+    }
+
+    boolean hasClass(String className) {
+        return facts.contains(Fact.CLASS + " " + className);
+    }
+
+    boolean hasOpenField(String className, String field) {
+        return facts.contains(Fact.OPEN_FIELD + " " + className + "#" + field);
+    }
+
+    boolean isStarter(SourceFile source) {
+        return facts.contains(Fact.STARTER + " " + digest(source));
+    }
+
+    /** All methods of one name in a class, which has an internal name. */
+    record Method(String owner, String name) {}
+
+    /** The methods that students have to write. */
+    List<Method> toWrite() {
+        String prefix = Fact.TO_WRITE + " ";
+        return facts.stream()
+                .filter(fact -> fact.startsWith(prefix))
+                .map(fact -> fact.substring(prefix.length()).split("#"))
+                .map(parts -> new Method(parts[0], parts[1]))
+                .toList();
+    }
+
+    /** One fact on each line, sorted. */
+    public String text() {
+        return facts.stream().map(fact -> fact + "\n").collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,237 @@
+package dev.assay.grader.design;
+
+import dev.assay.grader.intake.Diagnostic;
+import dev.assay.grader.lab.CodeName;
+import dev.assay.grader.lab.CodeRule;
+import dev.assay.grader.lab.CodeRule.Banned;
+import dev.assay.grader.lab.CodeRule.Structure;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.FieldModel;
+import java.lang.classfile.MethodModel;
+import java.lang.reflect.AccessFlag;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
+import java.util.stream.Stream;
+
+/** Finds the places in a submission's classes that break one rule. */
+final class RuleCheck {
+    private final CodeRule rule;
+    private final SubmittedCode code;
+    private final ClassIndex index;
+    private final Assignment assignment;
+    private final Function<String, SourceText> sources;
+    private final RuleScope scope;
+    private final List<Diagnostic> findings = new ArrayList<>();
+
+    /** {@code sources} parses the source with a path. It is asked only about files that seem to break the rule. */
+    RuleCheck(CodeRule rule, SubmittedCode code, Assignment assignment, Function<String, SourceText> sources) {
+        this.rule = rule;
+        this.code = code;
+        this.index = code.index;
+        this.assignment = assignment;
+        this.sources = sources;
+        this.scope = new RuleScope(rule, code);
+    }
+
+    List<Diagnostic> findings(Banned ban) {
+        for (MethodModel method : scope.methods()) {
+            Use.in(method).forEach(use -> check(ban, type(method), use, use::line, scope.reason(method)));
+        }
+        for (ClassModel type : code.classes) {
+            Stream.concat(type.superclass().stream(), type.interfaces().stream())
+                    .filter(_ -> scope.covers(type))
+                    .flatMap(parent -> Use.constant(parent.asSymbol(), 0))
+                    .forEach(use -> check(ban, type, use, () -> source(type).line(type), ""));
+            for (FieldModel field : coveredFields(type)) {
+                Use.constant(field.fieldTypeSymbol(), 0)
+                        .forEach(use -> check(ban, type, use, () -> source(type).line(type, name(field)), ""));
+            }
+        }
+        return findings;
+    }
+
+    private void check(Banned ban, ClassModel user, Use use, IntSupplier line, String reason) {
+        bannedClass(ban, use.owner())
+                .or(() -> bannedMember(ban, use))
+                .filter(_ -> source(user).mentions(use, line.getAsInt()))
+                .ifPresent(what -> add(user, line.getAsInt(), "uses " + what + reason));
+    }
+
+    /** A class of the course or the student is banned only by its own name, whatever it extends. */
+    private Optional<String> bannedClass(Banned ban, String name) {
+        return (index.isInProgram(name) ? List.of(name) : index.supertypes(name))
+                .stream()
+                        .filter(type -> includes(ban.classes(), type) && !includes(ban.allow(), type))
+                        .filter(_ -> !includes(ban.allow(), name))
+                        .findFirst()
+                        .map(type -> CodeName.dotted(name)
+                                + (type.equals(name) ? "" : " (a subtype of %s)".formatted(CodeName.dotted(type))));
+    }
+
+    private static boolean includes(List<CodeName> names, String className) {
+        return names.stream().anyMatch(name -> name.isExactly(className));
+    }
+
+    /** The student's own override of a banned method may be called. */
+    private Optional<String> bannedMember(Banned ban, Use use) {
+        return use.member()
+                .flatMap(member -> ban.methods().stream()
+                        .filter(banned -> banned.isMember(member.name()))
+                        .filter(banned -> banned.isExactly(use.owner())
+                                || (!use.isConstructor()
+                                        && index.supertypes(use.owner()).stream()
+                                                .anyMatch(banned::isExactly)
+                                        && index.methods(use.owner(), member.name())
+                                                .filter(method ->
+                                                        method.methodType().equalsString(member.descriptor()))
+                                                .limit(1)
+                                                .map(ClassIndex::owner)
+                                                .noneMatch(owner -> code.isOwn(owner) && !banned.isExactly(owner))))
+                        .findFirst()
+                        .map(banned -> banned.toString().replace('#', '.')));
+    }
+
+    List<Diagnostic> findings(Structure structure) {
+        switch (structure) {
+            case PRIVATE_FIELDS -> code.classes.forEach(this::privateFields);
+            case NO_NEW_PUBLIC_API -> code.classes.forEach(this::publicApi);
+            case RECURSIVE -> rule.in().forEach(this::recursive);
+            case NO_LOOPS ->
+                scope.methods()
+                        .forEach(method -> MethodBodies.loops(method)
+                                .forEach(line -> add(type(method), line, "has a loop" + scope.reason(method))));
+        }
+        return findings;
+    }
+
+    private void privateFields(ClassModel type) {
+        for (FieldModel field : coveredFields(type)) {
+            Set<AccessFlag> flags = field.flags().flags();
+            if (!flags.contains(AccessFlag.PRIVATE)
+                    && !flags.containsAll(Set.of(AccessFlag.STATIC, AccessFlag.FINAL))
+                    && !index.isPrivate(type)
+                    && !assignment.hasOpenField(ClassIndex.name(type), name(field))) {
+                add(
+                        type,
+                        source(type).line(type, name(field)),
+                        "the field %s is not private".formatted(RuleScope.label(type, name(field))));
+            }
+        }
+    }
+
+    private List<FieldModel> coveredFields(ClassModel type) {
+        return type.fields().stream()
+                .filter(field -> !field.flags().has(AccessFlag.SYNTHETIC) && scope.coversField(type, name(field)))
+                .toList();
+    }
+
+    /** Members that a class inherits from the student's helper classes are part of its API too. */
+    private void publicApi(ClassModel type) {
+        String name = ClassIndex.name(type);
+        if (index.isPublic(type)
+                && !assignment.hasInApi(name)
+                && scope.isNamed(type, "")
+                && !scope.isExempt(type, "")) {
+            add(type, source(type).line(type), "the class %s must not be public".formatted(CodeName.dotted(name)));
+            return;
+        }
+        if (!assignment.hasClass(name)) {
+            return;
+        }
+        List<String> supertypes = index.supertypes(name);
+        for (String owner : supertypes.stream().filter(code::isOwn).toList()) {
+            ClassModel declaring = index.find(owner).orElseThrow();
+            if (!owner.equals(name) && assignment.hasClass(owner)) {
+                continue;
+            }
+            for (MethodModel method : declaring.methods()) {
+                String member = method.methodName().stringValue();
+                boolean isInherited = !member.equals("<init>") || owner.equals(name);
+                if (isInherited
+                        && isAddition(type, member, method.flags().flags(), Assignment.signature(method))
+                        && !code.overridesOtherCode(method)) {
+                    addAddition(declaring, source(declaring).line(method), member);
+                }
+            }
+            for (FieldModel field : declaring.fields()) {
+                if (isAddition(type, name(field), field.flags().flags(), name(field))) {
+                    addAddition(declaring, source(declaring).line(declaring, name(field)), name(field));
+                }
+            }
+        }
+    }
+
+    private boolean isAddition(ClassModel type, String member, Set<AccessFlag> flags, String signature) {
+        return ClassIndex.isPublic(flags)
+                && !flags.contains(AccessFlag.SYNTHETIC)
+                && scope.isNamed(type, member)
+                && !scope.isExempt(type, member)
+                && index.supertypes(ClassIndex.name(type)).stream()
+                        .noneMatch(owner -> assignment.hasInApi(owner + "#" + signature));
+    }
+
+    private void addAddition(ClassModel type, int line, String member) {
+        add(type, line, "%s is an addition to the public API".formatted(RuleScope.label(type, member)));
+    }
+
+    /** Private overloads are helpers. A stub breaks no rule; it only earns no points. */
+    private void recursive(CodeName named) {
+        for (ClassModel type : code.classes) {
+            List<MethodModel> overloads = !named.isOf(ClassIndex.name(type))
+                    ? List.of()
+                    : type.methods().stream()
+                            .filter(method -> named.isMember(method.methodName().stringValue())
+                                    && !method.flags().has(AccessFlag.SYNTHETIC)
+                                    && scope.methods().contains(method))
+                            .toList();
+            boolean allArePrivate = overloads.stream().allMatch(RuleCheck::isPrivate);
+            Map<MethodModel, Boolean> known = new HashMap<>();
+            for (MethodModel method : overloads) {
+                if ((allArePrivate || !isPrivate(method))
+                        && !MethodBodies.isStub(method)
+                        && !reachesCycle(method, known)) {
+                    add(
+                            type,
+                            source(type).line(method),
+                            "%s does not call itself or a recursive helper method"
+                                    .formatted(RuleScope.label(
+                                            type, method.methodName().stringValue())));
+                }
+            }
+        }
+    }
+
+    /** A method counts as reaching a cycle while it is being searched, so meeting it again proves one. */
+    private boolean reachesCycle(MethodModel method, Map<MethodModel, Boolean> known) {
+        if (known.putIfAbsent(method, true) == null) {
+            known.put(method, code.calls(method).stream().anyMatch(callee -> reachesCycle(callee, known)));
+        }
+        return known.get(method);
+    }
+
+    private static boolean isPrivate(MethodModel method) {
+        return method.flags().has(AccessFlag.PRIVATE);
+    }
+
+    private void add(ClassModel type, int line, String what) {
+        findings.add(new Diagnostic(code.file(type), line, 0, Diagnostic.Severity.WARNING, what));
+    }
+
+    private SourceText source(ClassModel type) {
+        return sources.apply(code.file(type));
+    }
+
+    private static ClassModel type(MethodModel method) {
+        return method.parent().orElseThrow();
+    }
+
+    private static String name(FieldModel field) {
+        return field.fieldName().stringValue();
+    }
+}

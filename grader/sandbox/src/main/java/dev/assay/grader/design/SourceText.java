@@ -1,0 +1,141 @@
+package dev.assay.grader.design;
+
+import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.IdentifierTree;
+import com.sun.source.tree.MemberReferenceTree;
+import com.sun.source.tree.MemberSelectTree;
+import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.ModifiersTree;
+import com.sun.source.tree.StatementTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
+import com.sun.source.util.TreeScanner;
+import dev.assay.grader.compile.ParsedSource;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.instruction.LineNumber;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What class files do not say about a source: the lines of declarations, and which names its author has written. */
+final class SourceText {
+    private final ParsedSource parsed;
+    /** By name, the innermost statements or declarations that have it. The name of a method ends with a parenthesis. */
+    private final Map<String, List<Tree>> mentions = new HashMap<>();
+
+    private final List<ClassTree> classes = new ArrayList<>();
+
+    /** Parses a source that is known to compile. */
+    SourceText(String text) {
+        parsed = ParsedSource.of(text)
+                .orElseThrow(() -> new IllegalStateException("a source that compiles cannot be parsed"));
+        new TreeScanner<Void, Tree>() {
+            @Override
+            public Void scan(Tree tree, Tree statement) {
+                switch (tree) {
+                    case MethodInvocationTree call -> add(name(call.getMethodSelect()) + "(", statement);
+                    case MemberReferenceTree reference -> add(reference.getName() + "(", statement);
+                    case IdentifierTree _, MemberSelectTree _ -> add(name(tree), statement);
+                    case ClassTree type -> classes.add(type);
+                    case null, default -> {}
+                }
+                return super.scan(tree, tree instanceof StatementTree || tree instanceof MethodTree ? tree : statement);
+            }
+        }.scan(parsed.unit().getTypeDecls(), parsed.unit());
+    }
+
+    private void add(String word, Tree statement) {
+        mentions.computeIfAbsent(word, _ -> new ArrayList<>()).add(statement);
+    }
+
+    private static String name(Tree tree) {
+        return (tree instanceof MemberSelectTree select ? select.getIdentifier() : ((IdentifierTree) tree).getName())
+                .toString();
+    }
+
+    /** Whether the author has written a use. The compiler adds others, such as the calls of a for-each loop. */
+    boolean mentions(Use use, int line) {
+        return mentions.getOrDefault(use.word(), List.of()).stream()
+                .anyMatch(tree -> lineAt(parsed.positions().getStartPosition(parsed.unit(), tree)) <= line
+                        && lineAt(parsed.positions().getEndPosition(parsed.unit(), tree)) >= line);
+    }
+
+    private int lineAt(long position) {
+        return (int) parsed.unit().getLineMap().getLineNumber(Math.max(0, position));
+    }
+
+    /** The line of a class's declaration. */
+    int line(ClassModel type) {
+        return declaration(type).map(tree -> line(tree, tree.getModifiers())).orElseGet(() -> firstLine(type));
+    }
+
+    /** The line of a field's declaration. */
+    int line(ClassModel type, String field) {
+        return members(type)
+                .flatMap(tree -> tree instanceof VariableTree variable
+                                && variable.getName().contentEquals(field)
+                        ? Stream.of(line(variable, variable.getModifiers()))
+                        : Stream.empty())
+                .findFirst()
+                .orElseGet(() -> line(type));
+    }
+
+    /** The line of a method's declaration, or of its class if it is implicit. */
+    int line(MethodModel method) {
+        ClassModel type = method.parent().orElseThrow();
+        int firstLine = firstLine(method).orElse(Integer.MAX_VALUE);
+        return members(type)
+                .flatMap(tree -> tree instanceof MethodTree declared
+                                && declared.getName()
+                                        .contentEquals(method.methodName().stringValue())
+                        ? Stream.of(line(declared, declared.getModifiers()))
+                        : Stream.empty())
+                .filter(line -> line <= firstLine)
+                .max(Comparator.naturalOrder())
+                .orElseGet(() -> line(type));
+    }
+
+    private Stream<? extends Tree> members(ClassModel type) {
+        return declaration(type).stream().flatMap(tree -> tree.getMembers().stream());
+    }
+
+    /** Of several classes with one simple name, it is the last that begins before the class's first line of code. */
+    private Optional<ClassTree> declaration(ClassModel type) {
+        String simpleName = ClassIndex.name(type).replaceFirst(".*/", "").replaceFirst(".*\\$\\d*", "");
+        return classes.stream()
+                .filter(tree -> tree.getSimpleName().contentEquals(simpleName))
+                .reduce((first, later) -> line(later, later.getModifiers()) <= firstLine(type) ? later : first);
+    }
+
+    /** Annotations are often on lines of their own, so the line is that of the first token after them. */
+    private int line(Tree declaration, ModifiersTree modifiers) {
+        long start = parsed.positions().getStartPosition(parsed.unit(), declaration);
+        long end = parsed.positions().getEndPosition(parsed.unit(), modifiers);
+        Tree next = switch (declaration) {
+            case MethodTree method -> method.getReturnType();
+            case VariableTree variable -> variable.getType();
+            default -> null;
+        };
+        return lineAt(Math.max(Math.max(start, end), parsed.positions().getStartPosition(parsed.unit(), next)));
+    }
+
+    private static int firstLine(ClassModel type) {
+        return type.methods().stream()
+                .flatMap(method -> firstLine(method).stream())
+                .min(Comparator.naturalOrder())
+                .orElse(0);
+    }
+
+    private static Optional<Integer> firstLine(MethodModel method) {
+        return method.code().stream()
+                .flatMap(code -> code.elementStream())
+                .flatMap(element -> element instanceof LineNumber number ? Stream.of(number.line()) : Stream.empty())
+                .findFirst();
+    }
+}
