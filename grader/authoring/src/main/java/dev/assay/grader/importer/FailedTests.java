@@ -2,6 +2,7 @@ package dev.assay.grader.importer;
 
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.intake.Wording;
 import dev.assay.grader.junit.TestMethod;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitSetup;
@@ -42,7 +43,7 @@ record FailedTests(RuntimeChoice.Tried tried, ReferenceRun run) {
         }
         if (!required.isEmpty()) {
             notes.add("Skipped %s that the solution fails. See `skipped` in lab.json:\n%s"
-                    .formatted(Notes.count(required.size(), "test"), String.join("\n", causes(required))));
+                    .formatted(Wording.count(required.size(), "test"), String.join("\n", causes(required))));
         }
         return all.stream().map(Test::method).toList();
     }
@@ -61,7 +62,7 @@ record FailedTests(RuntimeChoice.Tried tried, ReferenceRun run) {
     private List<String> refusal(List<Test> failed, int count, int left) {
         List<String> causes = causes(failed);
         List<String> lines = new ArrayList<>(List.of(
-                "The solution fails %d of %s:".formatted(failed.size(), Notes.count(count, "test")),
+                "The solution fails %d of %s:".formatted(failed.size(), Wording.count(count, "test")),
                 causes.getFirst()));
         JUnitSetup setup = tried.candidate().sources.setup();
         String runtime = setup.runtime() == JUnitSetup.DEFAULT.runtime()
@@ -70,7 +71,7 @@ record FailedTests(RuntimeChoice.Tried tried, ReferenceRun run) {
         lines.add(
                 left > 0
                         ? "\nFix this, or add %s--skip-failing to import the other %s."
-                                .formatted(runtime, Notes.count(left, "test"))
+                                .formatted(runtime, Wording.count(left, "test"))
                         : "\nNo test with points passes, so there is nothing to import until you fix this.");
         failed.stream()
                 .filter(test -> !tried.failsPlainly(test))

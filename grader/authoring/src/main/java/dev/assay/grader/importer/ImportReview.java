@@ -1,6 +1,7 @@
 package dev.assay.grader.importer;
 
 import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.grader.intake.Wording;
 import dev.assay.grader.junit.TestMethod;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.JUnitRuntime;
@@ -74,8 +75,8 @@ record ImportReview(RuntimeChoice.Tried tried, List<String> notes) {
                     differences.isEmpty()
                             ? "The lab agrees with an unrewritten JUnit run: %s, %s."
                                     .formatted(
-                                            Notes.count(run.cases().size(), "test"),
-                                            Notes.count(
+                                            Wording.count(run.cases().size(), "test"),
+                                            Wording.count(
                                                     run.cases().values().stream()
                                                             .mapToInt(count -> count)
                                                             .sum(),

@@ -18,11 +18,6 @@ final class Notes {
         return list(files.stream().map(file -> file.source().place()).toList());
     }
 
-    /** For example {@code 1 test} or {@code 2 tests}. */
-    static String count(long number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
-    }
-
     /** One line each; of many, only the first ones. */
     static String lines(List<String> lines) {
         String first = String.join("\n", lines.subList(0, Math.min(lines.size(), MAX_LISTED)));

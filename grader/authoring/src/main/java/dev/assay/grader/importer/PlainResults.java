@@ -1,6 +1,7 @@
 package dev.assay.grader.importer;
 
 import dev.assay.exam.protocol.PlainEvent;
+import dev.assay.grader.intake.Wording;
 import dev.assay.grader.lab.LabManifest;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -126,7 +127,7 @@ final class PlainResults {
         return ours.keySet().stream()
                 .filter(method -> passes(method) && !cases.get(method).equals(ours.get(method)))
                 .map(method -> "%s runs %s, but %d in plain JUnit"
-                        .formatted(method, Notes.count(ours.get(method), "case"), cases.get(method)))
+                        .formatted(method, Wording.count(ours.get(method), "case"), cases.get(method)))
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import dev.assay.exam.protocol.PlainOrder;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.intake.IntakeLimits;
+import dev.assay.grader.intake.Wording;
 import dev.assay.grader.io.Folders;
 import dev.assay.grader.junit.TestMethod;
 import dev.assay.grader.lab.Installation;
@@ -189,7 +190,7 @@ public final class ProjectImport {
                         .size();
                 if (count > 0) {
                     causes.addFirst("With --skip-failing, the import goes on with the %s in the other files."
-                            .formatted(Notes.count(count, "test")));
+                            .formatted(Wording.count(count, "test")));
                 }
             } catch (InvalidLab again) {
                 refusal.addSuppressed(again);
@@ -334,9 +335,9 @@ public final class ProjectImport {
         written.add("labs/%s: %s and %s in %s; edit their points in lab.json"
                 .formatted(
                         id,
-                        Notes.count(manifest.tests().size() - hidden, "public test"),
-                        Notes.count(hidden, "hidden test"),
-                        Notes.count(manifest.parts().size(), "part")));
+                        Wording.count(manifest.tests().size() - hidden, "public test"),
+                        Wording.count(hidden, "hidden test"),
+                        Wording.count(manifest.parts().size(), "part")));
         written.add("solutions/%s: the reference solution, from %s"
                 .formatted(
                         id,

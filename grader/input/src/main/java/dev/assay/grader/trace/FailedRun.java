@@ -51,11 +51,6 @@ public record FailedRun(
         return folded.stream().filter(one -> one.id() > previous && one.id() < event.id()).toList();
     }
 
-    /** The same run with another way, or none, to let it happen again. */
-    public FailedRun withReplay(Optional<Replay> other) {
-        return new FailedRun(verdict, lanes, messages, events, omitted, other, folded);
-    }
-
     /**
      * What went wrong.
      *

@@ -74,8 +74,9 @@ class TraceJsonTest {
     void withoutReplay() throws Exception {
         for (String name : SampleTraces.NAMES) {
             TraceFile trace = SampleTraces.of(name);
-            byte[] bytes = TraceJson.bytes(
-                    new TraceFile(trace.lab(), trace.test(), trace.run().withReplay(Optional.empty())));
+            FailedRun run = trace.run();
+            byte[] bytes = TraceJson.bytes(new TraceFile(trace.lab(), trace.test(), new FailedRun(
+                    run.verdict(), run.lanes(), run.messages(), run.events(), run.omitted(), Optional.empty())));
             assertEquals(List.of(), problems(bytes), name);
             assertEquals(Optional.empty(), TraceJson.read(bytes).run().replay());
             String text = new String(bytes, StandardCharsets.UTF_8);

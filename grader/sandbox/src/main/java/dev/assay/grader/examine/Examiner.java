@@ -88,8 +88,8 @@ public final class Examiner {
     }
 
     /**
-     * An examiner of a lab's own solutions: its children examine one after the other, which costs less than a start of
-     * Java for each. Not for what somebody has handed in.
+     * An examiner that reuses its test processes, which saves starting a JVM for each examination. Use it only for a
+     * lab's own solutions or for one student's code, as {@code stress} and {@code check --watch} do. Never grade with it.
      */
     public Examiner keepingChildren() {
         return new Examiner(new ReusedChildren(children), patience);

@@ -12,10 +12,9 @@ import java.util.Deque;
 import java.util.Optional;
 
 /**
- * Children that are kept when their work is done, and given the next submission to the same lab: no start of Java, and
- * classes that are compiled already. For solutions that nobody handed in. What a child says of a submission does not
- * depend on the ones before, just as a test does not depend on the tests before it; but a hostile one is not let near
- * others.
+ * Test processes that are kept for the next examination in the same lab, which saves JVM start-up and JIT compilation.
+ * A result does not depend on earlier examinations. Student code may be hostile, however, so the code of two students
+ * must never share these processes.
  */
 final class ReusedChildren implements ChildProcess.Source {
     private final ChildProcess.Source source;

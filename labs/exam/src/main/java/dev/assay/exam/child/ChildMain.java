@@ -15,7 +15,8 @@ import java.util.logging.Logger;
 /**
  * The child's main class. Reads orders from standard input, answers with frames on standard output, and ends when its
  * input does. It ends abruptly on purpose: nothing that student code has left behind, a thread or a hook, can hold it.
- * What somebody has handed in gets a child of its own; only a lab's own solutions follow each other in one.
+ * Grading starts a new process for each submission. Only a lab's own solutions, or several runs of one student's code,
+ * share a process.
  */
 public final class ChildMain {
     /** Enough for any honest recursion; how deep student code gets is a matter of fuel, not of this. */

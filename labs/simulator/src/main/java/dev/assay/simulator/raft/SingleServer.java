@@ -68,6 +68,22 @@ public final class SingleServer<M> {
     }
 
     /**
+     * Like {@link #ask}, for a message that S0 must answer.
+     *
+     * @throws Violation if no answer of that kind leaves within 20 ms
+     */
+    public <A extends M> A requireAnswer(int from, M message, Class<A> answer) {
+        A found = ask(from, message, answer);
+        if (found == null) {
+            throw Violation.of(
+                    "answer",
+                    "A server did not answer a request within 20 ms.",
+                    "S0 (term " + view.term(0) + ") did not answer " + message + " of S" + from + ".");
+        }
+        return found;
+    }
+
+    /**
      * Lets time pass until S0 has sent a message of a kind.
      *
      * @param since only messages after so many count

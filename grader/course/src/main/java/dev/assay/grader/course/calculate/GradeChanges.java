@@ -4,7 +4,7 @@ import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.ReportedGrade;
 import dev.assay.grader.course.model.ReportedGrade.Input;
 import dev.assay.grader.course.model.StoredScore;
-import dev.assay.grader.course.model.Wording;
+import dev.assay.grader.intake.Wording;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

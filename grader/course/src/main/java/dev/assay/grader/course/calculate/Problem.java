@@ -1,7 +1,7 @@
 package dev.assay.grader.course.calculate;
 
 import dev.assay.grader.course.model.Decision;
-import dev.assay.grader.course.model.Wording;
+import dev.assay.grader.intake.Wording;
 import dev.assay.grader.io.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -10,7 +10,7 @@ import com.google.gson.JsonObject;
 import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.calculate.Step;
 import dev.assay.grader.course.model.Student;
-import dev.assay.grader.course.model.Wording;
+import dev.assay.grader.intake.Wording;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneOffset;

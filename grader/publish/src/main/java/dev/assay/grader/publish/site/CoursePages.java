@@ -1,5 +1,6 @@
 package dev.assay.grader.publish.site;
 
+import dev.assay.grader.intake.Wording;
 import dev.assay.grader.lab.LabManifest;
 import java.math.BigDecimal;
 import java.time.ZoneOffset;
@@ -91,7 +92,7 @@ final class CoursePages {
                         : "If you submit more than once, your last attempt counts, unless it is too late to count.");
         if (rules.grace().isPositive()) {
             sentences.add("A submission is on time until %s after the deadline."
-                    .formatted(count(rules.grace().toMinutes(), "minute")));
+                    .formatted(Wording.count(rules.grace().toMinutes(), "minute")));
         }
         int maxDays = rules.maxDays().orElse(Integer.MAX_VALUE);
         if (maxDays == 0) {
@@ -104,20 +105,17 @@ final class CoursePages {
                     ? ", and at most %d for one lab".formatted(rules.maxFreeDaysPerLab())
                     : "";
             sentences.add("You have %s for the whole course%s. Free days are used automatically, earliest lab first."
-                    .formatted(count(rules.freeDays(), "free late day"), limit));
+                    .formatted(Wording.count(rules.freeDays(), "free late day"), limit));
         }
         if (rules.percentPerDay() > 0) {
             sentences.add("Each %slate day costs %d%% of your score. Part of a day counts as a whole day."
                     .formatted(hasFreeDays ? "further " : "", rules.percentPerDay()));
         }
         if (rules.maxDays().isPresent()) {
-            sentences.add("A submission that is more than %s late does not count.".formatted(count(maxDays, "day")));
+            sentences.add(
+                    "A submission that is more than %s late does not count.".formatted(Wording.count(maxDays, "day")));
         }
         return sentences;
-    }
-
-    private static String count(long number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
     }
 
     private static String points(int hundredths) {

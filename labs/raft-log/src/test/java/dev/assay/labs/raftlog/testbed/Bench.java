@@ -124,14 +124,7 @@ public final class Bench {
      * @throws Violation if none leaves within 20 ms
      */
     public <A extends RaftMessage> A ask(int from, RaftMessage message, Class<A> answer) {
-        A found = server.ask(from, message, answer);
-        if (found == null) {
-            throw Violation.of(
-                    "answer",
-                    "A server did not answer a request within 20 ms.",
-                    "S0 (term " + status().term() + ") did not answer " + message + " of S" + from + ".");
-        }
-        return found;
+        return server.requireAnswer(from, message, answer);
     }
 
     /** Brings S0 a command, which it must take because it leads; gives the command's index. */

@@ -1,9 +1,8 @@
-package dev.assay.grader.course.model;
+package dev.assay.grader.intake;
 
-import dev.assay.grader.intake.PrintableText;
 import java.util.stream.Collectors;
 
-/** Small pieces of the messages about a class. */
+/** Small pieces of messages. */
 public final class Wording {
     private Wording() {}
 
