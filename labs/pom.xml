@@ -23,7 +23,7 @@
   <name>Assay lab</name>
 
   <properties>
-    <!-- In a build the hidden tests have an output folder of their own; an IDE sees them as test sources. -->
+    <!-- A build compiles the hidden tests, src/run and the reference solution separately. An IDE sees them as test sources. -->
     <hidden.apart>true</hidden.apart>
     <assay.reference.packed>false</assay.reference.packed>
   </properties>
@@ -69,6 +69,8 @@
               <skipAddTestSource>${hidden.apart}</skipAddTestSource>
               <sources>
                 <source>src/hidden/java</source>
+                <source>src/run/java</source>
+                <source>../../solutions/${lab.id}/reference/src/main/java</source>
               </sources>
             </configuration>
           </execution>
@@ -283,6 +285,7 @@
         </plugins>
       </build>
     </profile>
+    <!-- An IDE compiles all test sources into one folder. It gets its own, so that nothing hidden reaches public.jar. -->
     <profile>
       <id>in-intellij</id>
       <activation>
@@ -293,6 +296,9 @@
       <properties>
         <hidden.apart>false</hidden.apart>
       </properties>
+      <build>
+        <directory>${project.basedir}/target/ide</directory>
+      </build>
     </profile>
     <profile>
       <id>in-eclipse-or-vscode</id>
@@ -304,6 +310,9 @@
       <properties>
         <hidden.apart>false</hidden.apart>
       </properties>
+      <build>
+        <directory>${project.basedir}/target/ide</directory>
+      </build>
     </profile>
   </profiles>
 </project>
