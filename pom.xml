@@ -21,6 +21,7 @@
     <module>labs/kit</module>
     <module>labs/simulator</module>
     <module>labs/exam</module>
+    <module>labs/efficiency</module>
     <module>labs/runner</module>
     <module>labs/raft-election</module>
     <module>labs/raft-log</module>

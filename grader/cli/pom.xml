@@ -70,6 +70,12 @@
     </dependency>
     <!-- The test libraries of JUnit labs. They are copied to junit/, and are on no class path of the grader. -->
     <dependency>
+      <groupId>dev.assay</groupId>
+      <artifactId>assay-efficiency</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>junit</groupId>
       <artifactId>junit</artifactId>
       <version>4.13.2</version>
@@ -206,6 +212,8 @@
                 <copy todir="${next}/run">
                   <fileset dir="${labs}/runner/target/run"/>
                 </copy>
+                <!-- Poms name this jar by its path, which therefore has no version. -->
+                <copy file="${dev.assay:assay-efficiency:jar}" tofile="${next}/junit/assay-efficiency.jar"/>
                 <copy todir="${next}/junit" flatten="true">
                   <file file="${junit:junit:jar}"/>
                   <file file="${org.junit.vintage:junit-vintage-engine:jar}"/>

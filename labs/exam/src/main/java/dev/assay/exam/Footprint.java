@@ -12,6 +12,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.Charset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Currency;
@@ -84,8 +85,30 @@ public final class Footprint {
         return OptionalLong.of(Math.max(own, withStatics - initial));
     }
 
-    private static long count(Object root) {
+    /**
+     * In a JUnit lab, counts the slots and the objects that can be reached from an object and from static fields.
+     *
+     * @param classes the classes whose static fields count, which must have been initialized
+     * @throws Violation if more than two million objects can be reached
+     */
+    public static long retained(Object given, List<Class<?>> classes) {
+        List<Object> roots = new ArrayList<>(List.of(given));
+        for (Class<?> type : classes) {
+            for (Field field : type.getDeclaredFields()) {
+                if (Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive() && !field.isSynthetic()) {
+                    roots.add(value(field, null));
+                }
+            }
+        }
         VisitedObjects seen = new VisitedObjects();
+        return count(roots.toArray(), seen) + seen.size();
+    }
+
+    private static long count(Object root) {
+        return count(root, new VisitedObjects());
+    }
+
+    private static long count(Object root, VisitedObjects seen) {
         Deque<Object> open = new ArrayDeque<>();
         open.add(root);
         seen.add(root);

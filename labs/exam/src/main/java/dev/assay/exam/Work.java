@@ -23,6 +23,11 @@ public record Work(long steps, long bytes) {
         return steps > 0;
     }
 
+    /** Whether this took more than so many times the steps of other work; false where nothing is counted. */
+    public boolean exceeds(double times, Work other) {
+        return other.isCounted() && stepsPerStepOf(other) > times;
+    }
+
     /** How many times as many steps this is as other work, at least 1 step of it assumed. */
     public double stepsPerStepOf(Work other) {
         return (double) steps / Math.max(1, other.steps);

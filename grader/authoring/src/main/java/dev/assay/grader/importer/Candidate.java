@@ -1,5 +1,6 @@
 package dev.assay.grader.importer;
 
+import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.admit.Admission;
 import dev.assay.grader.admit.AdmissionCheck;
 import dev.assay.grader.admit.JUnitLinker;
@@ -28,6 +29,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -148,10 +151,12 @@ final class Candidate {
                             .formatted(MAX_CLASSES_AND_TESTS));
             return Optional.empty();
         }
+        SortedMap<String, byte[]> reference = new TreeMap<>(admitted.classes());
+        reference.put(ExaminationOrder.IS_REFERENCE, new byte[0]);
         Function<LabManifest, ReferenceRun> grade = manifest -> ReferenceRun.of(
                 new Lab(manifest, lab.folder()),
                 manifest.tests(),
-                admitted.classes(),
+                reference,
                 new Repeats(request -> examiner.examine(request, progress), plain::fails));
         return Optional.of(ReferenceRaces.tolerate(lab.manifest(), grade, raceNotes));
     }

@@ -1,5 +1,6 @@
 package dev.assay.grader.importer;
 
+import dev.assay.exam.protocol.Measurement;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.intake.Wording;
@@ -122,7 +123,8 @@ record FailedTests(RuntimeChoice.Tried tried, ReferenceRun run) {
                     .formatted(PrintableText.line(
                             plain.failed.get(PlainResults.key(test.method())).replaceFirst(".*\\.", ""), 100));
         }
-        if (!plain.passes(test.method())) {
+        // The comparison run measures nothing.
+        if (!plain.passes(test.method()) || run.failures().get(test).rule().equals(Measurement.RULE)) {
             return "";
         }
         return plain.reloads(test)

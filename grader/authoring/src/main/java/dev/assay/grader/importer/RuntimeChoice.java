@@ -1,12 +1,16 @@
 package dev.assay.grader.importer;
 
 import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.exam.protocol.Measurement;
 import dev.assay.grader.admit.AdmissionCheck;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.ExaminationProgress;
 import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.junit.TestLibraries;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.pack.JUnitBuild;
@@ -28,6 +32,11 @@ final class RuntimeChoice {
     private static final String TOO_MANY_INSTRUCTIONS =
             "The solution needs more than %d billion instructions for it, which is too slow to grade."
                     .formatted(ReferenceRun.MAX_FUEL / 1_000_000_000);
+
+    private static final String NOT_MEASURED =
+            "The tests assert efficiency, but the standard runtime counts no instructions.\n"
+                    + "Use --runtime deterministic, and leave out or change the tests that need files or Mockito. Or move the"
+                    + " efficiency assertions to classes of their own, and import those as another lab with --tests.";
 
     private final Installation program;
     private final Compiler compiler;
@@ -61,9 +70,9 @@ final class RuntimeChoice {
                     .orElse(Long.MAX_VALUE);
         }
 
-        /** No runtime can do better on a test that JUnit itself fails or skips. */
+        /** No runtime can do better on a test that JUnit itself fails or skips, or on an efficiency assertion. */
         private boolean isMismatch(Map.Entry<LabManifest.Test, Outcome> failure) {
-            return plain.filter(results -> results.fails(failure.getKey()) || results.skips(failure.getKey()))
+            return !failure.getValue().rule().equals(Measurement.RULE) && plain.filter(results -> results.fails(failure.getKey()) || results.skips(failure.getKey()))
                     .isEmpty();
         }
 
@@ -132,11 +141,21 @@ final class RuntimeChoice {
         // Parallel streams would pass on a single thread, but their mistakes would not show, and students could not use
         // threads.
         if (code.contains(".parallelStream()") || code.contains(".parallel()")) {
-            return List.of(JUnitRuntime.THREADS, JUnitRuntime.DETERMINISTIC, JUnitRuntime.STANDARD);
+            return possible(List.of(JUnitRuntime.THREADS, JUnitRuntime.DETERMINISTIC, JUnitRuntime.STANDARD), build);
         }
-        return Stream.of("Thread", "Timer", "java.util.concurrent").anyMatch(code::contains)
-                ? List.of(JUnitRuntime.values())
-                : List.of(JUnitRuntime.DETERMINISTIC, JUnitRuntime.STANDARD);
+        return possible(
+                Stream.of("Thread", "Timer", "java.util.concurrent").anyMatch(code::contains)
+                        ? List.of(JUnitRuntime.values())
+                        : List.of(JUnitRuntime.DETERMINISTIC, JUnitRuntime.STANDARD),
+                build);
+    }
+
+    private static List<JUnitRuntime> possible(List<JUnitRuntime> runtimes, JUnitBuild build) {
+        return runtimes.stream().filter(runtime -> canMeasure(runtime, build)).toList();
+    }
+
+    private static boolean canMeasure(JUnitRuntime runtime, JUnitBuild build) {
+        return Capability.METERING.isOf(Optional.of(runtime)) || !TestLibraries.assertsEfficiency(build.contract());
     }
 
     /** Chooses among at least one runtime, in the order of preference. */
@@ -152,6 +171,9 @@ final class RuntimeChoice {
             if (tried.isEmpty() || tried.getLast().mismatches() > 0) {
                 progress.accept("building the lab for the %s runtime".formatted(runtime.word()));
                 Candidate candidate = new Candidate(sources, runtime, start, scratch, program, compiler);
+                if (!canMeasure(runtime, candidate.build)) {
+                    throw new InvalidLab(List.of(NOT_MEASURED));
+                }
                 tried.add(new Tried(candidate, run(candidate, plain, runtimes.getLast() != runtime), plain));
             }
         }
@@ -173,7 +195,11 @@ final class RuntimeChoice {
                             before.candidate().runtime().word(),
                             before.reason()));
         } else if (best.mismatches() > 0 && !runtimes.contains(JUnitRuntime.STANDARD)) {
-            notes.add("More of the tests may work with --runtime standard.");
+            notes.add("More of the tests may work with --runtime standard%s."
+                    .formatted(
+                            canMeasure(JUnitRuntime.STANDARD, best.candidate().build)
+                                    ? ""
+                                    : ", but only without the efficiency assertions"));
         }
         return best;
     }

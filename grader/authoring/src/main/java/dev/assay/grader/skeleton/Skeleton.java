@@ -122,7 +122,8 @@ public final class Skeleton {
             TestJar compiled = TestJar.read(installation.labFolders().lab(labId).publicJar());
             files.put("pom.xml", junitPom(
                     JUnitSources.librariesOf(compiled, installation.labFolders().lab(labId), labFolder()),
-                    "../../labs/%s/%s".formatted(labId, JUnitSources.LIBRARIES)));
+                    "../../labs/%s/%s".formatted(labId, JUnitSources.LIBRARIES),
+                    layout.home()));
             files.put("README.md", filled("junit-README.md.template", manifest, layout));
         }
         return files;
@@ -167,8 +168,9 @@ public final class Skeleton {
      *
      * @param courseLibraries the course's jars that the project's tests use
      * @param folder where the project finds these jars, with slashes
+     * @param home where it finds Assay, as a path in a pom
      */
-    public String junitPom(List<Path> courseLibraries, String folder) throws IOException {
+    public String junitPom(List<Path> courseLibraries, String folder, String home) throws IOException {
         Lab lab = installation.labFolders().lab(labId);
         String end = "  </dependencies>\n\n  <build>";
         List<Path> bundled = new ArrayList<>(TestLibraries.neededBy(lab, installation));
@@ -176,7 +178,7 @@ public final class Skeleton {
             bundled.addAll(installation.childJars());
         }
         int release = lab.manifest().setup().release();
-        String dependencies = TestDependencies.xml(bundled, courseLibraries, folder);
+        String dependencies = TestDependencies.xml(bundled, courseLibraries, folder, home);
         String pom = filled("junit-pom.xml.template", lab.manifest(), Layout.below("", labId, "", TESTS))
                 .replace(end, dependencies + end)
                 .replace("release>25<", "release>%d<".formatted(release == 0 ? JUnitSetup.MAX_RELEASE : release));

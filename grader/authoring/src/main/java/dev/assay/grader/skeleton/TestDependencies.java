@@ -1,5 +1,7 @@
 package dev.assay.grader.skeleton;
 
+import dev.assay.grader.junit.TestLibraries;
+import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.ProjectSettings;
 import dev.assay.grader.pack.JUnitSources;
 import java.nio.file.Path;
@@ -44,8 +46,9 @@ final class TestDependencies {
      * @param bundled the libraries that come with Assay, named {@code artifact-version.jar}
      * @param course the course's own jars
      * @param courseFolder where the project finds those, with slashes
+     * @param home where it finds Assay, as a path in a pom
      */
-    static String xml(List<Path> bundled, List<Path> course, String courseFolder) {
+    static String xml(List<Path> bundled, List<Path> course, String courseFolder, String home) {
         StringBuilder xml = new StringBuilder();
         for (Path jar : bundled) {
             String[] artifactAndVersion = stem(jar).split("-(?=\\d)", 2);
@@ -53,6 +56,10 @@ final class TestDependencies {
             if (group != null) {
                 xml.append(DEPENDENCY.formatted(
                         group, artifactAndVersion[0], artifactAndVersion[1], "<scope>test</scope>"));
+            } else if (jar.endsWith(TestLibraries.EFFICIENCY)) {
+                String scope = "<scope>system</scope>\n      <systemPath>%s/%s/%s</systemPath>"
+                        .formatted(home, Installation.TEST_LIBRARIES, TestLibraries.EFFICIENCY);
+                xml.append(DEPENDENCY.formatted("dev.assay", stem(jar), "1", scope));
             }
         }
         for (Path jar : course) {

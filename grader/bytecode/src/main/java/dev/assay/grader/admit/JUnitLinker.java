@@ -74,7 +74,8 @@ public final class JUnitLinker {
                     : new JUnitMetering(
                             ClassPath.of(List.of(installation.simulatorJar())),
                             libraries::classFile,
-                            setup.has(Capability.SIMULATED_THREADS));
+                            setup.has(Capability.SIMULATED_THREADS),
+                            TestLibraries.assertsEfficiency(TestJar.read(lab.contractJar())));
         } catch (IOException e) {
             throw new UncheckedIOException("the simulator's jar cannot be read; rebuild Assay", e);
         }

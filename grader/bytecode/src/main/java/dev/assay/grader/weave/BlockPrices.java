@@ -7,6 +7,7 @@ import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.ExceptionCatch;
 import java.lang.classfile.instruction.LabelTarget;
+import java.lang.classfile.instruction.LineNumber;
 import java.lang.classfile.instruction.LookupSwitchInstruction;
 import java.lang.classfile.instruction.ReturnInstruction;
 import java.lang.classfile.instruction.TableSwitchInstruction;
@@ -42,9 +43,11 @@ record BlockPrices(int[] steps, int[] bytes, Set<Label> targets, boolean loops) 
     /**
      * @param weighs what an instruction costs
      * @param allocates how many bytes it allocates
+     * @param isPerLine whether each source line pays for itself, which is slower
      */
     static BlockPrices of(
-            List<CodeElement> elements, ToIntFunction<Instruction> weighs, ToIntFunction<Instruction> allocates) {
+            List<CodeElement> elements, ToIntFunction<Instruction> weighs, ToIntFunction<Instruction> allocates,
+            boolean isPerLine) {
         Set<Label> targets = targets(elements);
         Map<Label, Integer> places = new IdentityHashMap<>();
         List<Integer> starts = new ArrayList<>();
@@ -60,6 +63,7 @@ record BlockPrices(int[] steps, int[] bytes, Set<Label> targets, boolean loops) 
                         first = -1;
                     }
                 }
+                case LineNumber _ when isPerLine -> first = -1;
                 case Instruction instruction -> {
                     if (first < 0) {
                         first = i;
@@ -77,7 +81,9 @@ record BlockPrices(int[] steps, int[] bytes, Set<Label> targets, boolean loops) 
                 default -> {}
             }
         }
-        new Payments(elements, places, starts).merge(steps, bytes);
+        if (!isPerLine) {
+            new Payments(elements, places, starts).merge(steps, bytes);
+        }
         return new BlockPrices(steps, bytes, targets, loops);
     }
 

@@ -8,14 +8,20 @@ import java.util.Set;
  * Whose class is whose, and by which name rewritten code knows it.
  *
  * @param own the classes that are rewritten in this role, besides the JDK's
+ * @param isMeasured whether the lab has efficiency assertions
  */
 record ClassOwnership(
-        Hierarchy hierarchy, Relocation relocation, Substitutes substitutes, CodeOwner role, Set<String> own) {
+        Hierarchy hierarchy, Relocation relocation, Substitutes substitutes, CodeOwner role, Set<String> own,
+        boolean isMeasured) {
     /** What rewriting itself calls. */
     private static final String RUNTIME = "dev/assay/simulator/fuel/";
     /** Their methods' descriptors are whatever the caller has. */
     private static final Set<String> POLYMORPHIC =
             Set.of("java/lang/invoke/VarHandle", "java/lang/invoke/MethodHandle");
+
+    ClassOwnership(Hierarchy hierarchy, Relocation relocation, Substitutes substitutes, CodeOwner role, Set<String> own) {
+        this(hierarchy, relocation, substitutes, role, own, false);
+    }
 
     /** Whether the code is rewritten as a submission is, which is true of the tests of a JUnit lab too. */
     boolean isStudent() {

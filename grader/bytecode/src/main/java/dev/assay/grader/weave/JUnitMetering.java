@@ -21,6 +21,7 @@ public final class JUnitMetering implements JUnitRewriting {
 
     private final Hierarchy shared;
     private final boolean hasThreads;
+    private final boolean isMeasured;
     private final Substitutes forSubmissions;
     private final Substitutes forTests;
 
@@ -29,14 +30,17 @@ public final class JUnitMetering implements JUnitRewriting {
      *
      * @param runtime the simulator's classes
      * @param libraries the class file of a class of a test library or of the JDK, or null if there is none
+     * @param isMeasured whether the lab has efficiency assertions
      */
-    public JUnitMetering(ClassPath runtime, Function<String, byte[]> libraries, boolean hasThreads) {
+    public JUnitMetering(ClassPath runtime, Function<String, byte[]> libraries, boolean hasThreads, boolean isMeasured) {
+        this.isMeasured = isMeasured;
         this.hasThreads = hasThreads;
         ConstantDescs.CD_Object.descriptorString(); // on 25.0.3, MethodTypeDesc fails when it is the first to be used
         shared = new Hierarchy(name -> runtime.bytes(name) != null ? runtime.bytes(name) : libraries.apply(name));
         Substitutes common = LibraryRelocator.substitutes(runtime)
                 .with(parse(runtime, "VirtualClock"))
-                .with(parse(runtime, "TestLoggers"));
+                .with(parse(runtime, "TestLoggers"))
+                .with(isMeasured ? parse(runtime, "MeasuredCode$Deletions") : List.of());
         forSubmissions = common.with(parse(runtime, "StudentSystem"))
                 .with(parse(runtime, "StudentNumberFormats"))
                 .forLab(hasThreads);
@@ -78,7 +82,7 @@ public final class JUnitMetering implements JUnitRewriting {
         unlisted.forEach(relocation::keepOriginal);
         List<ClassModel> models = new TreeMap<>(classes)
                 .values().stream().map(ClassFile.of()::parse).toList();
-        return new Weaver(new ClassOwnership(hierarchy, relocation, substitutes, owner, all.keySet()))
+        return new Weaver(new ClassOwnership(hierarchy, relocation, substitutes, owner, all.keySet(), isMeasured))
                 .weave(models, owner == CodeOwner.JUNIT_TEST ? Set.of() : unlisted);
     }
 

@@ -30,8 +30,8 @@ record MethodPlan(
 
     static MethodPlan of(ClassDraft type, Method method, CodeAttribute original, List<CodeElement> elements) {
         Allocations allocations = new Allocations(type.ownership());
-        BlockPrices blocks =
-                BlockPrices.of(elements, new InstructionPrices(type.ownership())::steps, allocations::bytes);
+        BlockPrices blocks = BlockPrices.of(elements, new InstructionPrices(type.ownership())::steps, allocations::bytes,
+                MeasurementHooks.reportsAllLines(type.ownership(), elements));
         boolean free = type.isFree(method);
         boolean counted = !free && !type.leaves().contains(method);
         boolean pays = counted

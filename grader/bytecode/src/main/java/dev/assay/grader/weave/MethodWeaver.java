@@ -61,6 +61,8 @@ final class MethodWeaver {
         Optional<ThreadHooks> hooks = ownership.hasThreads() ? Optional.of(new ThreadHooks(plan)) : Optional.empty();
         hooks.ifPresent(present -> present.enter(code));
         Label start = code.newBoundLabel();
+        Optional<MeasurementHooks> measuring = ownership.isMeasured() ? Optional.of(new MeasurementHooks(plan)) : Optional.empty();
+        measuring.ifPresent(present -> present.enter(code));
         int paid = frame.enter(code);
         monitors.enter(code);
         border.receive(code, plan);
@@ -68,6 +70,9 @@ final class MethodWeaver {
         for (int i = 0; i < elements.size(); i++) {
             if (i != paid && elements.get(i) instanceof Instruction) {
                 charge(code, i);
+            }
+            if (measuring.isPresent() && elements.get(i) instanceof ReturnInstruction) {
+                measuring.get().leave(code);
             }
             if (hooks.isPresent() && hooks.get().write(code, elements.get(i))) {
                 continue;
@@ -79,6 +84,9 @@ final class MethodWeaver {
                 case LineNumber line when ownership.isStudent() -> code.with(line);
                 case PseudoInstruction debug -> {} // names of variables
                 default -> {}
+            }
+            if (measuring.isPresent()) {
+                measuring.get().after(code, elements.get(i));
             }
         }
         Label end = code.newBoundLabel();

@@ -162,6 +162,7 @@ final class Weaver {
             if (ownership.role() == CodeOwner.JUNIT_STUDENT) {
                 GuardedEquals.writeInherited(builder, type, relocation::map);
             }
+            MeasurementHooks.addInitializer(builder, draft);
             draft.writeWrappers(builder);
             attributes.write(builder, model, guests);
             declarations.of(model).forEach(attribute -> builder.with((ClassElement) attribute));

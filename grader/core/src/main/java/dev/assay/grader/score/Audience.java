@@ -113,6 +113,7 @@ public enum Audience {
                 Optional.empty(),
                 test.startHere(),
                 seesRule && test.notStarted(),
-                seesValues ? test.stub() : Optional.empty());
+                seesValues ? test.stub() : Optional.empty(),
+                seesValues ? test.measurement() : Optional.empty());
     }
 }

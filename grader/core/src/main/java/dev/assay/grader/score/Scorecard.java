@@ -1,5 +1,6 @@
 package dev.assay.grader.score;
 
+import dev.assay.exam.protocol.Measurement;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.JUnitRuntime;
@@ -202,6 +203,7 @@ public record Scorecard(
      * @param startHere whether it is the failure that is closest to the cause; true of at most one test
      * @param notStarted whether it failed because it stopped at a stub of the skeleton
      * @param stub the stub at which it stopped, or else one that it ran through before it failed
+     * @param measurement the counts with which an efficiency assertion has failed
      */
     public record TestScore(
             String id,
@@ -223,7 +225,20 @@ public record Scorecard(
             Optional<String> statement,
             boolean startHere,
             boolean notStarted,
-            Optional<UnwrittenMethod> stub) {
+            Optional<UnwrittenMethod> stub,
+            Optional<Measurement> measurement) {
+
+        /** A result without a measurement. */
+        public TestScore(
+                String id, String part, String title, boolean isHidden, TestStatus status, int score, int max,
+                int schedules, OptionalInt schedule, Optional<String> rule, Optional<String> message,
+                Optional<String> file, OptionalInt line, Optional<String> hint, Optional<String> trace,
+                List<String> needs, Optional<String> statement, boolean startHere, boolean notStarted,
+                Optional<UnwrittenMethod> stub) {
+            this(
+                    id, part, title, isHidden, status, score, max, schedules, schedule, rule, message, file, line,
+                    hint, trace, needs, statement, startHere, notStarted, stub, Optional.empty());
+        }
         /** A result without a statement. */
         public TestScore(
                 String id, String part, String title, boolean isHidden, TestStatus status, int score, int max,
@@ -239,7 +254,7 @@ public record Scorecard(
         public TestScore withoutTrace() {
             return new TestScore(
                     id, part, title, isHidden, status, score, max, schedules, schedule, rule, message, file, line,
-                    hint, Optional.empty(), needs, statement, startHere, notStarted, stub);
+                    hint, Optional.empty(), needs, statement, startHere, notStarted, stub, measurement);
         }
 
         /** Copies the list. */

@@ -206,7 +206,8 @@ public final class Scorer {
                 isHidden(test) && !hasPassed ? present(outcome.statement()) : Optional.empty(),
                 startHere,
                 unwritten.hasStopped(outcome),
-                unwritten.reachedBy(outcome).map(UnwrittenCode::method));
+                unwritten.reachedBy(outcome).map(UnwrittenCode::method),
+                outcome.observations().measurement().filter(_ -> !hasPassed));
     }
 
     /** The most specific advice: the violation's own, then the broken rule's, then the test's. */

@@ -28,6 +28,9 @@ public final class TestLibraries {
     /** The resource of a lab's contract jar that lists the file names of the libraries that its tests need. */
     public static final String LIST = "libraries.txt";
 
+    /** The file name of the efficiency assertions. */
+    public static final String EFFICIENCY = "assay-efficiency.jar";
+
     private static final Pattern JUNIT_5 = Pattern.compile("(junit-|opentest4j-|apiguardian-|jqwik-).*");
 
     /** Classes that run tests or change other classes. Student code may use only those that a lab lists by name. */
@@ -39,6 +42,8 @@ public final class TestLibraries {
     private static final Map<Pattern, List<String>> NEEDS = Map.of(
             Pattern.compile("(junit|org/junit(?!/jupiter/|/platform/))/.*"),
             List.of("junit", "junit-vintage-engine", "hamcrest"),
+            Pattern.compile("dev/assay/efficiency/.*"),
+            List.of(EFFICIENCY),
             Pattern.compile("org/hamcrest/.*"),
             List.of("hamcrest"),
             Pattern.compile("org/assertj/.*"),
@@ -116,9 +121,7 @@ public final class TestLibraries {
         if (!lab.manifest().has(Capability.LINKED_TESTS)) {
             return List.of();
         }
-        byte[] list = TestJar.read(lab.contractJar()).resources().getOrDefault(LIST, new byte[0]);
-        return new String(list, StandardCharsets.UTF_8)
-                .lines()
+        return listed(TestJar.read(lab.contractJar()))
                 .map(needed -> installation.testLibraries().stream()
                         .filter(jar -> artifact(fileName(jar)).equals(artifact(needed)))
                         .findFirst()
@@ -129,6 +132,15 @@ public final class TestLibraries {
                                                 needed,
                                                 installation.home().resolve(Installation.TEST_LIBRARIES))))))
                 .toList();
+    }
+
+    /** Whether the JUnit lab with this contract jar has efficiency assertions. */
+    public static boolean assertsEfficiency(TestJar contract) {
+        return listed(contract).anyMatch(EFFICIENCY::equals);
+    }
+
+    private static Stream<String> listed(TestJar contract) {
+        return new String(contract.resources().getOrDefault(LIST, new byte[0]), StandardCharsets.UTF_8).lines();
     }
 
     /** Whether a JUnit lab has property tests. */

@@ -99,6 +99,11 @@ public final class ScoreJson {
             json.put("notStarted", true);
         }
         test.stub().ifPresent(stub -> json.put("stub", method(stub)));
+        test.measurement().ifPresent(counts -> json.put("measurement", new Json()
+                .put("quantity", counts.quantity().word)
+                .put("bound", counts.bound().notation)
+                .put("points", counts.points(), point -> new Json().put("n", point.size()).put("count", point.count()))
+                .put("stopped", counts.isStopped())));
         return test.startHere() ? json.put("startHere", true) : json;
     }
 

@@ -1,5 +1,6 @@
 package dev.assay.grader.report;
 
+import dev.assay.exam.protocol.Measurement;
 import dev.assay.grader.io.InvalidJson;
 import dev.assay.grader.io.JsonSyntax;
 import dev.assay.grader.io.JsonValue;
@@ -77,7 +78,17 @@ final class ScoreReader {
                 maybe(test, "statement"),
                 test.get("startHere").ifPresent().map(JsonValue::bool).orElse(false),
                 test.get("notStarted").ifPresent().map(JsonValue::bool).orElse(false),
-                test.get("stub").ifPresent().map(ScoreReader::method));
+                test.get("stub").ifPresent().map(ScoreReader::method),
+                test.get("measurement").ifPresent().map(ScoreReader::measurement));
+    }
+
+    private static Measurement measurement(JsonValue json) {
+        return new Measurement(
+                json.get("quantity").oneOf(Measurement.Quantity.values(), quantity -> quantity.word),
+                json.get("bound").oneOf(Measurement.Bound.values(), bound -> bound.notation),
+                json.get("points").list(point ->
+                        new Measurement.Point(number(point, "n"), point.get("count").longValue(1, Long.MAX_VALUE))),
+                json.get("stopped").bool());
     }
 
     private static String text(JsonValue json, String name) {

@@ -1,7 +1,9 @@
 package dev.assay.exam.child;
 
 import dev.assay.exam.Verdict;
+import dev.assay.exam.efficiency.Measurements;
 import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.exam.protocol.Measurement;
 import dev.assay.exam.timeouts.TimeLimits;
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.StubLog;
@@ -42,6 +44,7 @@ final class JUnitListener implements TestExecutionListener {
     private int passedCases;
     private boolean isDecided;
     private long fuelSpent;
+    private Optional<Measurement> measurement = Optional.empty();
 
     /** JUnit swallows what a listener throws, so a result that was not taken in completely counts as a failure. */
     private int unconfirmedResults;
@@ -63,6 +66,7 @@ final class JUnitListener implements TestExecutionListener {
 
     void refill() {
         RunningTest.takeObstacle();
+        Measurements.takeFailure();
         StubLog.open();
         refill.run();
         TimeLimits.restart(timeoutFactor, hasThreads, extraFuel);
@@ -101,7 +105,7 @@ final class JUnitListener implements TestExecutionListener {
         if (node.equals(running)) {
             running = null;
             if (!isOtherTest && (--unfinished == 0 || Fuel.tripped())) {
-                decide(this::atEnd);
+                decide(this::atEnd, "");
             } else if (!isDecided) {
                 refill();
             }
@@ -110,7 +114,7 @@ final class JUnitListener implements TestExecutionListener {
 
     @Override
     public void testPlanExecutionFinished(TestPlan plan) {
-        decide(this::atEnd);
+        decide(this::atEnd, "");
     }
 
     /** The only way to pass: the test has ended, at least one case has succeeded, and nothing else has happened. */
@@ -123,15 +127,21 @@ final class JUnitListener implements TestExecutionListener {
 
     /** Notes a failure, unless the test is already decided. */
     void failed(Throwable thrown, String invocation) {
-        decide(() -> {
-            ReachedStubs.failedWith(thrown);
-            return Optional.of(verdicts.of(thrown, invocation));
-        });
+        decide(
+                () -> {
+                    ReachedStubs.failedWith(thrown);
+                    return Optional.of(verdicts.of(thrown, invocation));
+                },
+                invocation);
     }
 
     /** The verdict, after JUnit has finished; empty if the test has passed. */
     Optional<Verdict> verdict() {
         return verdict;
+    }
+
+    Optional<Measurement> measurement() {
+        return measurement;
     }
 
     int passedCases() {
@@ -143,15 +153,21 @@ final class JUnitListener implements TestExecutionListener {
         return fuelSpent;
     }
 
-    private void decide(Supplier<Optional<Verdict>> failure) {
+    private void decide(Supplier<Optional<Verdict>> failure, String invocation) {
         if (isDecided) {
             return;
         }
         isDecided = true;
         onDecided.run();
         fuelSpent = Fuel.spent();
-        // A library may have caught the error that stopped the test, so the counter is asked first.
-        verdict = Fuel.tripped() ? Optional.of(verdicts.stopped()) : failure.get();
+        // The error that stopped the test may have been caught, so those who threw it are asked first.
+        Optional<Measurements.Failure> inefficiency = Measurements.takeFailure();
+        if (inefficiency.isPresent()) {
+            measurement = inefficiency.get().measurement();
+            verdict = Optional.of(JUnitVerdicts.inCase(inefficiency.get().verdict(), invocation));
+        } else {
+            verdict = Fuel.tripped() ? Optional.of(verdicts.stopped()) : failure.get();
+        }
         StubLog.close();
         // Whatever JUnit still runs can no longer change the verdict, so it may as well stop at once.
         Fuel.refill(1);

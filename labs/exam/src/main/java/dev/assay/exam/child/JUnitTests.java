@@ -1,5 +1,6 @@
 package dev.assay.exam.child;
 
+import dev.assay.exam.efficiency.Measurements;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Finished;
 import dev.assay.exam.timeouts.JupiterTimeouts;
@@ -136,13 +137,14 @@ final class JUnitTests {
                 .map(one -> Examination.failed(test.id(), one, listener.fuelSpent()))
                 .orElseGet(() -> Finished.passed(test.id(), 1, listener.fuelSpent())
                         .observing(seen -> seen.passing(listener.passedCases())))
-                .observing(seen -> seen.usingOfTimeout(timeoutPercent));
+                .observing(seen -> seen.usingOfTimeout(timeoutPercent).measuring(listener.measurement()));
     }
 
     /** Lets the collector free what the test's static fields hold, which may be the whole heap. */
     private static void releaseClasses() {
         Thread.currentThread().setContextClassLoader(JUnitTests.class.getClassLoader());
         RunningTest.end();
+        Measurements.use(Measurements.Mode.SKIP);
     }
 
     private void launch(ExaminationOrder.Test test, JUnitListener listener, JUnitLoader loader)
@@ -150,6 +152,8 @@ final class JUnitTests {
         Thread.currentThread().setContextClassLoader(loader);
         listener.refill();
         RunningTest.begin(loader, order.submission().keySet());
+        boolean isReference = order.submission().containsKey(ExaminationOrder.IS_REFERENCE);
+        Measurements.use(isReference ? Measurements.Mode.VALIDATE : Measurements.Mode.GRADE);
         loader.prepareTest();
         String[] typesAndName = test.method().split("#", 2);
         List<Class<?>> types = new ArrayList<>();

@@ -98,11 +98,7 @@ final class JUnitVerdicts {
     Verdict of(Throwable thrown, String invocation) {
         Fuel.refill(FUEL_TO_EXPLAIN, BYTES_TO_EXPLAIN);
         try {
-            Verdict verdict = explain(causes(thrown));
-            return invocation.isEmpty() || verdict.kind() == Verdict.Kind.SPENT
-                    ? verdict
-                    : verdict.saying(
-                            "Case %s: %s".formatted(clean(invocation, MAX_INVOCATION_CHARS), verdict.message()));
+            return inCase(explain(causes(thrown)), invocation);
         } catch (Throwable unreadable) {
             String place = FaultAttribution.studentFrame(thrown)
                     .map(frame -> at(FaultAttribution.file(frame), frame.getLineNumber()))
@@ -111,6 +107,13 @@ final class JUnitVerdicts {
                     .saying("Your code threw %s%s, whose message cannot be read."
                             .formatted(thrown.getClass().getName(), place));
         }
+    }
+
+    /** Names the failing case of a parameterized test, if there is one. */
+    static Verdict inCase(Verdict verdict, String invocation) {
+        return invocation.isEmpty() || verdict.kind() == Verdict.Kind.SPENT
+                ? verdict
+                : verdict.saying("Case %s: %s".formatted(clean(invocation, MAX_INVOCATION_CHARS), verdict.message()));
     }
 
     private static List<Throwable> causes(Throwable thrown) {

@@ -1,5 +1,6 @@
 package dev.assay.exam.child;
 
+import dev.assay.exam.efficiency.Measurements;
 import dev.assay.exam.protocol.PlainEvent;
 import dev.assay.exam.protocol.PlainEvent.Kind;
 import dev.assay.exam.protocol.PlainOrder;
@@ -75,6 +76,7 @@ public final class PlainRun implements TestExecutionListener {
         System.setIn(InputStream.nullInputStream());
         System.setOut(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
         System.setErr(System.out);
+        Measurements.use(Measurements.Mode.TRY);
         PlainRun run = new PlainRun();
         FileObserver.start(root, run::sendOnce);
         run.watch(

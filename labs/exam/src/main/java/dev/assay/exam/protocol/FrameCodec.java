@@ -140,7 +140,13 @@ public final class FrameCodec {
                 .text(finished.observations().toleratedRace().orElse(""), MOST_MESSAGE_CHARS)
                 .texts(finished.observations().stubs(), Finished.MAX_STUBS, MOST_NAME_CHARS)
                 .count(finished.observations().passedCases())
-                .list(finished.observations().timeoutPercent().stream().boxed().toList(), 1, "shares", FrameWriter::count);
+                .list(finished.observations().timeoutPercent().stream().boxed().toList(), 1, "shares", FrameWriter::count)
+                .list(finished.observations().measurement().stream().toList(), 1, "measurements", (into, one) -> into
+                        .type(one.quantity().ordinal())
+                        .type(one.bound().ordinal())
+                        .list(one.points(), Measurement.MAX_POINTS, "points",
+                                (inner, point) -> inner.count(point.size()).number(point.count()))
+                        .flag(one.isStopped()));
     }
 
     private static void discovered(FrameWriter sink, Discovered discovered) {
@@ -268,7 +274,20 @@ public final class FrameCodec {
                         Optional.of(source.text(MOST_MESSAGE_CHARS)).filter(race -> !race.isEmpty()),
                         source.texts(Finished.MAX_STUBS, MOST_NAME_CHARS),
                         source.count(),
-                        source.list(1, source::count).stream().mapToInt(Integer::intValue).findFirst()));
+                        source.list(1, source::count).stream().mapToInt(Integer::intValue).findFirst(),
+                        source.list(1, () -> measurement(source)).stream().findFirst()));
+    }
+
+    private static Measurement measurement(FrameReader source) throws MalformedFrame {
+        try {
+            return new Measurement(
+                    source.word(Measurement.Quantity.values()),
+                    source.word(Measurement.Bound.values()),
+                    source.list(Measurement.MAX_POINTS, () -> new Measurement.Point(source.count(), source.number())),
+                    source.flag());
+        } catch (IllegalArgumentException e) {
+            throw new MalformedFrame(e.getMessage());
+        }
     }
 
     private static Discovered discovered(FrameReader source) throws MalformedFrame {

@@ -13,6 +13,7 @@ import java.util.OptionalInt;
  * @param stubs the {@linkplain Finished#stubId stubs} that a failed test has reached, in that order; never to be shown
  * @param passedCases for a JUnit test that has passed, the number of its cases, such as sets of parameters; otherwise 0
  * @param timeoutPercent the largest part of a declared timeout that the test has used; it may exceed 100
+ * @param measurement the counts with which an efficiency assertion has failed
  */
 public record Observations(
         long elapsedNanos,
@@ -20,10 +21,11 @@ public record Observations(
         Optional<String> toleratedRace,
         List<String> stubs,
         int passedCases,
-        OptionalInt timeoutPercent) {
+        OptionalInt timeoutPercent,
+        Optional<Measurement> measurement) {
     /** Nothing was noticed. */
     public static final Observations NONE =
-            new Observations(0, false, Optional.empty(), List.of(), 0, OptionalInt.empty());
+            new Observations(0, false, Optional.empty(), List.of(), 0, OptionalInt.empty(), Optional.empty());
 
     /** Copies the list. */
     public Observations {
@@ -31,26 +33,30 @@ public record Observations(
     }
 
     public Observations lasting(long nanos) {
-        return new Observations(nanos, isInWorkload, toleratedRace, stubs, passedCases, timeoutPercent);
+        return new Observations(nanos, isInWorkload, toleratedRace, stubs, passedCases, timeoutPercent, measurement);
     }
 
     public Observations inWorkload(boolean isIn) {
-        return new Observations(elapsedNanos, isIn, toleratedRace, stubs, passedCases, timeoutPercent);
+        return new Observations(elapsedNanos, isIn, toleratedRace, stubs, passedCases, timeoutPercent, measurement);
     }
 
     public Observations tolerating(Optional<String> race) {
-        return new Observations(elapsedNanos, isInWorkload, race, stubs, passedCases, timeoutPercent);
+        return new Observations(elapsedNanos, isInWorkload, race, stubs, passedCases, timeoutPercent, measurement);
     }
 
     public Observations reaching(List<String> reached) {
-        return new Observations(elapsedNanos, isInWorkload, toleratedRace, reached, passedCases, timeoutPercent);
+        return new Observations(elapsedNanos, isInWorkload, toleratedRace, reached, passedCases, timeoutPercent, measurement);
     }
 
     public Observations passing(int cases) {
-        return new Observations(elapsedNanos, isInWorkload, toleratedRace, stubs, cases, timeoutPercent);
+        return new Observations(elapsedNanos, isInWorkload, toleratedRace, stubs, cases, timeoutPercent, measurement);
     }
 
     public Observations usingOfTimeout(OptionalInt percent) {
-        return new Observations(elapsedNanos, isInWorkload, toleratedRace, stubs, passedCases, percent);
+        return new Observations(elapsedNanos, isInWorkload, toleratedRace, stubs, passedCases, percent, measurement);
+    }
+
+    public Observations measuring(Optional<Measurement> counts) {
+        return new Observations(elapsedNanos, isInWorkload, toleratedRace, stubs, passedCases, timeoutPercent, counts);
     }
 }

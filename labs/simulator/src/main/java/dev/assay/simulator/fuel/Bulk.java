@@ -48,12 +48,12 @@ public final class Bulk {
 
     /** So many elements of an array are moved. */
     public static void moved(int count) {
-        Fuel.charge(Math.max(count, 0) >> (isTimed ? 1 : 3));
+        Fuel.charge(Math.max(count, 0) >> (isTimed ? Math.min(1, Fuel.elementShift) : Fuel.elementShift));
     }
 
     /** So many characters or elements are looked at or moved. */
     public static void of(int count) {
-        Fuel.charge(Math.max(count, 0) >> 3);
+        Fuel.charge(Math.max(count, 0) >> Fuel.elementShift);
     }
 
     /** A text goes in. */

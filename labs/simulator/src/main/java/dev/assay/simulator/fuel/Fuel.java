@@ -28,6 +28,7 @@ public final class Fuel {
     /** An exception that the JVM makes is paid for where it is caught. */
     private static final int HANDLER_BYTES = 1_000;
     private static final int MAX_DISCOUNTED_STEPS = 20_000;
+    private static final int BULK_SHIFT = Integer.numberOfTrailingZeros(BYTES_A_STEP / Integer.BYTES);
     private static final int ARRAY_HEADER_BYTES = 16;
     private static final long UNLIMITED = Long.MAX_VALUE / 2;
     /** What a class of the library may take to initialise itself; they need far less. */
@@ -42,6 +43,9 @@ public final class Fuel {
 
     /** How deep the calls are now. Public for rewritten code, which restores it where a method returns. */
     public static int depth;
+
+    /** Bulk work costs a step for two to the power of this many elements, of four bytes each. */
+    static int elementShift = BULK_SHIFT;
 
     private static long budget = UNLIMITED;
     private static long refilled = UNLIMITED;
@@ -134,7 +138,7 @@ public final class Fuel {
         if ((bytesLeft -= bytes) < 0) {
             throw trip(OUT_OF_MEMORY);
         }
-        if ((left -= bytes / BYTES_A_STEP) < 0) {
+        if ((left -= bytes >> (elementShift + 2)) < 0) {
             throw trip(OUT_OF_FUEL);
         }
     }
@@ -242,6 +246,16 @@ public final class Fuel {
     /** Whether a budget has been exceeded since the last {@link #refill}. */
     public static boolean tripped() {
         return tripped != null;
+    }
+
+    /** Whether the steps or the bytes have run out. Unlike a full heap, that happens at the same place in every run. */
+    public static boolean isOverdrawn() {
+        return cause() == Kind.FUEL || (cause() == Kind.MEMORY && bytesLeft < 0);
+    }
+
+    /** Sets whether copying or allocating costs a step for each element, so that it shows in a measurement of growth. */
+    public static void countEachElement(boolean isEach) {
+        elementShift = isEach ? 0 : BULK_SHIFT;
     }
 
     /** What was used up first, or null. */

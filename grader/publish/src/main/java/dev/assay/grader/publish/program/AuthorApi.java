@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** The API reference for lab authors: the Javadoc of the packages that docs/reference/api.md lists. */
 final class AuthorApi {
-    private static final List<String> MODULES = List.of("kit", "simulator", "exam", "runner");
+    private static final List<String> MODULES = List.of("kit", "simulator", "exam", "efficiency", "runner");
 
     private static final List<String> PACKAGES = List.of(
             "dev.assay.kit",
@@ -27,6 +27,7 @@ final class AuthorApi {
             "dev.assay.simulator.play",
             "dev.assay.simulator.raft",
             "dev.assay.simulator.service",
+            "dev.assay.efficiency",
             "dev.assay.exam",
             "dev.assay.exam.play",
             "dev.assay.runner",

@@ -159,7 +159,7 @@ public final class StudentPackage {
                 bundle.add(path, text);
             }
         });
-        bundle.add("pom.xml", skeleton.junitPom(libraries, JUnitSources.LIBRARIES));
+        bundle.add("pom.xml", skeleton.junitPom(libraries, JUnitSources.LIBRARIES, "${project.basedir}/" + HOME));
         tests.jar().sources().forEach((path, text) -> bundle.add(TESTS + path, text));
         boolean hidesTests = tests.manifest().tests().stream().anyMatch(LabManifest.Test::isHidden);
         bundle.add("README.md", filled(resource("junit-README.md.template")

@@ -53,6 +53,7 @@ final class Tests {
                         Element.of("span", "quiet").text(
                                 "This hidden test failed. Its title and hint describe what it checks.")));
         test.file().ifPresent(file -> fact(body, "Where", excerpt.of(file, test.line().orElse(0), 0)));
+        test.measurement().ifPresent(counts -> fact(body, "Growth", new GrowthPlot(counts).figure()));
         test.schedule().ifPresent(schedule -> {
             if (test.schedules() > 1) {
                 fact(body, "Run", Element.of("span").text("Schedule %d of %d was the first to fail."

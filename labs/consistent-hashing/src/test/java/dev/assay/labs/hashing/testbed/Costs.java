@@ -62,7 +62,7 @@ public final class Costs {
         Work inLarge = Work.of(() -> calls.accept(large, 200));
         Require.that(
                 "cost",
-                !inSmall.isCounted() || inLarge.stepsPerStepOf(inSmall) <= 4,
+                !inLarge.exceeds(4, inSmall),
                 FixedText.of(subject, " cost more than 4 times as much on a ring with 16 times as many points."));
     }
 
@@ -73,7 +73,7 @@ public final class Costs {
         // ln(2^31) + 0.58 = 22 rounds on average; one round with a single bucket.
         Require.that(
                 "cost",
-                !few.isCounted() || many.stepsPerStepOf(few) <= 60,
+                !many.exceeds(60, few),
                 "With 2^31 - 1 buckets a call cost more than 60 times as much as with one; 22 times is expected.");
         Require.that(
                 "cost",

@@ -22,7 +22,7 @@ public final class Costs {
         Work afterLongGap = Work.of(() -> call.accept(1_000_001));
         Require.that(
                 "cost",
-                !afterShortGap.isCounted() || afterLongGap.stepsPerStepOf(afterShortGap) <= 100,
+                !afterLongGap.exceeds(100, afterShortGap),
                 "A call after 1,000,000 ms costs more than 100 times as much as one after 1 ms.");
         for (long now = 2_000_000; now < 1_000_000_000; now += 1_000_000) {
             call.accept(now);
@@ -52,7 +52,7 @@ public final class Costs {
         Work late = Work.of(() -> calls(log, 10_000, 40_000));
         Require.that(
                 "cost",
-                !early.isCounted() || late.stepsPerStepOf(early) <= 6,
+                !late.exceeds(6, early),
                 "The second 30,000 calls of a sliding log cost more than 6 times as much as the first 10,000.");
         Footprint.slots(log)
                 .ifPresent(slots -> Require.that(
@@ -96,7 +96,7 @@ public final class Costs {
         Work withMany = Work.of(() -> keys(many, 1_500, 2_500));
         Require.that(
                 "cost",
-                !withFew.isCounted() || withMany.stepsPerStepOf(withFew) <= 4,
+                !withMany.exceeds(4, withFew),
                 "With a thousand keys a call costs more than 4 times as much as with ten: it looks at all of them.");
     }
 
