@@ -29,10 +29,12 @@ public final class Efficiency {
     private static final String ENGINE = "dev.assay.exam.efficiency.Measurements";
 
     /** Jupiter understands both of these, and JUnit 4 only its own. */
-    private static final String[] SKIPS = {"org.junit.AssumptionViolatedException", "org.opentest4j.TestAbortedException"
+    private static final String[] SKIPS = {
+        "org.junit.AssumptionViolatedException", "org.opentest4j.TestAbortedException"
     };
 
-    private static final String NOT_COUNTED = "Only Assay measures efficiency. Run `assay check` for this test's result.";
+    private static final String NOT_COUNTED =
+            "Only Assay measures efficiency. Run `assay check` for this test's result.";
 
     private Efficiency() {}
 

@@ -72,8 +72,9 @@ final class RuntimeChoice {
 
         /** No runtime can do better on a test that JUnit itself fails or skips, or on an efficiency assertion. */
         private boolean isMismatch(Map.Entry<LabManifest.Test, Outcome> failure) {
-            return !failure.getValue().rule().equals(Measurement.RULE) && plain.filter(results -> results.fails(failure.getKey()) || results.skips(failure.getKey()))
-                    .isEmpty();
+            return !failure.getValue().rule().equals(Measurement.RULE)
+                    && plain.filter(results -> results.fails(failure.getKey()) || results.skips(failure.getKey()))
+                            .isEmpty();
         }
 
         boolean failsPlainly(LabManifest.Test test) {

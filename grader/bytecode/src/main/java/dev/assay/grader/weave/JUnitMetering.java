@@ -32,7 +32,8 @@ public final class JUnitMetering implements JUnitRewriting {
      * @param libraries the class file of a class of a test library or of the JDK, or null if there is none
      * @param isMeasured whether the lab has efficiency assertions
      */
-    public JUnitMetering(ClassPath runtime, Function<String, byte[]> libraries, boolean hasThreads, boolean isMeasured) {
+    public JUnitMetering(
+            ClassPath runtime, Function<String, byte[]> libraries, boolean hasThreads, boolean isMeasured) {
         this.isMeasured = isMeasured;
         this.hasThreads = hasThreads;
         ConstantDescs.CD_Object.descriptorString(); // on 25.0.3, MethodTypeDesc fails when it is the first to be used

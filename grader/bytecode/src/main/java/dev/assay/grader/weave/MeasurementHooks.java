@@ -56,7 +56,8 @@ final class MeasurementHooks {
 
     private static CodeBuilder reportClass(CodeBuilder code, ClassDraft type) {
         return code.loadConstant(type.self())
-                .invokestatic(MEASURED, "initialized", MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Class));
+                .invokestatic(
+                        MEASURED, "initialized", MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Class));
     }
 
     /** Writes what precedes a return instruction. */

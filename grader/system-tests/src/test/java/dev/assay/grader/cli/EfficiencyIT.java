@@ -81,7 +81,8 @@ class EfficiencyIT {
         assertEquals(16_384, counts.points().getLast().size());
         assertTrue(test.message()
                 .orElseThrow()
-                .contains("%,d for n = 16,384".formatted(counts.points().getLast().count())));
+                .contains(
+                        "%,d for n = 16,384".formatted(counts.points().getLast().count())));
         assertTrue(results.get("loopsLater").measurement().orElseThrow().isStopped());
         assertFalse(results.get("searchesList").measurement().orElseThrow().isStopped());
         assertEquals(
@@ -151,7 +152,8 @@ class EfficiencyIT {
         try (var files = Files.walk(folder.resolve("pack"))) {
             for (Path file : files.toList()) {
                 Files.copy(
-                        file, folder.resolve(runtime).resolve(folder.resolve("pack").relativize(file)));
+                        file,
+                        folder.resolve(runtime).resolve(folder.resolve("pack").relativize(file)));
             }
         }
         Path manifest = folder.resolve(runtime).resolve("labs/pile/lab.json");

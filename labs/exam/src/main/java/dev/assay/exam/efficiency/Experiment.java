@@ -118,9 +118,12 @@ final class Experiment {
         }
         if (MeasuredCode.linesRun() == linesBefore
                 || (isOfReference && quantity != Quantity.MEMORY && !operations.haveRunSubmission)) {
-            throw Measurements.failUnmeasured("Your code did not run in what the test measures, so nothing was counted.");
+            throw Measurements.failUnmeasured(
+                    "Your code did not run in what the test measures, so nothing was counted.");
         }
-        long count = quantity == Quantity.MEMORY ? Footprint.retained(structure, MeasuredCode.initializedClasses()) : cost(size, operations);
+        long count = quantity == Quantity.MEMORY
+                ? Footprint.retained(structure, MeasuredCode.initializedClasses())
+                : cost(size, operations);
         points.add(new Point(size, count));
     }
 
@@ -137,8 +140,9 @@ final class Experiment {
         if (curve().hasJumped() || curve().hasPolynomialExcess()) {
             String place = Fuel.place();
             int colon = place.lastIndexOf(':');
-            String text = "\nAt the last size, your code used up the test's budget%s. It may also be in an infinite loop."
-                    .formatted(colon < 0 ? "" : " and was stopped at " + place);
+            String text =
+                    "\nAt the last size, your code used up the test's budget%s. It may also be in an infinite loop."
+                            .formatted(colon < 0 ? "" : " and was stopped at " + place);
             throw colon < 0
                     ? fail(true, text, "", 0)
                     : fail(true, text, place.substring(0, colon), Integer.parseInt(place.substring(colon + 1)));
@@ -169,14 +173,16 @@ final class Experiment {
         String text = isMemory
                 ? "\nThe line that allocates the most is %s:%d, with %d%% of the bytes at the last size%s."
                 : "\nThe most expensive line is %s:%d, with %d%% of the instructions at the last size%s.";
-        return fail(false, text.formatted(found.file(), found.line(), found.percent(), ending), found.file(), found.line());
+        return fail(
+                false, text.formatted(found.file(), found.line(), found.percent(), ending), found.file(), found.line());
     }
 
     private AssertionError fail(boolean isStopped, String aboutLine, String file, int line) {
         int last = points.size() - 1;
         String counts = IntStream.rangeClosed(0, last)
                 .filter(i -> last < 6 || (last - i) % 2 == 0)
-                .mapToObj(i -> "%,d for n = %,d".formatted(points.get(i).count(), points.get(i).size()))
+                .mapToObj(i -> "%,d for n = %,d"
+                        .formatted(points.get(i).count(), points.get(i).size()))
                 .collect(Collectors.joining("; "));
         String message = "The %s must be %s, but it grows faster.\nCounted %s: %s.%s"
                 .formatted(quantity.description, bound.notation, quantity.unit, counts, aboutLine);

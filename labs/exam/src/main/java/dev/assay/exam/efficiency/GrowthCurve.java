@@ -72,8 +72,8 @@ final class GrowthCurve {
         // An average rises too when a solution changes its method at some size, but it starts abruptly and levels off.
         boolean startedEarly = continuesAt(last) || ratios[last - 2] >= 2 * ratios[last - 4];
         boolean isAccelerating = excesses[last] + excesses[last - 2] >= 2 * excesses[last - 1];
-        boolean isLarge = ratios[last] >= MIN_FACTOR * ratios[last - 4]
-                || excesses[last] >= Math.max(MIN_EXCESS, lowestSlope);
+        boolean isLarge =
+                ratios[last] >= MIN_FACTOR * ratios[last - 4] || excesses[last] >= Math.max(MIN_EXCESS, lowestSlope);
         return startedEarly && (isAccelerating || continuesAt(last - 2)) && isLarge;
     }
 

@@ -64,16 +64,17 @@ public final class Measurements {
         if (mode == Mode.SKIP) {
             return false;
         }
-        Experiment experiment = new Experiment(
-                Quantity.valueOf(quantity), Bound.valueOf(bound), code, mode == Mode.VALIDATE);
+        Experiment experiment =
+                new Experiment(Quantity.valueOf(quantity), Bound.valueOf(bound), code, mode == Mode.VALIDATE);
         List<Integer> sizes = experiment.sizesUpTo(maxSize);
         if (mode == Mode.TRY) {
             var _ = code.apply(sizes.getFirst(), Runnable::run);
             return true;
         }
         if (RunningTest.IS_STANDARD) {
-            String text = "The test asserts efficiency, but the standard runtime counts no instructions. Set `runtime` in"
-                    + " lab.json to deterministic or threads, or remove the test.";
+            String text =
+                    "The test asserts efficiency, but the standard runtime counts no instructions. Set `runtime` in"
+                            + " lab.json to deterministic or threads, or remove the test.";
             throw fail(new Failure(Verdict.of(Verdict.Kind.TROUBLE, "", text), Optional.empty()));
         }
         if (MeasuredCode.isInAssertion) {

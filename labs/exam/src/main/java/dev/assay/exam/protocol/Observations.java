@@ -45,7 +45,8 @@ public record Observations(
     }
 
     public Observations reaching(List<String> reached) {
-        return new Observations(elapsedNanos, isInWorkload, toleratedRace, reached, passedCases, timeoutPercent, measurement);
+        return new Observations(
+                elapsedNanos, isInWorkload, toleratedRace, reached, passedCases, timeoutPercent, measurement);
     }
 
     public Observations passing(int cases) {

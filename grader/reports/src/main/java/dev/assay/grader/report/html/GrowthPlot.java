@@ -39,7 +39,12 @@ final class GrowthPlot {
         String bound = measurement.bound().notation;
         String summary = "The %s grows from %,d for n = %,d to %,d for n = %,d, which is faster than %s."
                 .formatted(
-                        measurement.quantity().description, first.count(), first.size(), last.count(), last.size(), bound);
+                        measurement.quantity().description,
+                        first.count(),
+                        first.size(),
+                        last.count(),
+                        last.size(),
+                        bound);
         int boundY = y(allowed(last));
         Element svg = Element.of("svg")
                 .with("viewBox", "0 0 410 212")
@@ -59,7 +64,10 @@ final class GrowthPlot {
         }
         Element rows = Element.of("tbody");
         for (Point point : points) {
-            svg.add(Element.of("circle").with("cx", x(point)).with("cy", y(point.count())).with("r", 3));
+            svg.add(Element.of("circle")
+                    .with("cx", x(point))
+                    .with("cy", y(point.count()))
+                    .with("r", 3));
             String note = measurement.isStopped() && point.equals(last) ? " when stopped" : "";
             rows.add(Element.of("tr")
                     .add(Element.of("th").with("scope", "row").text("n = %,d".formatted(point.size())))
