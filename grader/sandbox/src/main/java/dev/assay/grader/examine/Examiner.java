@@ -209,7 +209,7 @@ public final class Examiner {
         return new ExaminationResult.Outcomes(outcomes, run.printed(), run.printedDroppedChars(), run.facts());
     }
 
-    private static String brokenTests(Lab lab, List<String> brokenTests) {
+    static String brokenTests(Lab lab, List<String> brokenTests) {
         return ("the lab %s is broken, so the submission was not graded; the lab's author must fix these errors in its"
                 + " tests:\n%s").formatted(
                 lab.manifest().id(), String.join("\n", brokenTests));

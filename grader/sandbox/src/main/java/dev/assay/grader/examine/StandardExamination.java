@@ -60,6 +60,10 @@ final class StandardExamination {
 
                     converse(child, silence);
                 }
+                if (!transcript.brokenTests().isEmpty()) {
+                    return new ExaminationResult.Trouble(
+                            Examiner.brokenTests(request.lab(), transcript.brokenTests()), facts(start));
+                }
                 if (isRetry && transcript.outcomes().size() == before) {
                     throw new IOException(
                             "it ended twice %s, and last %s. %s".formatted(transcript.where(), fate, errors));

@@ -111,6 +111,7 @@ class EfficiencyIT {
     }
 
     @Test
+    @Tag("nightly")
     void theStandardRuntimeGivesNoGrade() throws Exception {
         Assumptions.assumeTrue(
                 Examiner.on(Installation.fromSystemProperties(), _ -> {}).confinesStandardRuntime(),

@@ -65,7 +65,9 @@ final class StandardTests {
             if (finished.status() == Finished.Status.PASSED) {
                 passed.add(test.id());
             }
-            if (!hasSpareDescriptors(SPARE_DESCRIPTORS) || hasOtherThreads()) {
+            if (finished.status() == Finished.Status.TROUBLE
+                    || !hasSpareDescriptors(SPARE_DESCRIPTORS)
+                    || hasOtherThreads()) {
                 return;
             }
         }
