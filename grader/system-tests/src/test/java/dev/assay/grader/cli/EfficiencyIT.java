@@ -119,7 +119,7 @@ class EfficiencyIT {
         String refusal = fail("new-lab empty --from empty --dir none --runtime standard --skip-failing");
         assertTrue(refusal.contains("counts no instructions"), refusal);
 
-        String error = fail("grade pile submission --out unmeasured --labs " + packFor("standard"));
+        String error = fail("grade pile submission --audience instructor --out unmeasured --labs " + packFor("standard"));
         assertTrue(error.contains("not graded") && error.contains("counts no instructions"), error);
         assertFalse(Files.exists(folder.resolve("unmeasured/score.json")));
     }
