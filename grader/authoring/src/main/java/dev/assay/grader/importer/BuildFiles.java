@@ -47,6 +47,8 @@ final class BuildFiles {
 
     private static final Pattern GRADLE_TEST_SETTING = Pattern.compile(
             "\\b(systemPropert(y|ies)|jvmArgs|environment|workingDir|(in|ex)clude(Tags|Categories|TestsMatching))\\b");
+    private static final Pattern GRADLE_CHECKSTYLE =
+            Pattern.compile("(?m)^\\s*checkstyle\\s*(\\{|$)|^[^/\\n]*\\b(id|plugin)[ (:=]+['\"]checkstyle['\"]");
     private static final Pattern INTELLIJ_LIBRARY =
             Pattern.compile("type=\"library\"[^>]* name=\"([\\w.-]+):([\\w.-]+):([\\w.-]+)\"");
     private static final Pattern ECLIPSE_LIBRARY = Pattern.compile("kind=\"lib\"[^>]* path=\"([^\"]+\\.jar)\"");
@@ -95,6 +97,8 @@ final class BuildFiles {
     final Set<String> ignored = new TreeSet<>();
 
     Surefire surefire = Surefire.ALL;
+
+    boolean usesCheckstyle;
 
     /** Jars that the build names by path. */
     final List<Path> jars = new ArrayList<>();
@@ -170,6 +174,7 @@ final class BuildFiles {
                         dependencies.add(new Coordinates(found.group(1), found.group(2), filled(found.group(3)))));
         GRADLE_RELEASE.matcher(script).results().forEach(found -> variables.put("java.version", found.group(1)));
         GRADLE_TEST_SETTING.matcher(script).results().forEach(found -> ignored.add(found.group()));
+        usesCheckstyle |= GRADLE_CHECKSTYLE.matcher(script).find();
         if (script.contains("org.junit:junit-bom:6.")) {
             dependencies.add(new Coordinates("org.junit.jupiter", "junit-jupiter", "6.0"));
         }
@@ -205,6 +210,10 @@ final class BuildFiles {
                 .flatMap(pom -> below(pom, "repositories/repository"))
                 .forEach(one -> repositories.putIfAbsent(text(one, "id"), text(one, "url")));
         readSurefire(poms);
+        usesCheckstyle = poms.stream()
+                .flatMap(pom -> Stream.of("*/plugins/plugin", "profiles/profile/*/plugins/plugin")
+                        .flatMap(path -> below(pom, path)))
+                .anyMatch(plugin -> text(plugin, "artifactId").equals("maven-checkstyle-plugin"));
         List<Coordinates> managed = new ArrayList<>();
         poms.stream()
                 .flatMap(pom -> below(pom, "dependencyManagement/dependencies/dependency"))

@@ -7,8 +7,6 @@ import dev.assay.grader.pack.JUnitSources;
 import dev.assay.grader.pack.MavenBuild;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,8 +18,6 @@ import java.util.stream.Stream;
 
 /** Has Maven download libraries, through a generated pom that contains nothing of the project but coordinates and repositories. */
 record MavenDependencies(Installation program, Path scratch, Map<String, String> repositories, List<String> notes) {
-    private static final String GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies";
-
     /** The artifacts that come with Assay, or that only launch tests. */
     private static final String BUNDLED =
             "junit|junit-(bom|jupiter(-api|-engine|-params)?|vintage-engine|platform-(?!suite|runner)[a-z-]+)"
@@ -52,10 +48,8 @@ record MavenDependencies(Installation program, Path scratch, Map<String, String>
                 .distinct()
                 .toList());
         List<Coordinates> platforms = new ArrayList<>(statedPlatforms);
-        Optional<String> maven = MavenBuild.find(program);
         while (!wanted.isEmpty()) {
-            Optional<String> error =
-                    maven.isEmpty() ? Optional.of("Maven is not installed") : run(maven.get(), wanted, platforms);
+            Optional<String> error = run(wanted, platforms);
             if (error.isEmpty()) {
                 return Stream.ofNullable(scratch.resolve(JUnitSources.DEPENDENCIES)
                                 .toFile()
@@ -85,14 +79,11 @@ record MavenDependencies(Installation program, Path scratch, Map<String, String>
     }
 
     /** Returns Maven's errors, if it fails. */
-    private Optional<String> run(String executable, List<Coordinates> wanted, List<Coordinates> platforms)
-            throws IOException {
-        Files.writeString(scratch.resolve("pom.xml"), """
-            <project><modelVersion>4.0.0</modelVersion>
-            <groupId>assay</groupId><artifactId>imported</artifactId><version>1</version>
+    private Optional<String> run(List<Coordinates> wanted, List<Coordinates> platforms) throws IOException {
+        return MavenBuild.copyDependencies(program, scratch, """
             <repositories>%s</repositories>
             <dependencyManagement><dependencies>%s</dependencies></dependencyManagement>
-            <dependencies>%s</dependencies></project>
+            <dependencies>%s</dependencies>
             """.formatted(
                         repositories.entrySet().stream()
                                 .map(one -> "<repository>%s%s</repository>"
@@ -100,22 +91,6 @@ record MavenDependencies(Installation program, Path scratch, Map<String, String>
                                 .collect(Collectors.joining()),
                         xml(platforms, "dependency", _ -> "<type>pom</type><scope>import</scope>"),
                         xml(wanted, "dependency", MavenDependencies::details)));
-        // Keeps Maven from looking for extensions in the folders above.
-        Files.createDirectories(scratch.resolve(".mvn"));
-        Path log = scratch.resolve("maven.log");
-        ProcessBuilder maven = new ProcessBuilder(
-                        executable, "-q", "-B", GOAL, "-DoutputDirectory=" + JUnitSources.DEPENDENCIES)
-                .directory(scratch.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile());
-        maven.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        return MavenBuild.exitCode(maven.start()) == 0
-                ? Optional.empty()
-                : Optional.of(Files.readString(log, StandardCharsets.ISO_8859_1)
-                        .replaceAll("\\e\\[\\d*m", "")
-                        .lines()
-                        .filter(line -> !line.startsWith("WARNING"))
-                        .collect(Collectors.joining("\n")));
     }
 
     private static String xml(List<Coordinates> libraries, String tag, Function<Coordinates, String> more) {

@@ -4,6 +4,7 @@ import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.intake.Diagnostic;
 import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.lab.CodeRule;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitSettings;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -67,14 +69,18 @@ final class LabBuild {
 
     boolean isStale() throws IOException {
         Map<String, String> stamps = stamps();
-        return !checksums.of(project, inputs()).equals(stamps.get(WHOLE_LAB))
+        return !checksums.of(project, withCheckstyle(inputs())).equals(stamps.get(WHOLE_LAB))
                 || stamps.keySet().stream().anyMatch(step -> isJar(step) && Files.notExists(output.resolve(step)));
     }
 
     /** Builds the lab. Compiler errors go to {@link Lab#BUILD_ERRORS} in the output folder. */
     void run(Compiler compiler, Consumer<String> announce) throws IOException {
-        String inputs = checksums.of(project, inputs());
+        List<Path> files = inputs();
+        // Reads the files before the build does, so that an edit during the build is noticed afterwards.
+        checksums.of(project, files);
         boolean needsMaven = poms.needsMaven(id);
+        // The compiler would only repeat its errors. Maven may succeed next time, for example with a network.
+        boolean failureIsFinal = false;
         Path errors = output.resolve(Lab.BUILD_ERRORS);
         previous = stamps();
         // An interrupted build must not leave stamps that describe the old jars.
@@ -83,16 +89,17 @@ final class LabBuild {
             if (needsMaven) {
                 runMaven(announce);
             } else {
+                addCheckstyle(announce);
+                failureIsFinal = true;
                 compile(compiler);
                 deleteOtherJars();
             }
             Files.deleteIfExists(errors);
-            completed.put(WHOLE_LAB, inputs);
+            completed.put(WHOLE_LAB, checksums.of(project, withCheckstyle(files)));
         } catch (InvalidLab e) {
             PackFiles.write(errors, e.getMessage().getBytes(StandardCharsets.UTF_8));
-            // The compiler would only repeat its errors. Maven may succeed next time, for example with a network.
-            if (!needsMaven) {
-                completed.put(WHOLE_LAB, inputs);
+            if (failureIsFinal) {
+                completed.put(WHOLE_LAB, checksums.of(project, withCheckstyle(files)));
             }
         }
         PackFiles.write(output.resolve(Lab.MANIFEST), Files.readAllBytes(sources.resolve(Lab.MANIFEST)));
@@ -100,6 +107,25 @@ final class LabBuild {
                 .map(stamp -> stamp.getValue() + " " + stamp.getKey() + "\n")
                 .collect(Collectors.joining());
         PackFiles.write(output.resolve(STAMPS), lines.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void addCheckstyle(Consumer<String> announce) throws IOException {
+        Optional<LabManifest> manifest =
+                isJUnit() ? Optional.of(LabManifest.readHead(sources.resolve(Lab.MANIFEST))) : Optional.empty();
+        Optional<CodeRule.Checkstyle> rule = manifest.flatMap(LabManifest::checkstyle);
+        if (rule.isPresent()) {
+            new CheckstyleBuild(program, project, rule.get(), announce)
+                    .addTo(new Lab(manifest.get(), output), previous.containsKey(Lab.CHECKSTYLE));
+            Stream.of(Lab.CHECKSTYLE, Lab.CHECKSTYLE_CONFIG).forEach(jar -> completed.put(jar, JUnitSettings.KIND));
+        }
+    }
+
+    /** Adds the pack's copies of Checkstyle to the inputs of a lab that has been built with one. */
+    private List<Path> withCheckstyle(List<Path> inputs) throws IOException {
+        return Files.exists(output.resolve(Lab.CHECKSTYLE))
+                ? Stream.concat(inputs.stream(), PackFiles.below(project.resolve(CheckstyleBuild.FOLDER)).stream())
+                        .toList()
+                : inputs;
     }
 
     private void compileJUnit(Compiler compiler) throws IOException {

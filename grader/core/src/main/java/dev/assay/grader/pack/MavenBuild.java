@@ -13,9 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Runs Maven for a lab whose poms are customized. The pack's pom puts the jars into {@code target/labs}. */
+/** Runs Maven to download libraries, or for a lab whose poms are customized, whose jars go to {@code target/labs}. */
 public final class MavenBuild {
     private static final boolean WINDOWS = File.separatorChar == '\\';
+    private static final String COPY = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies";
 
     private MavenBuild() {}
 
@@ -52,8 +53,43 @@ public final class MavenBuild {
         }
     }
 
+    /**
+     * Downloads libraries into the subfolder {@link JUnitSources#DEPENDENCIES} of a scratch folder.
+     *
+     * @param elements the part of a pom that names them
+     * @return Maven's errors, if it is missing or fails
+     */
+    public static Optional<String> copyDependencies(Installation program, Path scratch, String elements)
+            throws IOException {
+        Optional<String> executable = find(program);
+        if (executable.isEmpty()) {
+            return Optional.of("Maven is not installed");
+        }
+        Files.writeString(scratch.resolve("pom.xml"), """
+            <project><modelVersion>4.0.0</modelVersion>
+            <groupId>assay</groupId><artifactId>imported</artifactId><version>1</version>
+            %s</project>
+            """.formatted(elements));
+        // Keeps Maven from looking for extensions in the folders above.
+        Files.createDirectories(scratch.resolve(".mvn"));
+        Path log = scratch.resolve("maven.log");
+        ProcessBuilder maven = new ProcessBuilder(
+                        executable.get(), "-q", "-B", COPY, "-DoutputDirectory=" + JUnitSources.DEPENDENCIES)
+                .directory(scratch.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
+        maven.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        return exitCode(maven.start()) == 0
+                ? Optional.empty()
+                : Optional.of(Files.readString(log, StandardCharsets.ISO_8859_1)
+                        .replaceAll("\\e\\[\\d*m", "")
+                        .lines()
+                        .filter(line -> !line.startsWith("WARNING"))
+                        .collect(Collectors.joining("\n")));
+    }
+
     /** Waits for Maven to end. */
-    public static int exitCode(Process process) throws InterruptedIOException {
+    private static int exitCode(Process process) throws InterruptedIOException {
         try {
             return process.waitFor();
         } catch (InterruptedException e) {
@@ -64,7 +100,7 @@ public final class MavenBuild {
     }
 
     /** Maven from the search path, or else the wrapper in Assay's checkout. */
-    public static Optional<String> find(Installation program) {
+    private static Optional<String> find(Installation program) {
         return SearchPath.find(WINDOWS ? "mvn.cmd" : "mvn")
                 .or(() -> program.root()
                         .map(root -> root.resolve(WINDOWS ? "mvnw.cmd" : "mvnw"))

@@ -81,14 +81,17 @@ public final class PackFiles {
     /**
      * Replaces a file in one step, because a grader may be reading it. An unchanged file keeps its modification time,
      * which keeps the start-up caches valid.
+     *
+     * @return whether the file has changed
      */
-    static void write(Path file, byte[] bytes) throws IOException {
+    static boolean write(Path file, byte[] bytes) throws IOException {
         if (Files.exists(file) && Arrays.equals(Files.readAllBytes(file), bytes)) {
-            return;
+            return false;
         }
         Files.createDirectories(file.getParent());
         Path draft = file.resolveSibling(file.getFileName() + ".draft");
         Files.write(draft, bytes);
         Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        return true;
     }
 }

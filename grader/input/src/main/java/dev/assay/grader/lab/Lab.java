@@ -151,7 +151,7 @@ public record Lab(
                     update(digest, jar);
                 }
             }
-            if (Files.exists(checkstyleConfigJar())) {
+            if (stated().checkstyle().isPresent()) {
                 update(digest, checkstyleConfigJar());
                 // Checksums from the jar's directory, because unpacking Checkstyle would slow down every command.
                 try (ZipFile zip = new ZipFile(checkstyleJar().toFile())) {

@@ -116,6 +116,7 @@ public record ProgramFiles(Bundle bundle, String prefix) {
     /** Adds a lab with its hidden tests: for packages that only instructors can read. */
     public void addWhole(Lab lab) {
         bundle.addAll(folder(lab), lab.folder());
+        addCheckstyleNotice(lab);
     }
 
     /**
@@ -140,8 +141,18 @@ public record ProgramFiles(Bundle bundle, String prefix) {
         bundle.add(folder(lab) + "lab.json", manifest.forStudents().json());
         bundle.add(folder(lab) + lab.contractJar().getFileName(), Files.readAllBytes(lab.contractJar()));
         bundle.add(folder(lab) + lab.publicJar().getFileName(), tests);
-        if (Files.exists(lab.librariesJar())) {
-            bundle.add(folder(lab) + Lab.LIBRARIES, Files.readAllBytes(lab.librariesJar()));
+        for (Path jar : List.of(lab.librariesJar(), lab.checkstyleJar(), lab.checkstyleConfigJar())) {
+            if (Files.exists(jar)) {
+                bundle.add(folder(lab) + jar.getFileName(), Files.readAllBytes(jar));
+            }
+        }
+        addCheckstyleNotice(lab);
+    }
+
+    private void addCheckstyleNotice(Lab lab) {
+        String path = folder(lab) + ThirdPartyNotices.CHECKSTYLE;
+        if (!bundle.items().containsKey(path)) {
+            lab.stated().checkstyle().ifPresent(rule -> bundle.add(path, ThirdPartyNotices.ofCheckstyle(rule.version())));
         }
     }
 

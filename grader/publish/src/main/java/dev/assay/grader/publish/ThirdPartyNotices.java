@@ -3,6 +3,7 @@ package dev.assay.grader.publish;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,7 +25,18 @@ public final class ThirdPartyNotices {
             Pattern.compile("META-INF/(LICENSE|NOTICE)[^/]*|.*\\.license", Pattern.CASE_INSENSITIVE);
     private static final String OURS = "assay-";
 
+    /** The name of the notice beside a lab's copy of Checkstyle. */
+    static final String CHECKSTYLE = "checkstyle-NOTICE.txt";
+
     private ThirdPartyNotices() {}
+
+    static String ofCheckstyle(String version) {
+        try (InputStream in = ThirdPartyNotices.class.getResourceAsStream(CHECKSTYLE)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n").replace("@version@", version);
+        } catch (IOException e) {
+            throw new UncheckedIOException(CHECKSTYLE + " cannot be read", e);
+        }
+    }
 
     /**
      * Adds the notices for all jars that are in the bundle by now.

@@ -90,7 +90,8 @@ record ImportRun(Installation program, Terminal terminal, Path pack) {
         Lab lab = withPack.labFolders().lab(id);
         // The sandbox was chosen before the pack existed, and its separate user may be unable to read the libraries
         // there.
-        boolean readsPack = lab.manifest().has(Capability.UNMODIFIED_LIBRARIES) && Files.exists(lab.librariesJar());
+        boolean readsPack = Files.exists(lab.checkstyleJar())
+                || (lab.manifest().has(Capability.UNMODIFIED_LIBRARIES) && Files.exists(lab.librariesJar()));
         Examiner examiner = readsPack ? Examiner.on(withPack, caches, line::announce) : used;
         VerifyReport report = new Verifier(withPack, compiler, examiner).verify(lab, options, (_, _, _) -> {});
         line.clear();

@@ -45,6 +45,10 @@ public final class Classroom50Bundle {
      * @throws UserFacingException if they are more than Classroom 50 takes
      */
     public Bundle of(Lab lab) throws IOException {
+        if (lab.stated().checkstyle().isPresent()) {
+            throw new UserFacingException(("Classroom 50 accepts at most %d MB, which is too little for Checkstyle. Remove that rule from %s,"
+                    + " or grade the repositories with `assay class grade`").formatted(MOST_BYTES >> 20, lab.manifest().id()), null);
+        }
         Bundle program = new Bundle();
         new BuiltProgram(installation).addForFoldersTo(program, BuiltProgram.FOLDER, lab).addPublic(lab);
         Bundle bundle = withOwnJarsUncompressed(program);

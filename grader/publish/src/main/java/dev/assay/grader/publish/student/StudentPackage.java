@@ -2,6 +2,7 @@ package dev.assay.grader.publish.student;
 
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.admit.AllowedPage;
+import dev.assay.grader.checkstyle.CheckstyleRun;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
@@ -181,6 +182,15 @@ public final class StudentPackage {
                 bundle.add(place, bytes);
             }
         });
+        if (lab.stated().checkstyle().isPresent()) {
+            // Copies for reading and for an IDE's plugin. `assay check` uses those in the lab.
+            lab.checkstyleConfig().forEach((entry, bytes) -> {
+                String path = entry.substring(entry.indexOf('/') + 1);
+                if (entry.startsWith(CheckstyleRun.FILES + "/") && !bundle.items().containsKey(path)) {
+                    bundle.add(path, bytes);
+                }
+            });
+        }
         return bundle;
     }
 
