@@ -31,11 +31,9 @@ record CheckstyleBuild(Installation program, Path project, CodeRule.Checkstyle r
     /** The pack's folder for the versions that its labs use. */
     static final String FOLDER = "checkstyle";
 
-    /** Doxia only generates Checkstyle's website. */
     private static final String POM = """
         <dependencies><dependency>
         <groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>%s</version>
-        <exclusions><exclusion><groupId>org.apache.maven.doxia</groupId><artifactId>*</artifactId></exclusion></exclusions>
         </dependency></dependencies>
         """;
 
@@ -59,7 +57,7 @@ record CheckstyleBuild(Installation program, Path project, CodeRule.Checkstyle r
                     && new CheckstyleRun(ToolSandbox.around(List.of(lab.checkstyleJar())), AotCaches.none())
                                     .on(lab, List.of(CheckstyleRun.SAMPLE))
                             instanceof CheckstyleRun.Failed(String reason)) {
-                throw config.rejected("with version %s, %s".formatted(rule.version(), reason));
+                throw config.rejected("version %s rejects it. %s".formatted(rule.version(), reason));
             }
         } catch (ZipException e) {
             throw new InvalidLab(

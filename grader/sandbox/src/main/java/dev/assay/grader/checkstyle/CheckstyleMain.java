@@ -130,7 +130,7 @@ final class CheckstyleMain {
     private void report(Throwable outermost) throws IOException {
         String innermost = "";
         for (Throwable cause = outermost; cause != null; cause = cause.getCause()) {
-            if (cause instanceof Error || cause instanceof RuntimeException && cause.getMessage() != null) {
+            if (cause instanceof Error || cause instanceof ClassNotFoundException) {
                 innermost = cause.toString();
             } else if (cause.getMessage() != null) {
                 innermost = cause.getMessage();
