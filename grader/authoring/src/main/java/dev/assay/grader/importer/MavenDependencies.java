@@ -22,7 +22,7 @@ record MavenDependencies(Installation program, Path scratch, Map<String, String>
     private static final String BUNDLED =
             "junit|junit-(bom|jupiter(-api|-engine|-params)?|vintage-engine|platform-(?!suite|runner)[a-z-]+)"
                     + "|opentest4j|apiguardian-api|hamcrest(-core|-library|-all)?|assertj-core|truth|jqwik(-api|-engine)?"
-                    + "|mockito-(core|inline|junit-jupiter)|byte-buddy(-agent)?|objenesis";
+                    + "|mockito-(core|inline|junit-jupiter)|byte-buddy(-agent)?|objenesis|assay-efficiency";
 
     /** The jars. A library that cannot be resolved gets a note, because the project may also have it as a file. */
     List<Path> resolve(List<Coordinates> stated, List<Coordinates> statedPlatforms) throws IOException {

@@ -47,6 +47,22 @@ class BuildFilesTest {
     }
 
     @Test
+    void checkstyleIsNoticedInGradleAndMaven() throws IOException {
+        Map<String, Boolean> scripts = Map.of(
+                "plugins { id 'checkstyle' }", true,
+                "plugins {\n    java\n    checkstyle\n}", true,
+                "apply plugin: \"checkstyle\"", true,
+                "// id 'checkstyle'", false);
+        for (Map.Entry<String, Boolean> script : scripts.entrySet()) {
+            Files.writeString(folder.resolve("build.gradle"), script.getKey());
+            assertEquals(script.getValue(), new BuildFiles(folder).usesCheckstyle, script.getKey());
+        }
+        Files.writeString(folder.resolve("pom.xml"), """
+                <project><build><plugins><plugin><artifactId>maven-checkstyle-plugin</artifactId></plugin></plugins></build></project>""");
+        assertTrue(new BuildFiles(folder).usesCheckstyle);
+    }
+
+    @Test
     void classifiersExclusionsAndRepositoriesAreRead() throws IOException {
         Files.writeString(folder.resolve("pom.xml"), """
                 <project><repositories><repository><id>course</id><url>file:${basedir}/repo</url></repository></repositories>

@@ -60,7 +60,7 @@ final class Audit implements AutoCloseable {
     }
 
     Optional<String> nonAsciiName() {
-        return written.stream()
+        return Stream.concat(Stream.of(folder.toString()), written.stream())
                 .filter(path -> path.chars().anyMatch(c -> c > 127))
                 .findAny();
     }
@@ -150,7 +150,8 @@ final class Audit implements AutoCloseable {
     }
 
     private String file(DataInputStream in) throws IOException {
-        return Optional.ofNullable(submitted.get(in.readUTF().replace('\\', '/')))
+        return Optional.ofNullable(submitted.get(
+                        in.readUTF().replace(folder + File.separator, "").replace('\\', '/')))
                 .orElseThrow(() -> new IOException("unknown file"));
     }
 

@@ -95,8 +95,11 @@ final class CheckstyleMain {
         ClassLoader loader = type.getClassLoader();
         Object checker = type.getConstructor().newInstance();
         type.getMethod("setModuleClassLoader", ClassLoader.class).invoke(checker, loader);
-        // Otherwise a suppression's pattern could match the random name of the folder.
-        type.getMethod("setBasedir", String.class).invoke(checker, folder.toString());
+        // Relative names keep a suppression's pattern from matching the folder's random name. Some filters open a file
+        // by that name, so this needs the working folder, which is another one only while a cache is trained.
+        if (Files.isSameFile(Path.of("").toAbsolutePath(), folder)) {
+            type.getMethod("setBasedir", String.class).invoke(checker, folder.toString());
+        }
         type.getMethod("configure", type("api.Configuration")).invoke(checker, configuration);
         type.getMethod("addListener", listener)
                 .invoke(checker, Proxy.newProxyInstance(loader, new Class<?>[] {listener}, this::listen));

@@ -90,13 +90,6 @@ final class JvmChildProcess implements ChildProcess {
      * @param cache what makes the start cheap, if there is such a thing
      */
     static JvmChildProcess start(SandboxDetection sandbox, JvmStart start, CacheUse cache) throws IOException {
-        return start(sandbox, start, cache, List.of(), ProcessLimits.STANDARD);
-    }
-
-    /** The same with other limits, and with further files or folders that the child may read. */
-    static JvmChildProcess start(
-            SandboxDetection sandbox, JvmStart start, CacheUse cache, List<Path> inputs, ProcessLimits limits)
-            throws IOException {
         // Between two looks, somebody who has built anew may have tidied it away.
         Optional<Path> file = cache.file().filter(Files::isReadable);
         List<String> more = new ArrayList<>(file.isPresent() ? cache.flags() : List.of());
@@ -105,8 +98,8 @@ final class JvmChildProcess implements ChildProcess {
             more.add(temporaryFiles(Path.of(".")));
             List<Path> readable = new ArrayList<>(start.classPath());
             file.ifPresent(readable::add);
-            readable.addAll(inputs);
-            return new JvmChildProcess(isolation.get().start(start.command(more), readable, limits), () -> {});
+            return new JvmChildProcess(
+                    isolation.get().start(start.command(more), readable, ProcessLimits.STANDARD), () -> {});
         }
         Path folder = Files.createTempDirectory(folderPrefix());
         more.add(temporaryFiles(folder));
@@ -147,6 +140,19 @@ final class JvmChildProcess implements ChildProcess {
             cleanUp.run();
             throw e;
         }
+    }
+
+    /** Starts a child in an existing folder, which it may read. */
+    static JvmChildProcess startIn(Path folder, SandboxDetection sandbox, JvmStart start, CacheUse cache, ProcessLimits limits)
+            throws IOException {
+        Optional<Path> file = cache.file().filter(Files::isReadable);
+        List<String> command = start.command(file.isPresent() ? cache.flags() : List.of());
+        List<Path> readable = new ArrayList<>(start.classPath());
+        file.ifPresent(readable::add);
+        Optional<Sandbox> isolation = sandbox.isolation();
+        return new JvmChildProcess(isolation.isPresent()
+                ? isolation.get().startIn(folder, command, readable, limits)
+                : startUnwalled(folder, command), () -> {});
     }
 
     private static void delete(Path folder, Optional<Sandbox> isolation) {

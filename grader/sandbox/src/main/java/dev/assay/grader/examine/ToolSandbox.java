@@ -54,7 +54,7 @@ public final class ToolSandbox {
     /**
      * Starts a tool, and ends it after the conversation.
      *
-     * @param folder the tool's input, alone in a temporary folder; both are opened to a separate user, if one is used
+     * @param folder its working folder, alone in a temporary folder; both are opened to a separate user, if one is used
      * @throws IOException if the tool cannot be started
      */
     public <T> T run(JvmStart start, CacheUse cache, Path folder, Limits limits, Conversation<T> conversation)
@@ -62,19 +62,16 @@ public final class ToolSandbox {
         if (sandbox.sandboxStatus().layersOn().contains(SandboxLayer.USER)) {
             openToOthers(folder);
         }
-        ProcessLimits confined =
-                ProcessLimits.STANDARD.withCpuSeconds(limits.cpuTime().toSeconds());
-        try (JvmChildProcess tool = JvmChildProcess.start(sandbox, start, cache, List.of(folder), confined);
+        ProcessLimits confined = ProcessLimits.STANDARD.withCpuSeconds(limits.cpuTime().toSeconds());
+        try (JvmChildProcess tool = JvmChildProcess.startIn(folder, sandbox, start, cache, confined);
                 SilenceTimeout timeout = new SilenceTimeout(limits.timeout(), limits.timeout(), tool::kill)) {
             try {
                 return conversation.with(tool.orders(), tool.answers());
             } catch (IOException e) {
                 String fate = timeout.isOver()
-                        ? "did not finish within %d s"
-                                .formatted(limits.timeout().toSeconds())
+                        ? "did not finish within %d s".formatted(limits.timeout().toSeconds())
                         : tool.fate();
-                String error =
-                        PrintableText.line(tool.errors().lines().findFirst().orElse(""), 300);
+                String error = PrintableText.line(tool.errors().lines().findFirst().orElse(""), 300);
                 throw new Stopped("it " + fate + (error.isEmpty() ? "" : " (" + error + ")"), e);
             }
         }

@@ -93,6 +93,14 @@ public final class Sandbox implements AutoCloseable {
         return ground.start(layers, command, readable, limits);
     }
 
+    /** Like {@link #start}, but in a working folder that the child may read. Needs at least one layer that works. */
+    public Process startIn(Path folder, List<String> command, List<Path> readable, ProcessLimits limits)
+            throws IOException {
+        LinuxSandbox linux = (LinuxSandbox) ground;
+        return new LinuxSandbox(linux.kernel(), linux.floor().with(List.of(folder)), linux.bubblewrap(), folder, linux.starts())
+                .start(layers, command, readable, limits);
+    }
+
     /** The layers that a confinement needs and this machine lacks, each as "title (reason)"; empty if it works here. */
     public List<String> missingFor(WriteConfinement confinement) {
         List<String> missing = new ArrayList<>();
