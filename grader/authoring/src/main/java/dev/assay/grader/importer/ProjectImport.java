@@ -117,8 +117,9 @@ public final class ProjectImport {
             found = new SourceRoles(options, project, surefire, earlier, notes).sources();
         }
         if (buildFiles.usesCheckstyle && start.checkstyle().isEmpty()) {
-            notes.add("The build runs Checkstyle, but this lab does not. To add it, copy the configuration to labs/%s and add a code rule of the kind \"checkstyle\" to lab.json (docs/reference/checkstyle.md)."
-                    .formatted(start.id()));
+            notes.add(
+                    "The build runs Checkstyle, but this lab does not. To add it, copy the configuration to labs/%s and add a code rule of the kind \"checkstyle\" to lab.json (docs/reference/checkstyle.md)."
+                            .formatted(start.id()));
         }
         JUnitSources all = withBuild(found, buildFiles, scratch);
         progress.accept("compiling the project");

@@ -92,7 +92,8 @@ record CheckstyleBuild(Installation program, Path project, CodeRule.Checkstyle r
                 entries.put(folder, new byte[0]);
                 try (ZipFile zip = new ZipFile(jar.toFile())) {
                     for (ZipEntry entry : Collections.list(zip.entries())) {
-                        if (entry.getName().matches("(?i)(META-INF/)?(LICENSE|NOTICE)[^/]*|META-INF/maven/.*/pom.xml")) {
+                        if (entry.getName()
+                                .matches("(?i)(META-INF/)?(LICENSE|NOTICE)[^/]*|META-INF/maven/.*/pom.xml")) {
                             entries.put(
                                     folder + entry.getName(),
                                     zip.getInputStream(entry).readAllBytes());

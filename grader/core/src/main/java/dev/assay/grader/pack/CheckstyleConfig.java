@@ -150,7 +150,8 @@ final class CheckstyleConfig {
 
             @Override
             public void skippedEntity(String name) {
-                throw invalid(locator.getLineNumber(), "&%s; is an external entity; paste its text here".formatted(name));
+                throw invalid(
+                        locator.getLineNumber(), "&%s; is an external entity; paste its text here".formatted(name));
             }
         };
         try {
@@ -226,7 +227,8 @@ final class CheckstyleConfig {
         }
         String portable = path.replace('\\', '/');
         Optional<File> found = Stream.of(
-                        new File(lab.toFile(), portable), new File(file.getParent().toFile(), portable))
+                        new File(lab.toFile(), portable),
+                        new File(file.getParent().toFile(), portable))
                 .map(relative -> new File(portable).isAbsolute() ? new File(portable) : relative)
                 .filter(File::isFile)
                 .findFirst();

@@ -62,16 +62,19 @@ public final class ToolSandbox {
         if (sandbox.sandboxStatus().layersOn().contains(SandboxLayer.USER)) {
             openToOthers(folder);
         }
-        ProcessLimits confined = ProcessLimits.STANDARD.withCpuSeconds(limits.cpuTime().toSeconds());
+        ProcessLimits confined =
+                ProcessLimits.STANDARD.withCpuSeconds(limits.cpuTime().toSeconds());
         try (JvmChildProcess tool = JvmChildProcess.startIn(folder, sandbox, start, cache, confined);
                 SilenceTimeout timeout = new SilenceTimeout(limits.timeout(), limits.timeout(), tool::kill)) {
             try {
                 return conversation.with(tool.orders(), tool.answers());
             } catch (IOException e) {
                 String fate = timeout.isOver()
-                        ? "did not finish within %d s".formatted(limits.timeout().toSeconds())
+                        ? "did not finish within %d s"
+                                .formatted(limits.timeout().toSeconds())
                         : tool.fate();
-                String error = PrintableText.line(tool.errors().lines().findFirst().orElse(""), 300);
+                String error =
+                        PrintableText.line(tool.errors().lines().findFirst().orElse(""), 300);
                 throw new Stopped("it " + fate + (error.isEmpty() ? "" : " (" + error + ")"), e);
             }
         }

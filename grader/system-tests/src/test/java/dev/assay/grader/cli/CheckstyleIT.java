@@ -166,8 +166,8 @@ class CheckstyleIT {
                 ".assay/labs/count/checkstyle.jar", ".assay/labs/count/checkstyle-config.jar", "config/exempt.xml")) {
             assertTrue(files.containsKey(path), path);
         }
-        String notice = new String(
-                files.get(".assay/labs/count/checkstyle-NOTICE.txt").bytes(), StandardCharsets.UTF_8);
+        String notice =
+                new String(files.get(".assay/labs/count/checkstyle-NOTICE.txt").bytes(), StandardCharsets.UTF_8);
         assertTrue(notice.contains("Checkstyle 9.3") && notice.contains("Lesser General Public License"), notice);
     }
 }
