@@ -70,7 +70,8 @@ final class Audit implements AutoCloseable {
         for (Map.Entry<String, byte[]> entry : lab.checkstyleConfig().entrySet()) {
             write(entry.getKey(), entry.getValue());
         }
-        for (SourceFile source : sources) {
+        // Some findings are reported for the first file of a package.
+        for (SourceFile source : sources.stream().sorted(Comparator.comparing(SourceFile::path)).toList()) {
             String path = SOURCES + pathByPackage(source);
             if (submitted.containsKey(path)) {
                 path = submitted.size() + "/" + path;

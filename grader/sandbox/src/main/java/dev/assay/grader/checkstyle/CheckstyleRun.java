@@ -63,6 +63,9 @@ public final class CheckstyleRun {
             "-XX:+UseSerialGC",
             "-Xmx512m",
             "-Xss32m",
+            // Checkstyle runs its checks in hash order, and keeps only the first of two equal findings.
+            "-XX:+UnlockExperimentalVMOptions",
+            "-XX:hashCode=2",
             "-XX:-UsePerfData",
             "-XX:+DisableAttachMechanism",
             "-XX:+DisplayVMOutputToStderr",
