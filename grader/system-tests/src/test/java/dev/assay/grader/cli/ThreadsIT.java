@@ -49,6 +49,14 @@ class ThreadsIT {
             }
             """;
 
+    /** Without a timeout, only the instruction budget ends a wait while a timer keeps firing. */
+    private static final String UNTIMED_TEST = """
+            import org.junit.jupiter.api.*;
+            class UntimedTest {
+                @Test @DisplayName("untimed") void untimed() throws Exception { new Programs().stuckBesideTimer(); }
+            }
+            """;
+
     private static Program assay;
     private static Program.Result imported;
 
@@ -79,6 +87,8 @@ class ThreadsIT {
                         tests("ProgramsTest", CASES.stream().map(Case::name)),
                         "test/UpdaterTest.java",
                         UPDATER_TEST,
+                        "test/UntimedTest.java",
+                        UNTIMED_TEST,
                         "test/SecretTest.java",
                         tests("SecretTest", Stream.of("unlocked")).replace("void unlocked", "void secret")));
         assay = new Program(folder);
@@ -214,6 +224,15 @@ class ThreadsIT {
                 field("stuckBesideTimer", "message"),
                 "main waits for CountDownLatch.await to return in stuckBesideTimer (Programs.java:");
         assertFalse(field("stuckBesideTimer", "message").contains("infinite loop"));
+    }
+
+    @Test
+    void aWaitBesideATimerEndsAndNamesItsLineWithoutATimeout() {
+        assertEquals("FUEL", field("untimed", "rule"), RESULTS.get("untimed").toString());
+        assertContains(
+                field("untimed", "message"),
+                "main waits for CountDownLatch.await to return in stuckBesideTimer (Programs.java:");
+        assertFalse(field("untimed", "message").contains("infinite loop"));
     }
 
     @Test
