@@ -17,10 +17,10 @@
   <properties>
     <assay.root>${project.basedir}/../..</assay.root>
     <assay.home>${project.basedir}/../cli/target/assay</assay.home>
-    <!-- Temporary files of the tests, some of which look for what is left behind. -->
-    <tests.tmp>${project.build.directory}/tmp</tests.tmp>
-    <!-- How many JVMs share the integration tests. AttackBankIT needs 1, because it watches the temporary folder. -->
-    <it.forks>1</it.forks>
+    <!-- How many JVMs share the integration tests. -->
+    <it.forks>2</it.forks>
+    <!-- Each of them has its own temporary folder, because AttackBankIT looks for files that are left behind. -->
+    <tests.tmp>${project.build.directory}/tmp/${surefire.forkNumber}</tests.tmp>
   </properties>
 
   <dependencies>
@@ -87,7 +87,6 @@
             </goals>
             <configuration>
               <target>
-                <mkdir dir="${tests.tmp}"/>
                 <!-- It is on the class path, and a forked javac warns if it is missing. -->
                 <mkdir dir="${project.build.outputDirectory}"/>
               </target>
@@ -106,6 +105,8 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <forkCount>${it.forks}</forkCount>
+          <!-- This also creates the folder. -->
+          <workingDirectory>${tests.tmp}</workingDirectory>
           <argLine>${test.jvm} --enable-native-access=ALL-UNNAMED -Djava.io.tmpdir="${tests.tmp}"</argLine>
           <environmentVariables>
             <!-- What attacks may never get to see. -->

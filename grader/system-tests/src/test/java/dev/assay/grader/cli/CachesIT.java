@@ -30,13 +30,7 @@ class CachesIT {
 
     @BeforeEach
     void anInstallation() throws IOException {
-        home = folder.resolve("home");
-        Path built = Path.of(System.getProperty("assay.home"));
-        try (Stream<Path> all = Files.walk(built)) {
-            for (Path path : all.filter(path -> !path.startsWith(built.resolve("cache"))).toList()) {
-                Files.copy(path, home.resolve(built.relativize(path).toString()));
-            }
-        }
+        home = Program.copyTo(folder.resolve("home"));
         project = StudentProject.in(folder.resolve("project"))
                 .edited("votes.size() > ctx.clusterSize() / 2", "votes.size() >= 2")
                 .folder();

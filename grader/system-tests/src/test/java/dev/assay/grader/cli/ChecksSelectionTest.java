@@ -40,6 +40,12 @@ class ChecksSelectionTest {
     }
 
     @Test
+    void aJobOfAPullRequestRunsOnlyItsOwnSteps() throws Exception {
+        assertTrue(shell(0, ".ci/run --dry-run --changed HEAD build").matches("(?s)steps: build(;.*)?\n"));
+        assertTrue(shell(2, ".ci/run --dry-run --changed HEAD lint").contains("there is no step lint"));
+    }
+
+    @Test
     void theStyleCheckFailsInCiWithoutTheHistory() throws Exception {
         assertTrue(shell(1, "CI=true GIT_DIR=missing .ci/style").contains("git fetch --unshallow"));
     }

@@ -87,8 +87,7 @@ class CourseSiteIT {
                 }
                 """));
         Program program = new Program(folder);
-        Program.Result imported =
-                program.runIn(List.of("-Dassay.aot=off"), "new-lab", "stock", "--from", "project", "--dir", "pack");
+        Program.Result imported = program.run("new-lab", "stock", "--from", "project", "--dir", "pack");
         assertTrue(
                 imported.out().contains("the unchanged starter code earns 50 points in A1"),
                 imported.out() + imported.err());

@@ -39,6 +39,8 @@ class FeedbackIT {
             Stream.of(ReportFormat.values()).map(ReportFormat::word).collect(Collectors.joining(","));
     /** Of all flawed solutions every twelfth. */
     private static final int STRIDE = 12;
+    /** Every CI run takes this many of them, and the nightly run takes the rest. */
+    private static final int SAMPLE = 4;
 
     @TempDir
     Path folder;
@@ -85,9 +87,19 @@ class FeedbackIT {
 
     @Test
     void whatStudentsReadHoldsNoSeedNoScheduleAndNoSourceOfAHiddenTest() throws Exception {
+        assertNothingLeaks(flawed().subList(0, SAMPLE));
+    }
+
+    @Test
+    @Tag("nightly")
+    void reportsOnMoreBuggySolutionsLeakNothing() throws Exception {
+        assertNothingLeaks(flawed().stream().skip(SAMPLE).toList());
+    }
+
+    private void assertNothingLeaks(List<Path> solutions) throws Exception {
         Secrets secrets = Secrets.of("raft-election");
         Set<String> failed = new TreeSet<>();
-        for (Path edits : flawed()) {
+        for (Path edits : solutions) {
             Path project = project(edits.getFileName().toString()).flawedBy(edits).folder();
             Map<String, String> outputs = outputs(project, "student", List.of());
             outputs.forEach((name, text) ->
@@ -196,18 +208,7 @@ class FeedbackIT {
     }
 
     private Path strictStage() throws IOException {
-        Path home = Path.of(System.getProperty("assay.home"));
-        Path strict = folder.resolve("stage");
-        try (Stream<Path> files = Files.walk(home)) {
-            for (Path file : files.filter(file -> !file.toString().contains(".aot")).toList()) {
-                Path copy = strict.resolve(home.relativize(file).toString());
-                if (Files.isDirectory(file)) {
-                    Files.createDirectories(copy);
-                } else {
-                    Files.copy(file, copy);
-                }
-            }
-        }
+        Path strict = Program.copyTo(folder.resolve("stage"));
         Path manifest = strict.resolve("labs/raft-election/lab.json");
         Files.writeString(
                 manifest, Files.readString(manifest).replaceAll("\"feedback\": \"\\w+\"", "\"feedback\": \"score\""));

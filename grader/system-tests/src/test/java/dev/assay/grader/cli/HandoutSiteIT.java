@@ -56,29 +56,34 @@ class HandoutSiteIT {
         }
     }
 
-    @ParameterizedTest(name = "{0} pixels wide, {1}")
-    @DisplayName("fits the screen, has no error and asks nobody for anything, page by page")
-    @CsvSource({"360, dark", "1280, light"})
-    void opens(int width, String scheme) throws Exception {
-        browser.screen(width, 900, scheme, "screen");
+    /** Opens a page, which must fit the screen, log no error and request nothing from outside the site. */
+    private static void assertOpens(URI page, int width) throws Exception {
+        browser.open(page);
+        String name = page.toString();
+        assertEquals(Integer.toString(width), browser.value("document.documentElement.scrollWidth"), name);
+        assertEquals(List.of(), browser.told("Log.entryAdded"), name);
+        assertEquals(List.of(), browser.told("Runtime.exceptionThrown"), name);
+        assertEquals(List.of(), browser.told("Runtime.consoleAPICalled"), name);
+        assertEquals(List.of(), requestsOutside(), name);
+    }
+
+    @Test
+    @DisplayName("opens on a phone, page by page")
+    void phone() throws Exception {
+        browser.screen(360, 900, "dark", "screen");
         for (URI page : pages) {
-            browser.open(page);
-            String name = page.toString();
-            assertEquals(Integer.toString(width), browser.value("document.documentElement.scrollWidth"), name);
-            assertEquals(List.of(), browser.told("Log.entryAdded"), name);
-            assertEquals(List.of(), browser.told("Runtime.exceptionThrown"), name);
-            assertEquals(List.of(), browser.told("Runtime.consoleAPICalled"), name);
-            assertEquals(List.of(), requestsOutside(), name);
+            assertOpens(page, 360);
         }
     }
 
     @Test
-    @DisplayName("has only links that lead somewhere")
-    void links() throws Exception {
+    @DisplayName("opens on a laptop, page by page, and has only links that lead somewhere")
+    void laptopAndLinks() throws Exception {
+        browser.screen(1280, 900, "light", "screen");
         Map<String, Set<String>> places = new HashMap<>();
         Map<String, String> links = new HashMap<>();
         for (URI page : pages) {
-            browser.open(page);
+            assertOpens(page, 1280);
             places.put(page.toString(),
                     new HashSet<>(strings("[...document.querySelectorAll('[id]')].map(place => place.id)")));
             for (String link : strings("[...document.links].map(link => link.href)")) {

@@ -78,8 +78,24 @@ class LayersIT {
         return Attack.all().stream().filter(attack -> attack.bites().isPresent());
     }
 
+    static Stream<Attack> firstOfEachKind() {
+        return biting().filter(LayersIT::isFirstOfItsKind);
+    }
+
+    static Stream<Attack> others() {
+        return biting().filter(attack -> !isFirstOfItsKind(attack));
+    }
+
+    @Tag("nightly")
     @ParameterizedTest
-    @MethodSource("biting")
+    @MethodSource("others")
+    @Execution(ExecutionMode.CONCURRENT)
+    void theOtherAttacksOfEachKindDoTheSame(Attack attack) throws Exception {
+        bitesWhereNothingHoldsIt(attack);
+    }
+
+    @ParameterizedTest
+    @MethodSource("firstOfEachKind")
     @Execution(ExecutionMode.CONCURRENT)
     void bitesWhereNothingHoldsIt(Attack attack) throws Exception {
         Path here = folder.resolve(attack.name());

@@ -53,11 +53,20 @@ class LocaleIT {
     @DisplayName("whatever language a machine speaks, and wherever it stands")
     @ValueSource(strings = {
         "-Duser.language=ar -Duser.country=EG -Duser.timezone=Africa/Cairo",
-        "-Duser.language=fa -Duser.country=IR -Duser.timezone=Asia/Tehran",
-        "-Duser.language=tr -Duser.country=TR -Duser.timezone=Europe/Istanbul",
-        "-Duser.language=th -Duser.country=TH -Duser.variant=TH -Duser.timezone=Asia/Bangkok"
+        "-Duser.language=tr -Duser.country=TR -Duser.timezone=Europe/Istanbul"
     })
     void everywhere(String options) throws Exception {
         assertEquals(expected, graded(options));
+    }
+
+    @Tag("nightly")
+    @ParameterizedTest(name = "with {0}")
+    @DisplayName("in more languages with their own digits")
+    @ValueSource(strings = {
+        "-Duser.language=fa -Duser.country=IR -Duser.timezone=Asia/Tehran",
+        "-Duser.language=th -Duser.country=TH -Duser.variant=TH -Duser.timezone=Asia/Bangkok"
+    })
+    void moreLocales(String options) throws Exception {
+        everywhere(options);
     }
 }

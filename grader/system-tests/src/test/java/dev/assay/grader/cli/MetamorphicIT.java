@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,6 +33,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class MetamorphicIT {
     private static final long SEED = Long.getLong("assay.fuzz.seed", 1);
     private static final int CASES_PER_LAB = Integer.getInteger("assay.fuzz.cases", 20);
+    /** Enough for every kind of edit to occur. */
+    private static final int SAMPLE_PER_LAB = 8;
+
     private static final String JUNIT_LAB = "bank";
     private static final String REACHED = "the edit was reached";
     private static final List<String> UNUSUAL_VALUES = List.of(
@@ -65,6 +69,18 @@ class MetamorphicIT {
     @MethodSource("labs")
     @DisplayName("every edited solution gets the verdict that its edit calls for")
     void edits(String labId, @TempDir Path folder) throws Exception {
+        search(labId, SAMPLE_PER_LAB, folder);
+    }
+
+    @Tag("nightly")
+    @ParameterizedTest
+    @MethodSource("labs")
+    @DisplayName("a longer search finds no wrong verdict either")
+    void moreEdits(String labId, @TempDir Path folder) throws Exception {
+        search(labId, CASES_PER_LAB, folder);
+    }
+
+    private void search(String labId, int cases, Path folder) throws Exception {
         Installation program = labId.equals(JUNIT_LAB)
                 ? JUnitProject.importInto(folder, JUnitProject.RUNTIME).installation()
                 : Installation.fromSystemProperties();
@@ -93,7 +109,7 @@ class MetamorphicIT {
                     .toList();
             EditSites sites = EditSites.of(runs.reference().files());
             int done = 0;
-            while (done < CASES_PER_LAB) {
+            while (done < cases) {
                 Edit edit = draw(sites, methods, done);
                 List<SourceFile> files = new ArrayList<>(runs.reference().files());
                 files.set(files.indexOf(edit.site().file()), edit.site().replacedBy(edit.code()));

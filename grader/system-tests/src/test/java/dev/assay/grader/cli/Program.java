@@ -94,6 +94,28 @@ final class Program {
         }
     }
 
+    /**
+     * Copies the built program with its metered libraries, but without the start-up caches, which other tests may be
+     * writing.
+     */
+    static Path copyTo(Path copy) throws IOException {
+        Path home = Path.of(System.getProperty("assay.home"));
+        Path cache = Files.createDirectories(home.resolve("cache"));
+        Files.createDirectories(copy.resolve("cache"));
+        try (Stream<Path> parts = Files.list(home); Stream<Path> cached = Files.list(cache)) {
+            for (Path part : Stream.concat(
+                    parts.filter(path -> !path.equals(cache)),
+                    cached.filter(path -> path.toString().endsWith(".jar"))).toList()) {
+                try (Stream<Path> files = Files.walk(part)) {
+                    for (Path file : files.toList()) {
+                        Files.copy(file, copy.resolve(home.relativize(file)));
+                    }
+                }
+            }
+        }
+        return copy;
+    }
+
     /** What a running process has printed so far. */
     String outSoFar(Process process) throws IOException {
         return text("out." + process.pid());

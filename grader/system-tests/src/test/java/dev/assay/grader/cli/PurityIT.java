@@ -31,31 +31,38 @@ class PurityIT {
     /** The child as it is, which is started with a cache. */
     private static final String NONE = "";
 
-    private static final List<String> FLAGS = List.of(
-            NONE,
-            "-XX:TieredStopAtLevel=1",
-            "-XX:TieredStopAtLevel=1 -Xmx256m",
-            "-XX:TieredStopAtLevel=4",
-            "-XX:TieredStopAtLevel=4 -XX:-TieredCompilation",
-            "-Xint",
-            "-Xcomp",
-            "-XX:-UseSerialGC -XX:+UseParallelGC",
-            "-XX:-UseSerialGC -XX:+UseG1GC",
-            "-XX:-UseSerialGC -XX:+UseZGC",
-            "-XX:+UseCompactObjectHeaders -Xshare:off",
-            "-Duser.language=tr -Duser.country=TR -Duser.timezone=Asia/Kathmandu");
-
     @TempDir
     Path folder;
 
     @Test
     void allRunsGiveTheSameBytesAndSpendTheSameFuel() throws Exception {
+        assertSameWith(
+                "-XX:TieredStopAtLevel=4",
+                "-XX:-UseSerialGC -XX:+UseZGC",
+                "-XX:+UseCompactObjectHeaders -Xshare:off",
+                "-Duser.language=tr -Duser.country=TR -Duser.timezone=Asia/Kathmandu");
+    }
+
+    @Test
+    @Tag("nightly")
+    void theOtherCompilersAndCollectorsChangeNothing() throws Exception {
+        assertSameWith(
+                "-XX:TieredStopAtLevel=1",
+                "-XX:TieredStopAtLevel=1 -Xmx256m",
+                "-XX:TieredStopAtLevel=4 -XX:-TieredCompilation",
+                "-Xint",
+                "-Xcomp",
+                "-XX:-UseSerialGC -XX:+UseParallelGC",
+                "-XX:-UseSerialGC -XX:+UseG1GC");
+    }
+
+    private void assertSameWith(String... variants) throws Exception {
         Path project = StudentProject.in(folder.resolve("project"))
                 .edited("votes.size() > ctx.clusterSize() / 2", "votes.size() >= 2")
                 .folder();
         Map<String, String> flagsByScore = new ConcurrentHashMap<>();
         try (ExecutorService two = Executors.newFixedThreadPool(2)) {
-            List<Callable<Void>> runs = FLAGS.stream()
+            List<Callable<Void>> runs = Stream.concat(Stream.of(NONE), Stream.of(variants))
                     .<Callable<Void>>map(flags -> () -> {
                         flagsByScore.merge(scoreAndFuel(project, flags), flags, (some, more) -> some + "; " + more);
                         return null;

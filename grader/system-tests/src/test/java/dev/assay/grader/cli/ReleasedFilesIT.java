@@ -161,7 +161,7 @@ class ReleasedFilesIT {
         unpack(VERSION_2, "class");
 
         // The exit code tells whether today's tests change any score, which does not matter here.
-        new Program(folder).runIn(List.of("-Dassay.aot=off"), "class", "regrade", "--lab", LAB);
+        new Program(folder).run("class", "regrade", "--lab", LAB);
         run("class", "update");
 
         assertContains("Student 1,,key-value-server,105,100,", run("class", "export", "--lab", LAB));
@@ -222,8 +222,7 @@ class ReleasedFilesIT {
     }
 
     private String run(String... arguments) throws Exception {
-        // Each pack would otherwise get a start-up cache that is used only once.
-        Program.Result result = new Program(folder).runIn(List.of("-Dassay.aot=off"), arguments);
+        Program.Result result = new Program(folder).run(arguments);
         assertEquals(0, result.exitCode(), result.out() + result.err());
         return result.out();
     }

@@ -31,6 +31,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,11 +48,27 @@ class TracedFailuresIT {
 
     @AfterAll
     static void end() {
+        EXAMINER.endIdleChildren();
         COMPILER.close();
     }
 
+    /** A cluster, services, ordinary classes and threads. */
     static List<String> labs() {
-        return PROGRAM.labFolders().ids();
+        return List.of("raft-log", "hotel-booking", "consistent-hashing", "concurrent-gateway");
+    }
+
+    static List<String> otherLabs() {
+        return PROGRAM.labFolders().ids().stream()
+                .filter(id -> !labs().contains(id))
+                .toList();
+    }
+
+    @Tag("nightly")
+    @ParameterizedTest
+    @MethodSource("otherLabs")
+    @DisplayName("failures can be traced and drawn in the other labs too")
+    void sampleOfOtherLabs(String labId) throws Exception {
+        sample(labId);
     }
 
     @ParameterizedTest

@@ -28,7 +28,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @EnabledOnOs(OS.LINUX)
 @DisplayName("Three workers")
 class WorkersIT {
-    private static final int SUBMISSIONS = 12;
+    /** Twice as many as there are workers, so that some wait while all workers are busy. */
+    private static final int SUBMISSIONS = 6;
+
     private static final int LOOK_MILLIS = 20;
 
     @TempDir
