@@ -37,7 +37,11 @@ jobs:
           cache: maven
       # Without root .ci/run installs nothing. The machine has PostgreSQL, npm and a browser.
       - run: sudo apt-get update -qq && sudo apt-get install -y -qq redis-server nats-server
-      - run: .ci/run ${{ matrix.steps }}
+      # A pull request is checked out as a merge commit, whose first parent is the target branch.
+      - run: .ci/run ${{ github.event_name == 'pull_request' && '--changed HEAD^1' || '' }} ${{ matrix.steps }}
+      - name: Publish the times
+        if: ${{ !cancelled() && hashFiles('target/ci/times') != '' }}
+        run: sed 's/^/    /' target/ci/times >> "$GITHUB_STEP_SUMMARY"
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

@@ -23,6 +23,8 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
+          # .ci/style needs the history.
+          fetch-depth: 0
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
@@ -30,9 +32,9 @@ jobs:
           cache: maven
       - name: What is released
         run: .github/release-notes "$TAG" > "$RUNNER_TEMP/notes.md"
-      - run: mvn -q verify
-      - name: The long tests, which search what is published for hidden tests and solutions
-        run: mvn -q verify -Plong
+      - run: sudo apt-get update -qq && sudo apt-get install -y -qq redis-server nats-server
+      # This includes a search of the published files for hidden tests and solutions.
+      - run: .ci/run
       - run: ./assay publish students --out handed-out
       - run: ./assay publish program --out handed-out
       - name: Checksums
