@@ -57,7 +57,7 @@ record CheckstyleBuild(Installation program, Path project, CodeRule.Checkstyle r
                     && new CheckstyleRun(ToolSandbox.around(List.of(lab.checkstyleJar())), AotCaches.none())
                                     .on(lab, List.of(CheckstyleRun.SAMPLE))
                             instanceof CheckstyleRun.Failed(String reason)) {
-                throw config.rejected("version %s rejects it. %s".formatted(rule.version(), reason));
+                throw config.rejected("cannot be used with version %s. %s".formatted(rule.version(), reason));
             }
         } catch (ZipException e) {
             throw new InvalidLab(

@@ -58,14 +58,13 @@ public final class CheckstyleRun {
 
     private static final Duration CPU_TIME = Duration.ofSeconds(60);
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+    /** Identity hash codes must not be constant, as in a test process: Checkstyle tells two uses of a check apart by them. */
     private static final List<String> FLAGS = List.of(
             "-XX:TieredStopAtLevel=1",
             "-XX:+UseSerialGC",
             "-Xmx512m",
             "-Xss32m",
-            // Checkstyle runs its checks in hash order, and keeps only the first of two equal findings.
-            "-XX:+UnlockExperimentalVMOptions",
-            "-XX:hashCode=2",
             "-XX:-UsePerfData",
             "-XX:+DisableAttachMechanism",
             "-XX:+DisplayVMOutputToStderr",

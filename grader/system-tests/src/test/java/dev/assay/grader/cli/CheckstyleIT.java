@@ -51,12 +51,14 @@ class CheckstyleIT {
           <module name="TreeWalker">
             <module name="PackageDeclaration"/>
             <module name="MagicNumber"><property name="severity" value="warning"/></module>
+            <module name="IllegalToken"><property name="tokens" value="LITERAL_INT"/></module>
+            <module name="IllegalToken"><property name="tokens" value="ASSIGN"/></module>
           </module>
         </module>
         //// labs/count/config/exempt.xml
         <!DOCTYPE suppressions PUBLIC "-//Checkstyle//DTD SuppressionFilter Configuration 1.2//EN" "suppressions_1_2.dtd">
         <suppressions>
-          <suppress checks="MagicNumber" files="src[\\\\/]main[\\\\/]java[\\\\/]c[\\\\/]Table"/>
+          <suppress checks="MagicNumber|IllegalToken" files="src[\\\\/]main[\\\\/]java[\\\\/]c[\\\\/]Table"/>
           <suppress checks="." files="[0-9]"/>
         </suppressions>
         //// labs/count/src/test/java/c/CounterTest.java
@@ -118,6 +120,8 @@ class CheckstyleIT {
                 List.of(
                         "Loose.java:1 ERROR NewlineAtEndOfFile",
                         "Loose.java:2 ERROR FileTabCharacter",
+                        "Loose.java:2 ERROR IllegalToken",
+                        "Loose.java:2 ERROR IllegalToken",
                         "Loose.java:2 WARNING MagicNumber"),
                 assertInstanceOf(CheckstyleRun.Findings.class, result, result.toString()).findings().stream()
                         .map(one -> "%s:%d %s %s".formatted(one.file(), one.line(), one.severity(), one.check()))
