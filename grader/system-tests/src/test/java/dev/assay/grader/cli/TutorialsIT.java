@@ -25,14 +25,15 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>In a {@code console} block, a line that starts with {@code $} is run in a shell. The comment {@code paragraphs: N}
  * before the block cuts each output after N paragraphs. The comment {@code edit: FILE} before a {@code java} block
- * replaces the methods of that file that have the same first lines, and {@code write: FILE} creates the file.
+ * replaces the methods of that file that have the same first lines, and {@code write: FILE} creates the file. The
+ * comment {@code insert: FILE} before a {@code json} block adds its fields to that lab.json.
  */
 @DisplayName("The tutorial")
 @DisabledOnOs(OS.WINDOWS)
 class TutorialsIT {
     private static final Pattern BLOCK =
-            Pattern.compile("(?ms)(?:^<!-- (?:edit|paragraphs|(?<write>write)): (?<argument>\\S+) -->\n)?"
-                    + "^```(?<language>console|java|text)\n(?<text>.*?)^```$");
+            Pattern.compile("(?ms)(?:^<!-- (?:edit|insert|paragraphs|(?<write>write)): (?<argument>\\S+) -->\n)?"
+                    + "^```(?<language>console|java|json|text)\n(?<text>.*?)^```$");
     private static final Pattern METHOD = Pattern.compile("(?ms)^( {4}public [^\n]*\\{\n).*?^ {4}}\n");
     private static final long TIMEOUT_SECONDS = 240;
 
@@ -70,14 +71,14 @@ class TutorialsIT {
     @Test
     @DisplayName("for students leads from a failure to full points in two parts")
     void firstLab() throws Exception {
-        follow("first-lab.md", "REPRODUCED", "FIXED", "38 / 100");
+        follow("tutorials/first-lab.md", "REPRODUCED", "FIXED", "38 / 100");
     }
 
     @Test
     @DisplayName("for instructors leads to a gradebook with a late penalty and a correction")
     void firstTerm() throws Exception {
         follow(
-                "first-term.md",
+                "tutorials/first-term.md",
                 "student-1,A,100\n",
                 "student-2,A,80\n",
                 "student-6,A,90\n",
@@ -89,7 +90,7 @@ class TutorialsIT {
     @DisplayName("for lab authors finds a gap in the tests, closes it and publishes the lab")
     void writeALab() throws Exception {
         follow(
-                "write-a-lab.md",
+                "tutorials/write-a-lab.md",
                 "updated skeletons/one-vote",
                 "ForgetsVote.edit: passes A2",
                 "2 of 2 solutions fail their expected test",
@@ -97,9 +98,21 @@ class TutorialsIT {
                 "published/one-vote.zip");
     }
 
+    @Test
+    @DisplayName("for a deque assignment gives points for efficiency, code rules and Checkstyle")
+    void efficiencyAndCodeRules() throws Exception {
+        follow(
+                "how-to/efficiency-and-code-rules.md",
+                "84 / 100",
+                "Deque.java:18",
+                "Deque.java:8: the field Deque.items is not private",
+                "[NeedBraces]",
+                "- **R4: Recursion where it is required** (4 points).");
+    }
+
     /** The milestones are what the page's prose relies on, so they must appear even when the page is rewritten. */
     private void follow(String name, String... milestones) throws Exception {
-        Path page = Checkout.root().resolve("docs/tutorials").resolve(name);
+        Path page = Checkout.root().resolve("docs").resolve(name);
         String text = Files.readString(page);
         StringBuilder actual = new StringBuilder();
         int copied = 0;
@@ -111,6 +124,9 @@ class TutorialsIT {
                 Files.writeString(file, block.group("text"));
             } else if (block.group("language").equals("java")) {
                 edit(Path.of(run("pwd").strip(), argument), block.group("text"));
+            } else if (block.group("language").equals("json") && argument != null) {
+                Path file = Path.of(run("pwd").strip(), argument);
+                Files.writeString(file, Files.readString(file).replace("\"parts\"", block.group("text") + "\"parts\""));
             } else if (block.group("language").equals("console")) {
                 int paragraphs = argument == null ? Integer.MAX_VALUE : Integer.parseInt(argument);
                 actual.append(text, copied, block.start("text")).append(transcript(block.group("text"), paragraphs));
@@ -159,7 +175,7 @@ class TutorialsIT {
         return transcript.toString();
     }
 
-    /** Returns both output streams, without the notices that only a machine's first run prints. */
+    /** Returns both output streams, without progress and the notices that depend on the machine. */
     private String run(String command) throws Exception {
         Path log = temporary.resolve("output");
         ProcessBuilder shell = new ProcessBuilder("sh", "-c", shellState + command)
@@ -183,7 +199,8 @@ class TutorialsIT {
         String output = Files.readString(log);
         // Exit code 1 reports a failed test, which the student's tutorial is about.
         assertTrue(process.exitValue() <= 1, command + ": " + output);
-        return output.replaceAll("(?m)^(NOTE: Picked up|assay: (preparing|.*building a start-up)) .*\n", "");
+        return output.replaceAll("(?m)^(NOTE: Picked up|assay: (preparing|.*building a start-up)) .*\n", "")
+                .replaceAll("(?m)^assay: (sandbox level|running the unchanged|deterministic runtime, test) .*\n", "");
     }
 
     /** Masks what changes with the machine or the build: durations, sizes and digests. */
