@@ -200,7 +200,7 @@ class TutorialsIT {
         // Exit code 1 reports a failed test, which the student's tutorial is about.
         assertTrue(process.exitValue() <= 1, command + ": " + output);
         return output.replaceAll("(?m)^(NOTE: Picked up|assay: (preparing|.*building a start-up)) .*\n", "")
-                .replaceAll("(?m)^assay: (sandbox level|running the unchanged|deterministic runtime, test) .*\n", "");
+                .replaceAll(command.contains(" --from ") ? "(?m)^assay: .*\n" : "(?m)^assay: sandbox level .*\n", "");
     }
 
     /** Masks what changes with the machine or the build: durations, sizes and digests. */
