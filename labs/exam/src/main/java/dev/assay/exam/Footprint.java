@@ -100,12 +100,12 @@ public final class Footprint {
                 }
             }
         }
-        VisitedObjects seen = new VisitedObjects();
+        VisitedObjects seen = new VisitedObjects(true);
         return count(roots.toArray(), seen) + seen.size();
     }
 
     private static long count(Object root) {
-        return count(root, new VisitedObjects());
+        return count(root, new VisitedObjects(false));
     }
 
     private static long count(Object root, VisitedObjects seen) {

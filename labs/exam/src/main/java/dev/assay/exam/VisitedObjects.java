@@ -1,6 +1,7 @@
 package dev.assay.exam;
 
 import dev.assay.simulator.Mix;
+import dev.assay.simulator.fuel.Identified;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -41,8 +42,15 @@ final class VisitedObjects {
     /** Each array is filled from its start, and ends with nulls. */
     private final Map<Integer, Object[]> byHash = new HashMap<>();
 
+    private final boolean numbersObjects;
+
     private int size;
     private int valuesLeft;
+
+    /** Numbering the objects of student classes is much faster for equal nodes, but changes their later hash codes. */
+    VisitedObjects(boolean numbersObjects) {
+        this.numbersObjects = numbersObjects;
+    }
 
     /** Adds an object, and returns whether it is new. */
     @SuppressWarnings("ReferenceEquality") // identity is meant
@@ -71,6 +79,9 @@ final class VisitedObjects {
     private int hash(Object value, int depth) {
         if (value == null || valuesLeft-- <= 0) {
             return 0;
+        }
+        if (numbersObjects && value instanceof Identified numbered) {
+            return numbered.identity$();
         }
         Class<?> type = value.getClass();
         // These are the JDK's strings, numbers, dates and the like.

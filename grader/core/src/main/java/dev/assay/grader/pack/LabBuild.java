@@ -4,6 +4,8 @@ import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.intake.Diagnostic;
 import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.junit.TestLibraries;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.CodeRule;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
@@ -131,7 +133,12 @@ final class LabBuild {
     private void compileJUnit(Compiler compiler) throws IOException {
         JUnitSources all = JUnitSources.read(project, id);
         LabManifest lab = LabManifest.readHead(sources.resolve(Lab.MANIFEST));
-        CodeRuleBuild.addedTo(JUnitBuild.of(all, program, compiler), lab, all, program, compiler)
+        JUnitBuild build = JUnitBuild.of(all, program, compiler);
+        if (!lab.has(Capability.METERING) && TestLibraries.assertsEfficiency(build.contract())) {
+            throw new InvalidLab(List.of(("labs/%s/lab.json: the tests assert efficiency, but the standard runtime counts no"
+                    + " instructions; set `runtime` to deterministic or threads, or remove those tests").formatted(id)));
+        }
+        CodeRuleBuild.addedTo(build, lab, all, program, compiler)
                 .write(output)
                 .forEach(jar -> completed.put(jar, JUnitSettings.KIND));
     }

@@ -119,8 +119,8 @@ class EfficiencyIT {
         String refusal = fail("new-lab empty --from empty --dir none --runtime standard --skip-failing");
         assertTrue(refusal.contains("counts no instructions"), refusal);
 
-        String error = fail("grade pile submission --audience instructor --out unmeasured --labs " + packFor("standard"));
-        assertTrue(error.contains("not graded") && error.contains("counts no instructions"), error);
+        String error = fail("grade pile submission --out unmeasured --labs " + packFor("standard"));
+        assertTrue(error.contains("lab.json") && error.contains("counts no instructions"), error);
         assertFalse(Files.exists(folder.resolve("unmeasured/score.json")));
     }
 
@@ -128,6 +128,15 @@ class EfficiencyIT {
     @Tag("nightly")
     void theThreadsRuntimeGivesTheSameVerdicts() throws Exception {
         assertVerdicts(grade(packFor("threads")));
+    }
+
+    @Test
+    void aSubmissionCannotCallTheAssertions() throws Exception {
+        String pile = Files.readString(folder.resolve("submission/Pile.java"))
+                .replace("int size() {", "int size() { dev.assay.efficiency.Efficiency.assertMemory(null, null);");
+        JUnitProject.write(folder.resolve("caller"), Map.of("Pile.java", pile));
+        String output = fail("grade pile caller --labs pack --out called");
+        assertTrue(output.contains("Pile.java:13") && output.contains("dev.assay.efficiency"), output);
     }
 
     @Test

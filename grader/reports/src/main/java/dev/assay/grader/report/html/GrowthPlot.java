@@ -113,8 +113,12 @@ final class GrowthPlot {
         return scale(point.size(), points.getFirst().size(), points.getLast().size(), LEFT, RIGHT);
     }
 
+    private int y(long count) {
+        return y((double) count);
+    }
+
     private int y(double count) {
-        return scale(count, lowest, Math.max(highest, 2 * lowest), BOTTOM, TOP);
+        return scale(count, lowest, Math.max((double) highest, 2 * lowest), BOTTOM, TOP);
     }
 
     private static int scale(double value, double min, double max, int from, int to) {
