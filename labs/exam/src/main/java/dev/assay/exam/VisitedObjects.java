@@ -1,6 +1,7 @@
 package dev.assay.exam;
 
 import dev.assay.simulator.Mix;
+import dev.assay.simulator.fuel.CountedWork;
 import dev.assay.simulator.fuel.Identified;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
@@ -26,6 +27,7 @@ final class VisitedObjects {
     private static final int MAX_VALUES = 32;
 
     private static final int SAMPLES_PER_ARRAY = 8;
+    private static final int COMPARISONS_PER_EVENT = 200;
 
     private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
         @Override
@@ -64,6 +66,8 @@ final class VisitedObjects {
                 return false;
             }
         }
+        // Many equal objects make this search slow, which the CPU-time backstop must not take for the student's work.
+        CountedWork.events(end / COMPARISONS_PER_EVENT);
         similar[end] = object;
         if (end + 1 == similar.length) {
             byHash.put(hash, Arrays.copyOf(similar, 2 * similar.length));
