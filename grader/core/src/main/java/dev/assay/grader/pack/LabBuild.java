@@ -135,8 +135,10 @@ final class LabBuild {
         LabManifest lab = LabManifest.readHead(sources.resolve(Lab.MANIFEST));
         JUnitBuild build = JUnitBuild.of(all, program, compiler);
         if (!lab.has(Capability.METERING) && TestLibraries.assertsEfficiency(build.contract())) {
-            throw new InvalidLab(List.of(("labs/%s/lab.json: the tests assert efficiency, but the standard runtime counts no"
-                    + " instructions; set `runtime` to deterministic or threads, or remove those tests").formatted(id)));
+            throw new InvalidLab(
+                    List.of(("labs/%s/lab.json: the tests assert efficiency, but the standard runtime counts no"
+                                    + " instructions; set `runtime` to deterministic or threads, or remove those tests")
+                            .formatted(id)));
         }
         CodeRuleBuild.addedTo(build, lab, all, program, compiler)
                 .write(output)

@@ -136,7 +136,7 @@ class EfficiencyIT {
                 .replace("int size() {", "int size() { dev.assay.efficiency.Efficiency.assertMemory(null, null);");
         JUnitProject.write(folder.resolve("caller"), Map.of("Pile.java", pile));
         String output = fail("grade pile caller --labs pack --out called");
-        assertTrue(output.contains("Pile.java:13") && output.contains("dev.assay.efficiency"), output);
+        assertTrue(output.contains("Pile.java:15") && output.contains("dev.assay.efficiency"), output);
     }
 
     @Test
