@@ -56,6 +56,14 @@ public final class Footprint {
         }
     };
 
+    /** Reflection copies a class's fields on every call, which would be most of the cost of a count. */
+    private static final ClassValue<List<Field>> INSTANCE_FIELDS = new ClassValue<>() {
+        @Override
+        protected List<Field> computeValue(Class<?> type) {
+            return Arrays.stream(type.getDeclaredFields()).filter(field -> !Modifier.isStatic(field.getModifiers())).toList();
+        }
+    };
+
     private static final int CHARACTERS_A_SLOT = 4;
     private static final List<Field> CARRIED = carried();
 
@@ -139,10 +147,7 @@ public final class Footprint {
                 }
                 continue;
             }
-            for (Field field : type.getDeclaredFields()) {
-                if (Modifier.isStatic(field.getModifiers())) {
-                    continue;
-                }
+            for (Field field : INSTANCE_FIELDS.get(type)) {
                 slots++;
                 if (!field.getType().isPrimitive()) {
                     reach(value(field, object), seen, open);
