@@ -31,12 +31,6 @@ record CheckstyleBuild(Installation program, Path project, CodeRule.Checkstyle r
     /** The pack's folder for the versions that its labs use. */
     static final String FOLDER = "checkstyle";
 
-    private static final String POM = """
-        <dependencies><dependency>
-        <groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>%s</version>
-        </dependency></dependencies>
-        """;
-
     /**
      * Writes both jars into the lab's folder.
      *
@@ -69,7 +63,11 @@ record CheckstyleBuild(Installation program, Path project, CodeRule.Checkstyle r
         announce.accept("downloading Checkstyle %s with Maven, once ...".formatted(rule.version()));
         Path scratch = Files.createTempDirectory("assay-checkstyle-");
         try {
-            Optional<String> error = MavenBuild.copyDependencies(program, scratch, POM.formatted(rule.version()));
+            Optional<String> error = MavenBuild.copyDependencies(program, scratch, """
+                <dependencies><dependency>
+                <groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>%s</version>
+                </dependency></dependencies>
+                """.formatted(rule.version()));
             if (error.isPresent()) {
                 throw new InvalidLab(List.of(
                         ("labs/%s/lab.json: Checkstyle %s cannot be downloaded. Check the version and the network, or"

@@ -178,7 +178,7 @@ final class CheckstyleConfig {
         } else if (element.tag().equals("property") && NAMING_FILES.contains(name)) {
             String value = expanded(element);
             List<String> paths = new ArrayList<>();
-            for (String path : name.equals("headerFiles") ? value.split(",") : new String[] {value}) {
+            for (String path : name.equals("headerFiles") ? value.split(",", -1) : new String[] {value}) {
                 paths.add(reference(path.strip(), isOptional, element.line()));
             }
             element.attributes().put("value", String.join(",", paths));

@@ -71,7 +71,8 @@ final class Audit implements AutoCloseable {
             write(entry.getKey(), entry.getValue());
         }
         // Some findings are reported for the first file of a package.
-        for (SourceFile source : sources.stream().sorted(Comparator.comparing(SourceFile::path)).toList()) {
+        for (SourceFile source :
+                sources.stream().sorted(Comparator.comparing(SourceFile::path)).toList()) {
             String path = SOURCES + pathByPackage(source);
             if (submitted.containsKey(path)) {
                 path = submitted.size() + "/" + path;

@@ -7,6 +7,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -101,12 +102,13 @@ final class CheckstyleMain {
             type.getMethod("setBasedir", String.class).invoke(checker, folder.toString());
         }
         type.getMethod("configure", type("api.Configuration")).invoke(checker, configuration);
+        InvocationHandler handler = (_, method, arguments) -> listen(method, arguments);
         type.getMethod("addListener", listener)
-                .invoke(checker, Proxy.newProxyInstance(loader, new Class<?>[] {listener}, this::listen));
+                .invoke(checker, Proxy.newProxyInstance(loader, new Class<?>[] {listener}, handler));
         type.getMethod("process", List.class).invoke(checker, files);
     }
 
-    private Object listen(Object listener, Method method, Object[] arguments) throws Throwable {
+    private Object listen(Method method, Object[] arguments) throws Throwable {
         switch (method.getName()) {
             case "fileStarted" -> {
                 out.write(FILE);
