@@ -28,7 +28,13 @@ class UpdatePropertyTest {
 
     private FakeCourse course;
 
+    @Tag("nightly")
     @Property(tries = 40, seed = "53", shrinking = ShrinkingMode.OFF)
+    void gradesFollowTheFilesInMoreTerms(@ForAll long seed) throws Exception {
+        gradesFollowTheFiles(seed);
+    }
+
+    @Property(tries = 12, seed = "53", shrinking = ShrinkingMode.OFF)
     void gradesFollowTheFiles(@ForAll long seed) throws Exception {
         Path folder = Files.createTempDirectory("term");
         Random random = new Random(seed);

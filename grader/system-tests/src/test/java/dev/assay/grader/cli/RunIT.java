@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -52,8 +53,17 @@ class RunIT {
         }
     }
 
+    @Tag("nightly")
     @ParameterizedTest
-    @ValueSource(strings = {"key-value-server", "raft-key-value", "rate-limiter", "hotel-booking", "leaderboard"})
+    @ValueSource(strings = {"key-value-server", "leaderboard"})
+    @DisplayName("the other labs' reference solutions pass the load test too")
+    void loadInOtherLabs(String lab) throws Exception {
+        load(lab);
+    }
+
+    /** One lab for each kind of storage: a journal, Redis and PostgreSQL. */
+    @ParameterizedTest
+    @ValueSource(strings = {"raft-key-value", "rate-limiter", "hotel-booking"})
     @DisplayName("a reference solution passes 200 requests with one kill")
     void load(String lab) throws Exception {
         Program.Result result = run(lab, reference(lab), "--requests", "200", "--kill");

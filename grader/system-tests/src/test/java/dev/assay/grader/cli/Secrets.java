@@ -132,18 +132,15 @@ final class Secrets {
 
     /** What students get by decision: contracts, public tests with their test beds, and the program. */
     private static List<Path> publicSources() throws IOException {
-        try (Stream<Path> files = Stream.concat(
-                Files.walk(Checkout.root().resolve("labs")), Files.walk(Checkout.root().resolve("grader")))) {
-            return files.filter(file -> file.toString().matches(".*\\.(java|txt|template)"))
-                    .filter(file -> {
-                        String path = Checkout.root().relativize(file).toString().replace('\\', '/');
-                        // What other tests have handed in lies below target/, and is not always text.
-                        return !path.contains("/target/")
-                                && (path.contains("/src/main/")
-                                        || path.matches("labs/[^/]+/src/(test|run)/java/(dev/assay/labs|gateway)/.*"));
-                    })
-                    .toList();
-        }
+        return Stream.of(ProjectFiles.in(Checkout.root().resolve("labs")), ProjectFiles.in(Checkout.root().resolve("grader")))
+                .flatMap(List::stream)
+                .filter(file -> file.toString().matches(".*\\.(java|txt|template)"))
+                .filter(file -> {
+                    String path = Checkout.root().relativize(file).toString().replace('\\', '/');
+                    return path.contains("/src/main/")
+                            || path.matches("labs/[^/]+/src/(test|run)/java/(dev/assay/labs|gateway)/.*");
+                })
+                .toList();
     }
 
     private void hiddenTests(Path lab, long root) throws Exception {
