@@ -156,8 +156,13 @@ public final class Grader implements AutoCloseable {
          * No verdict, through no fault of the submission.
          *
          * @param message what has happened, and what to do
+         * @param isAboutRules whether the lab's rules could not be checked; the message then reveals no hidden test
          */
-        record Trouble(String message, RunReport run) implements Graded {}
+        record Trouble(String message, RunReport run, boolean isAboutRules) implements Graded {
+            Trouble(String message, RunReport run) {
+                this(message, run, false);
+            }
+        }
     }
 
     /**
@@ -382,7 +387,7 @@ public final class Grader implements AutoCloseable {
                     try {
                         design = of(review);
                     } catch (ExecutionException e) {
-                        yield new Graded.Trouble(e.getCause().getMessage(), run);
+                        yield new Graded.Trouble(e.getCause().getMessage(), run, e.getCause() instanceof Review.Failure);
                     }
                     List<Diagnostic> warnings = new ArrayList<>(classes.warnings());
                     warnings.addAll(design.advice());

@@ -146,7 +146,8 @@ final class ManifestRules {
             }
             Stream.concat(Stream.of(rule.part()).filter(part -> !part.equals(CodeRule.DEFAULT_PART.id())), rule.requiredFor().stream())
                     .filter(part -> !parts.contains(part))
-                    .forEach(part -> say("code rule \"%s\" names the part \"%s\"; the parts are %s", rule.id(), part, parts));
+                    .forEach(part -> say("code rule \"%s\" names the part \"%s\"; the parts are %s", rule.id(), part,
+                            lab.parts().stream().map(one -> "%s (%s)".formatted(one.id(), one.title())).toList()));
         }
         if (lab.rules().stream().filter(rule -> rule.check() instanceof CodeRule.Checkstyle).count() > 1) {
             say("there are several code rules of the kind \"checkstyle\"; merge their configurations");

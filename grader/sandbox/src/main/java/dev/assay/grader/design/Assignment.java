@@ -8,8 +8,10 @@ import java.lang.classfile.ClassModel;
 import java.lang.classfile.FieldModel;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.constantpool.FieldRefEntry;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.constantpool.PoolEntry;
+import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.AccessFlag;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -21,6 +23,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What code rules need to know about a lab's starter code and solution. It is computed when the lab is built, and
@@ -39,6 +42,8 @@ public final class Assignment {
         OPEN_FIELD,
         /** A method that students have to write, as {@code Class#method}. */
         TO_WRITE,
+        /** The digest of such a method's code in the starter code. */
+        SCAFFOLD,
         /** The digest of a source of the starter code. */
         STARTER
     }
@@ -80,29 +85,55 @@ public final class Assignment {
                 assignment.addApi(solved, type, _ -> true);
             }
         }
-        List<MethodModel> toWrite = solved.program().stream()
-                .filter(type -> !solved.isPrivate(type))
+        assignment.addToWrite(rules, start, solved, tested);
+        return assignment;
+    }
+
+    private void addToWrite(List<CodeRule> rules, ClassIndex start, ClassIndex solved, Set<String> tested) {
+        Predicate<MethodModel> isTested = method -> tested.contains(arity(name(method), method.methodTypeSymbol()));
+        Predicate<MethodModel> isNamed = method -> rules.stream()
+                .flatMap(rule -> rule.in().stream())
+                .anyMatch(named -> named.isOf(ClassIndex.owner(method)) && named.isMember(name(method)));
+        List<MethodModel> written = solved.program().stream()
                 .flatMap(type -> type.methods().stream())
-                .filter(method -> !method.flags().has(AccessFlag.PRIVATE) && !MethodBodies.isStub(method))
                 .filter(method -> !method.flags().has(AccessFlag.SYNTHETIC)
                         && !name(method).startsWith("<"))
+                .filter(method -> !MethodBodies.isStub(method))
+                .toList();
+        List<MethodModel> lacking = written.stream()
+                .filter(method -> !method.flags().has(AccessFlag.PRIVATE)
+                        && !solved.isPrivate(method.parent().orElseThrow()))
                 .filter(method -> inStarter(start, method)
-                        .map(MethodBodies::isStub)
-                        .orElse(tested.contains(signature(method))
-                                && (start.isInProgram(ClassIndex.owner(method))
-                                        || tested.contains(ClassIndex.owner(method)))))
+                        .map(given -> isScaffold(given, method))
+                        .orElse(isTested.test(method) && hasClass(ClassIndex.owner(method))))
                 .toList();
         // A method that no test calls may be optional.
-        boolean someAreTested = toWrite.stream().map(Assignment::signature).anyMatch(tested::contains);
-        for (MethodModel method : toWrite) {
-            boolean isNamed = rules.stream()
-                    .flatMap(rule -> rule.in().stream())
-                    .anyMatch(named -> named.isOf(ClassIndex.owner(method)) && named.isMember(name(method)));
-            if (!someAreTested || isNamed || tested.contains(signature(method))) {
-                assignment.add(Fact.TO_WRITE, ClassIndex.owner(method) + "#" + name(method));
-            }
-        }
-        return assignment;
+        boolean someAreTested = lacking.stream().anyMatch(isTested);
+        Stream.concat(
+                        lacking.stream().filter(method -> !someAreTested || isTested.test(method)),
+                        written.stream().filter(isNamed))
+                .forEach(method -> {
+                    add(Fact.TO_WRITE, ClassIndex.owner(method) + "#" + name(method));
+                    inStarter(start, method)
+                            .filter(given -> isScaffold(given, method))
+                            .ifPresent(given -> add(Fact.SCAFFOLD, code(given)));
+                });
+    }
+
+    /** Starter code of nearly the solution's size may be left as it is, for example if the bug to fix is in a helper. */
+    private static boolean isScaffold(MethodModel given, MethodModel solved) {
+        return MethodBodies.isStub(given)
+                || 3 * MethodBodies.instructions(given).size()
+                        <= 2 * MethodBodies.instructions(solved).size();
+    }
+
+    private static String code(MethodModel method) {
+        return ClassIndex.owner(method) + "#" + name(method) + " " + MethodBodies.digest(method);
+    }
+
+    /** A test may call a generic method through an interface, and thus with other parameter types. */
+    private static String arity(String name, MethodTypeDesc type) {
+        return name + "/" + type.parameterCount();
     }
 
     private static Optional<MethodModel> inStarter(ClassIndex start, MethodModel method) {
@@ -120,6 +151,11 @@ public final class Assignment {
                 if (entry instanceof ClassEntry type) {
                     names.add(type.asInternalName());
                 } else if (entry instanceof MemberRefEntry member) {
+                    if (!(member instanceof FieldRefEntry)) {
+                        names.add(arity(
+                                member.name().stringValue(),
+                                MethodTypeDesc.ofDescriptor(member.type().stringValue())));
+                    }
                     names.add(signature(
                             member.owner().asInternalName(),
                             member.name().stringValue(),
@@ -188,6 +224,18 @@ public final class Assignment {
 
     boolean hasOpenField(String className, String field) {
         return facts.contains(Fact.OPEN_FIELD + " " + className + "#" + field);
+    }
+
+    /** Whether a method is a stub, or still has the starter's incomplete code. */
+    boolean isUnwritten(MethodModel method) {
+        return MethodBodies.isStub(method) || facts.contains(Fact.SCAFFOLD + " " + code(method));
+    }
+
+    /** Whether a method has the name of one in the API, but other parameters. */
+    boolean isAddedOverload(MethodModel method) {
+        String owner = ClassIndex.owner(method) + "#";
+        String prefix = Fact.API + " " + owner + name(method) + "(";
+        return !hasInApi(owner + signature(method)) && facts.stream().anyMatch(fact -> fact.startsWith(prefix));
     }
 
     boolean isStarter(SourceFile source) {

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -72,7 +73,10 @@ final class CodeReview implements Review {
         if (lab.manifest().rules().isEmpty()) {
             return new CodeReview(lab.manifest(), List.of());
         }
+        // A file without classes is empty, or was ignored because it does not compile and no test needs it.
+        Set<String> compiled = Set.copyOf(classes.sources().values());
         List<SourceFile> own = classes.files().stream()
+                .filter(file -> compiled.contains(file.path()) || file.path().endsWith("package-info.java"))
                 .filter(file -> !classes.given().contains(file.path()))
                 .toList();
         Assignment assignment = assignment(lab);
@@ -147,7 +151,10 @@ final class CodeReview implements Review {
                 new Verdict(
                         rule, List.of(), List.of(Diagnostic.warning("", "not checked: " + reason)), Optional.empty());
             case CheckstyleRun.Failed(String reason) ->
-                throw new Failure("the rule %s could not be checked. %s".formatted(rule.id(), reason), null);
+                throw new Failure(
+                        "the rule %s could not be checked. %s The instructor can also switch the rule off with an override."
+                                .formatted(rule.id(), reason),
+                        null);
             case CheckstyleRun.Findings(List<CheckstyleRun.Finding> all) -> {
                 Map<Boolean, List<Diagnostic>> byIsInfo = all.stream()
                         .collect(Collectors.partitioningBy(

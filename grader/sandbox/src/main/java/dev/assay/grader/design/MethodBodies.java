@@ -1,17 +1,24 @@
 package dev.assay.grader.design;
 
+import dev.assay.grader.io.Sha256;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.Label;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.BranchInstruction;
+import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.LabelTarget;
 import java.lang.classfile.instruction.LineNumber;
+import java.lang.classfile.instruction.LoadInstruction;
+import java.lang.classfile.instruction.StoreInstruction;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,30 +30,47 @@ import java.util.stream.Stream;
 final class MethodBodies {
     private static final Set<Opcode.Kind> CHOICES =
             EnumSet.of(Opcode.Kind.BRANCH, Opcode.Kind.TABLE_SWITCH, Opcode.Kind.LOOKUP_SWITCH);
-    private static final Set<Opcode.Kind> IDLE = EnumSet.of(
-            Opcode.Kind.CONSTANT,
-            Opcode.Kind.LOAD,
-            Opcode.Kind.STACK,
-            Opcode.Kind.RETURN,
-            Opcode.Kind.NEW_REF_ARRAY,
-            Opcode.Kind.NEW_PRIMITIVE_ARRAY);
+
+    /** Enough for printing a reminder and returning an empty list. */
+    private static final int MAX_CALLS_IN_STUB = 2;
 
     private MethodBodies() {}
 
-    /** Whether a method only throws, returns a parameter, or uses nothing but constants and the JDK. */
+    /** Whether a method only throws, or does next to nothing with its parameters, its object and the program. */
     static boolean isStub(MethodModel method) {
-        List<Opcode.Kind> kinds = elements(method).stream()
-                .flatMap(element -> element instanceof Instruction instruction
-                        ? Stream.of(instruction.opcode().kind())
-                        : Stream.empty())
-                .toList();
+        List<Instruction> all = instructions(method);
+        List<Opcode.Kind> kinds = all.stream().map(one -> one.opcode().kind()).toList();
         if (kinds.stream().anyMatch(CHOICES::contains)) {
             return false;
         }
-        return IDLE.containsAll(kinds)
-                || (kinds.getLast() == Opcode.Kind.THROW_EXCEPTION && !kinds.contains(Opcode.Kind.RETURN))
-                || (!kinds.contains(Opcode.Kind.LOAD)
+        Set<Integer> locals = new HashSet<>();
+        boolean usesInput = false;
+        for (int at = 0; at < all.size(); at++) {
+            if (all.get(at) instanceof StoreInstruction store) {
+                locals.add(store.slot());
+            } else if (all.get(at) instanceof LoadInstruction load && !locals.contains(load.slot())) {
+                usesInput |= kinds.get(at + 1) != Opcode.Kind.RETURN;
+            }
+        }
+        return !kinds.contains(Opcode.Kind.RETURN)
+                || (!usesInput
+                        && Collections.frequency(kinds, Opcode.Kind.INVOKE) <= MAX_CALLS_IN_STUB
                         && Use.in(method).stream().allMatch(use -> use.owner().startsWith("java/")));
+    }
+
+    /** Identifies a method's code, whatever its lines and comments are. */
+    static String digest(MethodModel method) {
+        Stream<Object> uses = Use.in(method).stream().map(use -> use.owner() + use.member());
+        Stream<Object> operations = instructions(method).stream()
+                .map(one -> one instanceof ConstantInstruction constant ? constant.constantValue() : one.opcode());
+        return Sha256.hex(Stream.concat(uses, operations).toList().toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    static List<Instruction> instructions(MethodModel method) {
+        return elements(method).stream()
+                .filter(Instruction.class::isInstance)
+                .map(Instruction.class::cast)
+                .toList();
     }
 
     /** The lines on which the loops of a method begin. */

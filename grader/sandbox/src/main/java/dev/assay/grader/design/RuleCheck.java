@@ -36,7 +36,7 @@ final class RuleCheck {
         this.index = code.index;
         this.assignment = assignment;
         this.sources = sources;
-        this.scope = new RuleScope(rule, code);
+        this.scope = new RuleScope(rule, code, assignment);
     }
 
     List<Diagnostic> findings(Banned ban) {
@@ -137,7 +137,8 @@ final class RuleCheck {
         if (index.isPublic(type)
                 && !assignment.hasInApi(name)
                 && scope.isNamed(type, "")
-                && !scope.isExempt(type, "")) {
+                && !scope.isExempt(type, "")
+                && !offersOnlyExempt(type)) {
             add(type, source(type).line(type), "the class %s must not be public".formatted(CodeName.dotted(name)));
             return;
         }
@@ -165,6 +166,22 @@ final class RuleCheck {
                 }
             }
         }
+    }
+
+    /** Whether a class is public only for the sake of exempt methods, like a driver with a {@code main}. */
+    private boolean offersOnlyExempt(ClassModel type) {
+        List<String> members = Stream.concat(
+                        type.methods().stream()
+                                .filter(method ->
+                                        ClassIndex.isPublic(method.flags().flags()))
+                                .map(method -> method.methodName().stringValue())
+                                .filter(name -> !name.equals("<init>")),
+                        type.fields().stream()
+                                .filter(field ->
+                                        ClassIndex.isPublic(field.flags().flags()))
+                                .map(RuleCheck::name))
+                .toList();
+        return !members.isEmpty() && members.stream().allMatch(member -> scope.isExempt(type, member));
     }
 
     private boolean isAddition(ClassModel type, String member, Set<AccessFlag> flags, String signature) {

@@ -18,7 +18,7 @@ final class RuleScope {
     private final SubmittedCode code;
     private final Map<MethodModel, MethodModel> origins;
 
-    RuleScope(CodeRule rule, SubmittedCode code) {
+    RuleScope(CodeRule rule, SubmittedCode code, Assignment assignment) {
         this.rule = rule;
         this.code = code;
         Set<MethodModel> servesExempt = code.reachedFrom(
@@ -29,7 +29,10 @@ final class RuleScope {
                         .filter(method -> isNamed(type(method), name(method)) && !isExempt(method))
                         .filter(method -> isEntry(method) || !servesExempt.contains(method))
                         .toList(),
-                method -> !isExempt(method));
+                // Otherwise, a student could hide any helper behind an exempt name.
+                method -> !isExempt(method)
+                        || (!isExempt(type(method), "")
+                                && (name(method).equals("main") || assignment.isAddedOverload(method))));
     }
 
     private boolean isEntry(MethodModel method) {

@@ -3,6 +3,7 @@ package dev.assay.grader.design;
 import dev.assay.grader.compile.Compiled;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.reflect.AccessFlag;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -89,10 +90,29 @@ final class SubmittedCode {
         String home = outermost(caller.parent().orElseThrow());
         return Use.in(caller).stream()
                 .filter(use -> use.member().isPresent() && index.isInProgram(use.owner()))
-                .flatMap(use -> targets(use.owner(), use.member().orElseThrow(), home))
+                .flatMap(use ->
+                        Stream.concat(targets(use.owner(), use.member().orElseThrow(), home), storedLambdas(use)))
                 .filter(method -> isOwn(ClassIndex.owner(method)))
                 .distinct()
                 .toList();
+    }
+
+    /** The lambdas that a field can hold: those of its type which the initializers of its class create. */
+    private Stream<MethodModel> storedLambdas(Use use) {
+        return Stream.of("<init>", "<clinit>")
+                .filter(_ -> use.member().orElseThrow().descriptor().startsWith("L"))
+                .flatMap(name -> index.methods(use.owner(), name))
+                .flatMap(initializer -> MethodBodies.instructions(initializer).stream())
+                .flatMap(instruction -> instruction instanceof InvokeDynamicInstruction site
+                                && site.typeSymbol()
+                                        .returnType()
+                                        .descriptorString()
+                                        .equals(use.member().orElseThrow().descriptor())
+                        ? site.bootstrapArgs().stream()
+                        : Stream.empty())
+                .flatMap(argument -> Use.constant(argument, 0))
+                .filter(lambda -> lambda.member().isPresent())
+                .flatMap(lambda -> targets(lambda.owner(), lambda.member().orElseThrow(), ""));
     }
 
     /** Another assigned class is not a helper of the caller, even if both implement the interface that is called. */

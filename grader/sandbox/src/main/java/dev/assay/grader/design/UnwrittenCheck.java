@@ -48,7 +48,7 @@ record UnwrittenCheck(Assignment assignment, SubmittedCode code, List<SourceFile
             return Optional.of("This rule earns its points after you have written %s.".formatted(list(required)));
         }
         if (!covered.isEmpty() && 2 * unwritten.size() >= covered.size()) {
-            return Optional.of("This rule earns its points after you have written most of its methods. Not written: %s."
+            return Optional.of("This rule earns its points after you have written most of the methods. Not written: %s."
                     .formatted(
                             list(unwritten.stream().map(UnwrittenCheck::label).toList())));
         }
@@ -75,7 +75,7 @@ record UnwrittenCheck(Assignment assignment, SubmittedCode code, List<SourceFile
                 .toList();
         return declared.stream()
                 .filter(method -> ClassIndex.owner(method).equals(ClassIndex.owner(declared.getFirst())))
-                .anyMatch(method -> !MethodBodies.isStub(method));
+                .anyMatch(method -> !assignment.isUnwritten(method));
     }
 
     private static String label(Method method) {

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -47,9 +48,9 @@ class CodeReviewTest {
             public class Bag implements Shelf {
                 int open;
                 public int size() { throw new UnsupportedOperationException(); }
-                public int sum(int n) { return 0; }
+                public int sum(int n) { int total = 0; return total; }
                 public Object toList() { return java.util.List.of(); }
-                public void bonus() {}
+                public void bonus() { hashCode(); }
             }
             """;
     private static final String SOLUTION = """
@@ -158,6 +159,50 @@ class CodeReviewTest {
     }
 
     @Test
+    void aHelperCannotHideBehindAnExemptName() throws IOException {
+        assertMarked("'kind': 'banned', 'classes': ['java.util.List'], 'except': ['Bag#toList', '*#main']", """
+                import java.util.*;
+                public class Bag {
+                    public Object toList() { return new ArrayList<>(); }
+                    private Object toList(int n) { return new ArrayList<>(); } //!
+                    private static Object main(int n) { return new ArrayList<>(); } //!
+                    public static void main(String[] arguments) { new ArrayList<>(); }
+                    public String toString() { return "" + toList() + toList(1) + main(1); }
+                }
+                """);
+    }
+
+    @Test
+    void aLambdaInAFieldCanBeRecursive() throws IOException {
+        assertMarked("'kind': 'recursive', 'in': ['Bag#sum', 'Bag#size']", """
+                import java.util.function.*;
+                public class Bag {
+                    static final IntUnaryOperator SUM = n -> n == 0 ? 0 : n + Bag.SUM.applyAsInt(n - 1);
+                    final IntSupplier count = () -> hashCode();
+                    public int sum(int n) { return SUM.applyAsInt(n); }
+                    public int size() { return count.getAsInt(); } //!
+                }
+                """);
+    }
+
+    @Test
+    void filesThatTheCompilerIgnoredAreNotCheckedForStyle() throws IOException {
+        List<SourceFile> files = new ArrayList<>(solution.files());
+        files.add(SourceFile.of("Scratch.java", "class {"));
+        List<String> checked = new ArrayList<>();
+
+        CodeReview.of(
+                lab(STYLE),
+                new Compiled.Classes(solution.bytes(), solution.sources(), List.of(), solution.given(), files),
+                (_, sources) -> {
+                    sources.forEach(source -> checked.add(source.path()));
+                    return new CheckstyleRun.Findings(List.of());
+                });
+
+        assertEquals(List.of("Bag.java"), checked);
+    }
+
+    @Test
     void loopsAreFoundInHelpersAndLambdasButNotInPatternSwitches() throws IOException {
         assertMarked("'kind': 'no-loops', 'in': ['Bag#sum'], 'except': ['Bag#size']", """
                 public class Bag {
@@ -238,6 +283,7 @@ class CodeReviewTest {
                     public static void main(String[] arguments) {}
                     public static class Node {} //!
                     private class Cursor { public void next() {} }
+                    public static class Driver { public static void main(String[] arguments) {} }
                 }
                 class Base {
                     public void inherited() {} //!
@@ -251,7 +297,7 @@ class CodeReviewTest {
         for (String unwritten : List.of(
                 STARTER,
                 STARTER.replace("throw new UnsupportedOperationException()", "return 7")
-                        .replace("return 0", "return n"),
+                        .replace("return total", "return n"),
                 "public class Bag { public int size() { return hashCode(); } }")) {
             assertEquals("PASSED SKIPPED", statuses(lab, unwritten), unwritten);
         }
@@ -260,6 +306,7 @@ class CodeReviewTest {
 
         Lab ofOneMethod = lab("'kind': 'no-loops', 'in': ['Bag#bonus'], 'points': 1");
         assertEquals("PASSED SKIPPED", statuses(ofOneMethod, SOLUTION.replace("open++;", "")));
+        assertEquals("PASSED SKIPPED", statuses(ofOneMethod, SOLUTION.replace("open++;", "\nhashCode();")));
         assertEquals("PASSED PASSED", statuses(ofOneMethod, SOLUTION));
     }
 

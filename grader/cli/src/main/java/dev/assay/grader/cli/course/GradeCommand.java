@@ -244,7 +244,11 @@ public final class GradeCommand extends LabCommand {
                 terminal.say("nothing was graded, and retrying on this machine will not help. " + refusal.get());
                 yield ExitCode.TROUBLE;
             }
-            case Graded.Trouble(String message, var run) -> {
+            case Graded.Trouble trouble when trouble.isAboutRules() -> {
+                terminal.say("there is no grade, because " + trouble.message());
+                yield ExitCode.TROUBLE;
+            }
+            case Graded.Trouble(String message, _, _) -> {
                 boolean tells = audience == Audience.INSTRUCTOR;
                 terminal.say("internal error (not a problem with the submission): "
                         + (tells ? message : RunReport.FOR_INSTRUCTORS + "; run `assay doctor` to check this machine"));

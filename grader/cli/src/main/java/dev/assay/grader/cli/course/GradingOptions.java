@@ -22,6 +22,7 @@ import picocli.CommandLine.Option;
 /** Where and how {@code update} and {@code grade} grade stored submissions. */
 final class GradingOptions {
     private static final int MAX_CHARS = 200;
+    private static final int MAX_MESSAGE_CHARS = 1_000;
     private static final long MINUTE_MILLIS = 60_000;
 
     @Option(
@@ -67,7 +68,7 @@ final class GradingOptions {
     private static void tell(Result result, int count, int all, long millis, ProgressLine line) {
         String student = PrintableText.line(label(result.student()), MAX_CHARS);
         if (Set.of(Status.MISSING, Status.TROUBLE, Status.DIFFERENT).contains(result.status())) {
-            line.announce("%s: %s".formatted(student, PrintableText.line(result.message(), MAX_CHARS)));
+            line.announce("%s: %s".formatted(student, PrintableText.line(result.message(), MAX_MESSAGE_CHARS)));
         }
         long aMinute = count * MINUTE_MILLIS / Math.max(1, millis);
         line.show("%d of %d, %d per minute, %d min left: %s"

@@ -160,8 +160,8 @@ public final class CheckCommand extends LabCommand {
             line.clear();
         }
         return switch (graded) {
-            case Graded.Trouble(String message, var run) -> {
-                terminal.say("internal error (not a problem with your code): " + message);
+            case Graded.Trouble(String message, _, boolean isAboutRules) -> {
+                terminal.say((isAboutRules ? "there is no result, because " : "internal error (not a problem with your code): ") + message);
                 yield ExitCode.TROUBLE;
             }
             case Graded.Verdict verdict -> {

@@ -69,7 +69,7 @@ public record Dispute(boolean isTheSame, String difference, Bundle evidence) {
                         "the submission of %s could not be read when it was graded; its score.json gives the reason"
                         .formatted(studentId)));
         return switch (grader.grade(lab, submission, Grader.Watcher.NOBODY)) {
-            case Graded.Trouble(String message, var run) ->
+            case Graded.Trouble(String message, _, _) ->
                 throw new UnusableDataException("the submission could not be regraded: " + message);
             case Graded.Verdict verdict -> {
                 byte[] again = ScoreJson.bytes(verdict.card());
