@@ -20,7 +20,11 @@ public final class RuleText {
         }
         return switch (rule.check()) {
             case Banned(var classes, var methods, var _) ->
-                "No use of " + (classes.isEmpty() ? methods : classes).getFirst().toString().replace('#', '.')
+                "No use of "
+                        + (classes.isEmpty() ? methods : classes)
+                                .getFirst()
+                                .toString()
+                                .replace('#', '.')
                         + (classes.size() + methods.size() > 1 ? " and other banned code" : "");
             case Structure.PRIVATE_FIELDS -> "Fields are private";
             case Structure.NO_NEW_PUBLIC_API -> "No additions to the public API";

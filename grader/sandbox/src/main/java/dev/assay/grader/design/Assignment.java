@@ -19,7 +19,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -48,7 +47,7 @@ public final class Assignment {
         STARTER
     }
 
-    private final SortedSet<String> facts = new TreeSet<>();
+    private final Set<String> facts = new TreeSet<>();
 
     private Assignment() {}
 

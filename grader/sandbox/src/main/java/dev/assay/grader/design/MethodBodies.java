@@ -89,9 +89,9 @@ final class MethodBodies {
                 instructions.add(instruction);
                 lines.add(line);
                 if (instruction instanceof BranchInstruction jump
-                        && passed.get(jump.target()) instanceof Integer start
-                        && !restartsSwitch(instructions, start)) {
-                    loops.add(Math.min(line, lines.get(start)));
+                        && passed.containsKey(jump.target())
+                        && !restartsSwitch(instructions, passed.get(jump.target()))) {
+                    loops.add(Math.min(line, lines.get(passed.get(jump.target()))));
                 }
             }
         }
