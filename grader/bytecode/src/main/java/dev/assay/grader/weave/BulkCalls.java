@@ -8,6 +8,8 @@ import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Calls of the JDK that pay by the length of what goes in and comes out. They go through a small method of the calling
@@ -29,13 +31,43 @@ record BulkCalls(MethodPlan plan) {
             payInPlace(code, call, price);
             return;
         }
-        MethodTypeDesc type = call.typeSymbol();
-        MethodTypeDesc wrapped = call.opcode() == Opcode.INVOKESTATIC
-                ? type : type.insertParameterTypes(0, ClassDesc.ofInternalName(owner));
-        String wrapper = plan.type().wrapper(
-                call.opcode() + owner + "." + call.name() + type.descriptorString(), wrapped,
-                body -> wrap(body, call, wrapped, price));
-        code.invokestatic(plan.type().self(), wrapper, wrapped, plan.type().isInterface());
+        callWrapper(code, call, body -> {
+            ActualCostCall.find(plan.ownership(), call, true)
+                    .or(() -> ActualCostCall.find(plan.ownership(), call, false))
+                    .ifPresent(actual -> actual.write(body));
+            wrap(body, call, withReceiver(call), price);
+        });
+    }
+
+    /** Writes a call of a substitute. Inside an efficiency assertion, a search calls the JDK, which copies no builder. */
+    void writeSubstitute(CodeBuilder code, InvokeInstruction call, Consumer<CodeBuilder> substitute) {
+        Optional<ActualCostCall> actual = CallPrices.TEXTS.contains(call.owner().asInternalName()) && plan.ownership().isMeasured()
+                ? ActualCostCall.find(plan.ownership(), call, true) : Optional.empty();
+        actual.ifPresentOrElse(search -> callWrapper(code, call, body -> {
+            search.write(body);
+            load(body, withReceiver(call), withReceiver(call).parameterCount());
+            substitute.accept(body);
+            body.return_(TypeKind.from(call.typeSymbol().returnType()));
+        }), () -> substitute.accept(code));
+    }
+
+    private void callWrapper(CodeBuilder code, InvokeInstruction call, Consumer<CodeBuilder> body) {
+        String key = call.opcode() + call.owner().asInternalName() + "." + call.name() + call.type().stringValue();
+        MethodTypeDesc wrapped = withReceiver(call);
+        code.invokestatic(plan.type().self(), plan.type().wrapper(key, wrapped, body), wrapped, plan.type().isInterface());
+    }
+
+    /** The type of a static method that takes the call's receiver, if any, and its arguments. */
+    static MethodTypeDesc withReceiver(InvokeInstruction call) {
+        return call.opcode() == Opcode.INVOKESTATIC
+                ? call.typeSymbol() : call.typeSymbol().insertParameterTypes(0, call.owner().asSymbol());
+    }
+
+    /** Pushes the first parameters of a wrapper. */
+    static void load(CodeBuilder body, MethodTypeDesc wrapped, int count) {
+        for (int i = 0; i < count; i++) {
+            body.loadLocal(TypeKind.from(wrapped.parameterType(i)), body.parameterSlot(i));
+        }
     }
 
     private static void wrap(CodeBuilder body, InvokeInstruction call, MethodTypeDesc wrapped, Price price) {
@@ -47,9 +79,7 @@ record BulkCalls(MethodPlan plan) {
             FuelCharge.write(body, wrapped.parameterType(i), body.parameterSlot(i), pays,
                     !isReceiver && price.room(i - receivers), isReceiver ? price.receiverRate() : price.rate());
         }
-        for (int i = 0; i < wrapped.parameterCount(); i++) {
-            body.loadLocal(TypeKind.from(wrapped.parameterType(i)), body.parameterSlot(i));
-        }
+        load(body, wrapped, wrapped.parameterCount());
         body.invoke(call.opcode(), ClassDesc.ofInternalName(call.owner().asInternalName()),
                 call.name().stringValue(), call.typeSymbol(), call.isInterface());
         payForResult(body, wrapped.returnType(), price);

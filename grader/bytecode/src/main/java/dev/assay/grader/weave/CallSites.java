@@ -118,8 +118,8 @@ final class CallSites {
         if (substitute == null || substitute.owner().equals(type.name())) {
             return false;
         }
-        code.invokestatic(ownership.desc(substitute.owner()), substitute.name(), MethodTypeDesc.ofDescriptor(
-                ownership.mappedDescriptor(substitute.owner(), substitute.descriptor())));
+        bulk.writeSubstitute(code, call, out -> out.invokestatic(ownership.desc(substitute.owner()), substitute.name(),
+                MethodTypeDesc.ofDescriptor(ownership.mappedDescriptor(substitute.owner(), substitute.descriptor()))));
         return true;
     }
 

@@ -15,6 +15,15 @@ final class FuelCharge {
 
     private FuelCharge() {}
 
+    /** Replaces a student's own kind of text with a copy. */
+    static void makePlain(CodeBuilder code, ClassDesc type, int slot) {
+        if (type.equals(CHARACTERS)) {
+            code.aload(slot)
+                    .invokestatic(TEXTS, "plain", MethodTypeDesc.of(CHARACTERS, CHARACTERS))
+                    .astore(slot);
+        }
+    }
+
     /**
      * @param slot where the value lies
      * @param pays whether its length counts
@@ -22,10 +31,8 @@ final class FuelCharge {
      * @param rate the method of Bulk that texts, and what becomes texts, pay by
      */
     static void write(CodeBuilder code, ClassDesc type, int slot, boolean pays, boolean room, String rate) {
-        if (pays && type.equals(CHARACTERS)) {
-            code.aload(slot)
-                    .invokestatic(TEXTS, "plain", MethodTypeDesc.of(CHARACTERS, CHARACTERS))
-                    .astore(slot);
+        if (pays) {
+            makePlain(code, type, slot);
         }
         boolean isCharset = rate.equals(CallPrices.CHARSET);
         if ((pays || isCharset) && CallPrices.isText(type)) {

@@ -40,8 +40,7 @@ public final class JUnitMetering implements JUnitRewriting {
         shared = new Hierarchy(name -> runtime.bytes(name) != null ? runtime.bytes(name) : libraries.apply(name));
         Substitutes common = LibraryRelocator.substitutes(runtime)
                 .with(parse(runtime, "VirtualClock"))
-                .with(parse(runtime, "TestLoggers"))
-                .with(isMeasured ? parse(runtime, "MeasuredCode$Deletions") : List.of());
+                .with(parse(runtime, "TestLoggers"));
         forSubmissions = common.with(parse(runtime, "StudentSystem"))
                 .with(parse(runtime, "StudentNumberFormats"))
                 .forLab(hasThreads);

@@ -92,7 +92,7 @@ public record Library(Path jar, List<String> exports) {
         }
     }
 
-    /** Digest of all that the copies depend on: the JDK's build, this package, the joining classes. */
+    /** Digest of all that the copies depend on: the JDK's build, this package, the joining classes, the actual costs. */
     private static String key(ClassPath runtime) throws IOException {
         MessageDigest digest = Sha256.newDigest();
         Path modules = Path.of(System.getProperty("java.home"), "lib", "modules");
@@ -102,6 +102,7 @@ public record Library(Path jar, List<String> exports) {
         ClassPath own = ClassPath.of(List.of(ownPlace()));
         own.names(PACKAGE).forEach(name -> digest.update(own.bytes(name)));
         runtime.names(Relocation.JOINING).forEach(name -> digest.update(runtime.bytes(name)));
+        runtime.names(ActualCostCall.COSTS).forEach(name -> digest.update(runtime.bytes(name)));
         return HexFormat.of().formatHex(digest.digest(), 0, 8);
     }
 

@@ -65,6 +65,9 @@ final class MeasurementHooks {
         if (!plan.ownership().isTest() && plan.method().name().equals(ConstantDescs.CLASS_INIT_NAME)) {
             reportClass(code, plan.type());
         }
+        if (line != 0) {
+            code.invokestatic(MEASURED, "leave", ConstantDescs.MTD_void);
+        }
     }
 
     /** Comes before the method pays for its first block. */
@@ -72,7 +75,9 @@ final class MeasurementHooks {
         plan.elements().stream()
                 .filter(LineNumber.class::isInstance)
                 .findFirst()
-                .ifPresent(first -> report(code, ((LineNumber) first).line()));
+                .filter(_ -> !plan.ownership().isTest())
+                .ifPresent(first -> report(
+                        code.invokestatic(MEASURED, "enter", ConstantDescs.MTD_void), ((LineNumber) first).line()));
     }
 
     /** Writes what follows an element. */

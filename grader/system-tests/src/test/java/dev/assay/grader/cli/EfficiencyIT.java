@@ -93,6 +93,18 @@ class EfficiencyIT {
     }
 
     @Test
+    void whatTheTestAllocatesIsNotBlamedOnTheSubmission() {
+        String message = results.get("failsLoitering").message().orElseThrow();
+        assertTrue(message.contains("allocates the most is Pile.java:9,"), message);
+    }
+
+    @Test
+    void theCountsExplainAStackOverflow() {
+        String message = results.get("failsBeforeOverflow").message().orElseThrow();
+        assertTrue(message.contains("must be O(log n)") && message.contains("recursed too deeply"), message);
+    }
+
+    @Test
     void aHiddenTestShowsNeitherCountsNorLine() {
         TestScore test = results.get("failsInSecret");
         assertEquals(
@@ -148,7 +160,7 @@ class EfficiencyIT {
     }
 
     private static void assertVerdicts(Map<String, TestScore> tests) {
-        assertEquals(EXPECTED_RULES.size() + 9, tests.size());
+        assertEquals(EXPECTED_RULES.size() + 10, tests.size());
         assertAll(tests.values().stream()
                 .map(test -> () -> assertEquals(
                         EXPECTED_RULES.getOrDefault(

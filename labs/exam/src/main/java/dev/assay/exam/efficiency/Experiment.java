@@ -133,20 +133,31 @@ final class Experiment {
 
     /** A test that has used up its budget fails anyway. If the counts show why, they are the better explanation. */
     private void explainExhaustion(int size, Operations operations) {
+        if (Fuel.cause() == Exhausted.Kind.DEPTH && !points.isEmpty() && curve().hasPolynomialExcess()) {
+            throw failWhereStopped(false, "\nAt n = %,d, your code recursed too deeply".formatted(size) + "%s.");
+        }
         if (!Fuel.isOverdrawn() || points.isEmpty() || operations.count == 0) {
             return;
         }
         points.add(new Point(size, cost(size, operations)));
         if (curve().hasJumped() || curve().hasPolynomialExcess()) {
-            String place = Fuel.place();
-            int colon = place.lastIndexOf(':');
-            String text =
-                    "\nAt the last size, your code used up the test's budget%s. It may also be in an infinite loop."
-                            .formatted(colon < 0 ? "" : " and was stopped at " + place);
-            throw colon < 0
-                    ? fail(true, text, "", 0)
-                    : fail(true, text, place.substring(0, colon), Integer.parseInt(place.substring(colon + 1)));
+            throw failWhereStopped(
+                    true,
+                    "\nAt the last size, your code used up the test's budget%s. It may also be in an infinite loop.");
         }
+    }
+
+    private AssertionError failWhereStopped(boolean isLastCountPartial, String format) {
+        String place = Fuel.place();
+        int colon = place.lastIndexOf(':');
+        String text = format.formatted(colon < 0 ? "" : " and was stopped at " + place);
+        return colon < 0
+                ? fail(isLastCountPartial, text, "", 0)
+                : fail(
+                        isLastCountPartial,
+                        text,
+                        place.substring(0, colon),
+                        Integer.parseInt(place.substring(colon + 1)));
     }
 
     /** Repeats the last size, this time with the cost of each line, which would slow down the tests that pass. */

@@ -80,7 +80,7 @@ public final class Measurements {
         if (MeasuredCode.isInAssertion) {
             throw failUnmeasured("An efficiency assertion cannot run during another one.");
         }
-        MeasuredCode.isInAssertion = true;
+        MeasuredCode.begin();
         try {
             experiment.run(sizes);
             return true;

@@ -65,6 +65,23 @@ final class Contents {
         return isJdks(value) || isLabs(value.getClass());
     }
 
+    /** A string computes its hash code only once, and its creation has been charged for. */
+    static void payForHash(Object value) {
+        if (!ActualCosts.isOn || !(value instanceof String)) {
+            pay(value);
+        }
+    }
+
+    static void payForComparison(Object one, Object other, boolean isEquality) {
+        if (!ActualCosts.isOn || !(one instanceof String text) || text.length() <= SHORT_TEXT) {
+            pay(one);
+        } else if (isEquality) {
+            ActualCosts.equals(text, other);
+        } else if (other instanceof String string) {
+            ActualCosts.startsWith(text, string);
+        }
+    }
+
     /** Texts and numbers are the commonest keys; a pattern switch would cost more than their hash. */
     static void pay(Object value) {
         if (value instanceof String text) {

@@ -23,7 +23,7 @@ public final class ObjectMethods {
         if (object instanceof Enum || object instanceof Class || object == null) {
             return hashOfName(object);
         }
-        Contents.pay(object);
+        Contents.payForHash(object);
         return object.hashCode();
     }
 
@@ -47,14 +47,14 @@ public final class ObjectMethods {
 
     /** In place of {@code one.equals(other)}. */
     public static boolean equals(Object one, Object other) {
-        Contents.pay(one);
+        Contents.payForComparison(one, other, true);
         return one.equals(other);
     }
 
     /** In place of {@code one.compareTo(other)}. */
     @SuppressWarnings({"unchecked", "rawtypes"})
     public static int compare(Comparable one, Object other) {
-        Contents.pay(one);
+        Contents.payForComparison(one, other, false);
         return one.compareTo(other);
     }
 

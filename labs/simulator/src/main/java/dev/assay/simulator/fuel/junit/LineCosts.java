@@ -1,6 +1,8 @@
 package dev.assay.simulator.fuel.junit;
 
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +12,8 @@ import java.util.function.LongSupplier;
 public final class LineCosts {
     private final LongSupplier counter;
     private final Map<String, long[]> byFile = new LinkedHashMap<>();
+    private final Deque<Place> callers = new ArrayDeque<>();
+    private String currentName;
     private long[] currentFile;
     private int currentLine;
     private long countAtStart;
@@ -18,9 +22,28 @@ public final class LineCosts {
     /** A line, counted from 1, and its share of the cost of all lines. */
     public record Line(String file, int line, int percent) {}
 
+    private record Place(String file, int line) {}
+
     /** Takes the counter whose increase is the cost. */
     public LineCosts(LongSupplier counter) {
         this.counter = counter;
+    }
+
+    /** Remembers the current line, which calls a method. */
+    void enter() {
+        callers.push(new Place(currentName, currentLine));
+    }
+
+    /** Returns to the calling line, so that a method's last line is not blamed for what a test or the JDK does next. */
+    void leave() {
+        Place caller = callers.isEmpty() ? new Place(null, 0) : callers.pop();
+        moveTo(caller.file(), caller.line());
+    }
+
+    /** Ends the current line, and forgets the calls that an exception has ended. */
+    void stop() {
+        callers.clear();
+        moveTo(null, 0);
     }
 
     /** Ends the current line. With a null file, no other one begins. */
@@ -31,6 +54,7 @@ public final class LineCosts {
             total += count - countAtStart;
         }
         countAtStart = count;
+        currentName = file;
         currentLine = line;
         currentFile = byFile.get(file);
         if (file != null && (currentFile == null || currentFile.length <= line)) {

@@ -1,8 +1,7 @@
 package dev.assay.simulator.fuel.junit;
 
-import dev.assay.simulator.fuel.Bulk;
+import dev.assay.simulator.fuel.ActualCosts;
 import dev.assay.simulator.fuel.Fuel;
-import dev.assay.simulator.fuel.library.InPlaceOf;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,6 +25,20 @@ public final class MeasuredCode {
         linesRun++;
         if (costs != null) {
             costs.moveTo(file, line);
+        }
+    }
+
+    /** A method of the submission begins. */
+    public static void enter() {
+        if (costs != null) {
+            costs.enter();
+        }
+    }
+
+    /** A method of the submission returns. */
+    public static void leave() {
+        if (costs != null) {
+            costs.leave();
         }
     }
 
@@ -58,31 +71,22 @@ public final class MeasuredCode {
     /** Adds the costs of the lines that run from now on to this record; null for none. */
     public static void record(LineCosts next) {
         if (costs != null) {
-            costs.moveTo(null, 0);
+            costs.stop();
         }
         costs = next;
+    }
+
+    /** Begins an assertion. */
+    public static void begin() {
+        isInAssertion = true;
+        ActualCosts.isOn = true;
     }
 
     /** Ends an assertion. */
     public static void end() {
         isInAssertion = false;
+        ActualCosts.isOn = false;
         setInOperation(false);
         record(null);
-    }
-
-    /** Elsewhere these cost the whole text, which would make removing the last character look linear. */
-    @InPlaceOf("java/lang/StringBuilder")
-    public static final class Deletions {
-        private Deletions() {}
-
-        public static StringBuilder deleteCharAt(StringBuilder text, int index) {
-            Bulk.of(text.deleteCharAt(index).length() - index);
-            return text;
-        }
-
-        public static StringBuilder delete(StringBuilder text, int start, int end) {
-            Bulk.of(text.delete(start, end).length() - start);
-            return text;
-        }
     }
 }
