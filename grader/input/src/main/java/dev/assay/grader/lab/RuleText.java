@@ -85,7 +85,7 @@ public final class RuleText {
                                 classes.isEmpty() ? "" : " Subtypes of a banned class are banned too.",
                                 sentence("You may use %s.", allow));
             case Structure.PRIVATE_FIELDS ->
-                "Make every field private, except for `static final` fields, the starter code's fields, and those of private classes.";
+                "Make every field private, except for `static final` fields, those that the assignment leaves open, and those of private classes.";
             case Structure.NO_NEW_PUBLIC_API ->
                 "Add no public or protected classes, constructors, methods or fields to those of the assignment. You may override inherited methods.";
             case Structure.RECURSIVE ->

@@ -41,9 +41,13 @@ public final class Assignment {
         OPEN_FIELD,
         /** A method that students have to write, as {@code Class#method}. */
         TO_WRITE,
-        /** The digest of such a method's code in the starter code. */
+        /** A method that works in the starter code, but differs in the solution. */
+        TO_CHANGE,
+        /** A method whose solution is so simple that returning a constant may be right too. */
+        SIMPLE,
+        /** The digest of an incomplete method's code in the starter code. */
         SCAFFOLD,
-        /** The digest of a source of the starter code. */
+        /** The digest of a source of the starter code, or of one of its classes. */
         STARTER
     }
 
@@ -75,9 +79,15 @@ public final class Assignment {
         ClassIndex start = new ClassIndex(starter, _ -> null);
         ClassIndex solved = new ClassIndex(solution, _ -> null);
         Set<String> tested = namesIn(tests);
-        start.program().forEach(type -> assignment.addApi(start, type, _ -> true));
+        for (ClassModel type : start.program()) {
+            assignment.add(Fact.STARTER, digest(type));
+            assignment.addApi(start, type, _ -> true);
+        }
         for (ClassModel type : solved.program()) {
             String name = ClassIndex.name(type);
+            type.fields().stream()
+                    .filter(field -> field.flags().has(AccessFlag.PRIVATE))
+                    .forEach(field -> assignment.facts.remove(Fact.OPEN_FIELD + " " + name + "#" + field.fieldName()));
             if (start.isInProgram(name)) {
                 assignment.addApi(solved, type, tested::contains);
             } else if (starter.isEmpty() || tested.contains(name)) {
@@ -106,13 +116,24 @@ public final class Assignment {
                         .map(given -> isScaffold(given, method))
                         .orElse(isTested.test(method) && hasClass(ClassIndex.owner(method))))
                 .toList();
+        for (MethodModel method : written) {
+            boolean isVisible = isTested.test(method) && hasClass(ClassIndex.owner(method));
+            if ((isVisible || lacking.contains(method) || isNamed.test(method)) && MethodBodies.isSimple(method)) {
+                add(Fact.SIMPLE, key(method));
+            }
+            inStarter(start, method)
+                    .filter(given -> isVisible
+                            && !isScaffold(given, method)
+                            && !code(given).equals(code(method)))
+                    .ifPresent(_ -> add(Fact.TO_CHANGE, key(method)));
+        }
         // A method that no test calls may be optional.
         boolean someAreTested = lacking.stream().anyMatch(isTested);
         Stream.concat(
                         lacking.stream().filter(method -> !someAreTested || isTested.test(method)),
                         written.stream().filter(isNamed))
                 .forEach(method -> {
-                    add(Fact.TO_WRITE, ClassIndex.owner(method) + "#" + name(method));
+                    add(Fact.TO_WRITE, key(method));
                     inStarter(start, method)
                             .filter(given -> isScaffold(given, method))
                             .ifPresent(given -> add(Fact.SCAFFOLD, code(given)));
@@ -127,7 +148,11 @@ public final class Assignment {
     }
 
     private static String code(MethodModel method) {
-        return ClassIndex.owner(method) + "#" + name(method) + " " + MethodBodies.digest(method);
+        return key(method) + " " + MethodBodies.digest(method);
+    }
+
+    private static String key(MethodModel method) {
+        return ClassIndex.owner(method) + "#" + name(method);
     }
 
     /** A test may call a generic method through an interface, and thus with other parameter types. */
@@ -208,6 +233,15 @@ public final class Assignment {
         return Sha256.hex(source.text().replaceAll("\\s", "").getBytes(StandardCharsets.UTF_8));
     }
 
+    private static String digest(ClassModel type) {
+        Stream<String> members = Stream.concat(
+                type.fields().stream()
+                        .map(field -> field.fieldName() + " " + field.flags().flagsMask()),
+                type.methods().stream()
+                        .map(method -> code(method) + " " + method.flags().flagsMask()));
+        return Sha256.hex((ClassIndex.name(type) + members.sorted().toList()).getBytes(StandardCharsets.UTF_8));
+    }
+
     private void add(Fact fact, String subject) {
         facts.add(fact + " " + subject);
     }
@@ -227,7 +261,9 @@ public final class Assignment {
 
     /** Whether a method is a stub, or still has the starter's incomplete code. */
     boolean isUnwritten(MethodModel method) {
-        return MethodBodies.isStub(method) || facts.contains(Fact.SCAFFOLD + " " + code(method));
+        boolean isSimple = facts.contains(Fact.SIMPLE + " " + key(method));
+        return (isSimple ? MethodBodies.onlyThrows(method) : MethodBodies.isStub(method))
+                || facts.contains(Fact.SCAFFOLD + " " + code(method));
     }
 
     /** Whether a method has the name of one in the API, but other parameters. */
@@ -235,6 +271,10 @@ public final class Assignment {
         String owner = ClassIndex.owner(method) + "#";
         String prefix = Fact.API + " " + owner + name(method) + "(";
         return !hasInApi(owner + signature(method)) && facts.stream().anyMatch(fact -> fact.startsWith(prefix));
+    }
+
+    boolean isStarter(ClassModel type) {
+        return facts.contains(Fact.STARTER + " " + digest(type));
     }
 
     boolean isStarter(SourceFile source) {
@@ -246,7 +286,16 @@ public final class Assignment {
 
     /** The methods that students have to write. */
     List<Method> toWrite() {
-        String prefix = Fact.TO_WRITE + " ";
+        return methods(Fact.TO_WRITE);
+    }
+
+    /** The methods that students have to change. */
+    List<Method> toChange() {
+        return methods(Fact.TO_CHANGE);
+    }
+
+    private List<Method> methods(Fact kind) {
+        String prefix = kind + " ";
         return facts.stream()
                 .filter(fact -> fact.startsWith(prefix))
                 .map(fact -> fact.substring(prefix.length()).split("#"))

@@ -52,10 +52,27 @@ final class MethodBodies {
                 usesInput |= kinds.get(at + 1) != Opcode.Kind.RETURN;
             }
         }
-        return !kinds.contains(Opcode.Kind.RETURN)
+        return onlyThrows(method)
                 || (!usesInput
                         && Collections.frequency(kinds, Opcode.Kind.INVOKE) <= MAX_CALLS_IN_STUB
                         && Use.in(method).stream().allMatch(use -> use.owner().startsWith("java/")));
+    }
+
+    static boolean onlyThrows(MethodModel method) {
+        return instructions(method).stream()
+                .map(one -> one.opcode().kind())
+                .noneMatch(kind -> kind == Opcode.Kind.RETURN || CHOICES.contains(kind));
+    }
+
+    /** Whether a method only computes a value, without a choice, a call or an assignment. */
+    static boolean isSimple(MethodModel method) {
+        return instructions(method).stream()
+                .map(Instruction::opcode)
+                .noneMatch(opcode -> CHOICES.contains(opcode.kind())
+                        || opcode.kind() == Opcode.Kind.INVOKE
+                        || opcode.kind() == Opcode.Kind.ARRAY_STORE
+                        || opcode == Opcode.PUTFIELD
+                        || opcode == Opcode.PUTSTATIC);
     }
 
     /** Identifies a method's code, whatever its lines and comments are. */

@@ -1,6 +1,7 @@
 package dev.assay.grader.design;
 
 import dev.assay.grader.compile.Compiled;
+import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
@@ -72,17 +73,34 @@ final class SubmittedCode {
         return origins;
     }
 
-    /** The student's methods that a method can call, with the callbacks of the helper objects that it creates. */
+    /** The student's methods that a method can call, with the callbacks and static initializers of its helpers. */
     private List<MethodModel> callees(MethodModel caller) {
         return callees.computeIfAbsent(
                 caller,
                 _ -> Stream.concat(
-                                calls(caller).stream(),
+                                calls(caller).stream()
+                                        .filter(callee ->
+                                                !isLocalToMethod(callee.parent().orElseThrow())),
                                 Use.in(caller).stream()
-                                        .filter(use -> use.isConstructor() && isOwn(use.owner()))
-                                        .flatMap(use -> callbacks(
-                                                index.find(use.owner()).orElseThrow())))
+                                        .filter(use -> isOwn(use.owner()))
+                                        .flatMap(this::implied))
                         .toList());
+    }
+
+    /** The methods of such a class count as called where its object is created, not wherever its interface is used. */
+    private static boolean isLocalToMethod(ClassModel type) {
+        return type.findAttribute(Attributes.enclosingMethod())
+                .flatMap(local -> local.enclosingMethodName())
+                .filter(name -> !name.equalsString("<init>"))
+                .isPresent();
+    }
+
+    private Stream<MethodModel> implied(Use use) {
+        ClassModel type = index.find(use.owner()).orElseThrow();
+        return Stream.concat(
+                use.isConstructor() ? callbacks(type) : Stream.empty(),
+                type.methods().stream()
+                        .filter(method -> method.methodName().equalsString("<clinit>") && !isAssigned(type)));
     }
 
     /** The student's methods that the instructions of a method can call. */

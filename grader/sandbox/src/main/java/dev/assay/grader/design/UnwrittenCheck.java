@@ -23,38 +23,42 @@ record UnwrittenCheck(Assignment assignment, SubmittedCode code, List<SourceFile
 
     /** Why a rule cannot earn its points yet; empty if it can. */
     Optional<String> reason(CodeRule rule) {
-        List<Method> all = assignment.toWrite();
-        List<Method> named = all.stream()
-                .filter(method -> rule.in().stream().anyMatch(name -> includes(name, method)))
-                .toList();
-        List<Method> covered = named.isEmpty()
-                        && rule.in().stream().allMatch(name -> name.member().isEmpty())
-                ? all
-                : named;
-        List<Method> unwritten =
-                covered.stream().filter(method -> !isWritten(method)).toList();
-
         List<String> required = Stream.concat(
                         rule.in().stream()
                                 .filter(name -> !exists(name))
                                 .map(name -> name.toString().replace('#', '.')),
-                        unwritten.stream()
+                        assignment.toWrite().stream()
                                 .filter(method -> rule.in().stream()
                                         .anyMatch(name -> name.member().isPresent() && includes(name, method)))
+                                .filter(method -> !isWritten(method))
                                 .map(UnwrittenCheck::label))
                 .distinct()
                 .toList();
         if (!required.isEmpty()) {
             return Optional.of("This rule earns its points after you have written %s.".formatted(list(required)));
         }
-        if (!covered.isEmpty() && 2 * unwritten.size() >= covered.size()) {
-            return Optional.of("This rule earns its points after you have written most of the methods. Not written: %s."
-                    .formatted(
-                            list(unwritten.stream().map(UnwrittenCheck::label).toList())));
-        }
-        return sources.stream().allMatch(assignment::isStarter)
-                ? Optional.of("This rule earns its points after you have changed the starter code.")
-                : Optional.empty();
+        // Only Checkstyle sees a change to the comments or the layout.
+        boolean isUnchanged = rule.check() instanceof CodeRule.Checkstyle
+                ? sources.stream().allMatch(assignment::isStarter)
+                : code.classes.stream().allMatch(assignment::isStarter);
+        return lackingMajority(rule, assignment.toWrite())
+                .or(() -> lackingMajority(rule, assignment.toChange()))
+                .or(() -> Optional.of("This rule earns its points after you have changed the starter code.")
+                        .filter(_ -> isUnchanged));
+    }
+
+    private Optional<String> lackingMajority(CodeRule rule, List<Method> methods) {
+        List<Method> covered = methods.stream()
+                .filter(method -> rule.in().isEmpty() || rule.in().stream().anyMatch(name -> includes(name, method)))
+                .toList();
+        List<String> unwritten = covered.stream()
+                .filter(method -> !isWritten(method))
+                .map(UnwrittenCheck::label)
+                .toList();
+        return covered.isEmpty() || 2 * unwritten.size() < covered.size()
+                ? Optional.empty()
+                : Optional.of("This rule earns its points after you have written most of the methods. Not written: %s."
+                        .formatted(list(unwritten)));
     }
 
     private static boolean includes(CodeName name, Method method) {

@@ -173,6 +173,43 @@ class CodeReviewTest {
     }
 
     @Test
+    void aHelpersInitializerIsCoveredButAnotherMethodsAnonymousClassIsNot() throws IOException {
+        assertMarked("'kind': 'banned', 'methods': ['java.util.Arrays#sort'], 'in': ['Bag#sum']", """
+                public class Bag {
+                    interface Visitor { void visit(int[] all); }
+                    private void fold(Visitor visitor) { visitor.visit(null); }
+                    public void sum() {
+                        fold(new Visitor() { public void visit(int[] all) { Helper.SORT.accept(all); } });
+                    }
+                    public void size() {
+                        fold(new Visitor() { public void visit(int[] all) { java.util.Arrays.sort(all); } });
+                    }
+                }
+                class Helper {
+                    static final java.util.function.Consumer<int[]> SORT = java.util.Arrays::sort; //!
+                }
+                """);
+    }
+
+    @Test
+    void aConstantMayStandForAGetter() throws IOException {
+        Lab lab = lab("'kind': 'no-loops', 'in': ['Bag#size'], 'points': 1");
+
+        assertEquals("PASSED PASSED", statuses(lab, SOLUTION.replace("return open", "return 3")));
+        assertEquals("PASSED SKIPPED", statuses(lab, SOLUTION.replace("return open", "throw new Error()")));
+    }
+
+    @Test
+    void aRefactoringEarnsPointsOnlyForChangedCodeThatIsStillThere() throws IOException {
+        String looping = SOLUTION.replace("return n == 0", "while (n < 0) { n++; } return n == 0");
+        Lab lab = lab("'kind': 'private-fields', 'points': 1", compiled(looping));
+
+        assertEquals("PASSED PASSED", statuses(lab, SOLUTION));
+        assertEquals("PASSED SKIPPED", statuses(lab, "// Mine.\n" + looping));
+        assertEquals("PASSED SKIPPED", statuses(lab, SOLUTION.replace("n == 0 ? 0 : n + sum(n - 1)", "0")));
+    }
+
+    @Test
     void aLambdaInAFieldCanBeRecursive() throws IOException {
         assertMarked("'kind': 'recursive', 'in': ['Bag#sum', 'Bag#size']", """
                 import java.util.function.*;
@@ -440,11 +477,15 @@ class CodeReviewTest {
     }
 
     private Lab lab(String rule) throws IOException {
+        return lab(rule, starter);
+    }
+
+    private Lab lab(String rule, Compiled.Classes start) throws IOException {
         Lab lab = new Lab(manifest(rule), folder);
         String facts = Assignment.of(
                         lab.manifest().rules(),
-                        starter.files(),
-                        starter.bytes().values(),
+                        start.files(),
+                        start.bytes().values(),
                         solution.bytes().values(),
                         tests.bytes().values())
                 .text();

@@ -42,6 +42,8 @@ public record Dispute(boolean isTheSame, String difference, Bundle evidence) {
 
             - `submission/` contains the sources as they were graded. `score.json` is the original result, and
               `score-again.json` is the result of grading them again.
+            %s""";
+    private static final String REPLAY = """
             - `traces/` contains a trace of each failure. To replay one with the same version of Assay, run:
               `assay replay traces/%s.json submission --steps`
             """;
@@ -89,7 +91,8 @@ public record Dispute(boolean isTheSame, String difference, Bundle evidence) {
                         .add("README.md", README.formatted(
                                 lab.manifest().title(), submission.digest(), points(original), points(again),
                                 then.labDigest(), now.labDigest(), then.graderVersion(), now.graderVersion(),
-                                then.jdk(), now.jdk(), finding, testId));
+                                then.jdk(), now.jdk(), finding,
+                                verdict.traces().containsKey(testId) ? REPLAY.formatted(testId) : ""));
                 for (SourceFile file : submission.files()) {
                     evidence.add("submission/src/main/java/" + file.path(), file.text());
                 }
