@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  * }</pre>
  *
  * <p>An assertion runs its code for doubling sizes from 8 to 16,384, or to 1,024 for {@link Growth#QUADRATIC}. It may run
- * a size twice, so the code must build its input anew each time. It should also check the answers, because a wrong
+ * a size twice, so the code must build a new input each time. It should also check the answers, because a wrong
  * answer can be cheap. The submission's {@code assert} statements are disabled meanwhile.
  *
  * <p>A failed assertion throws an {@link AssertionError}, and fails the test even if that is caught. Only Assay counts
