@@ -99,7 +99,11 @@ public final class Assignment {
     }
 
     private void addToWrite(List<CodeRule> rules, ClassIndex start, ClassIndex solved, Set<String> tested) {
-        Predicate<MethodModel> isTested = method -> tested.contains(arity(name(method), method.methodTypeSymbol()));
+        // Students may replace a helper class of the solution, even if its methods have the names of tested ones.
+        Predicate<String> isRequiredClass = owner -> tested.contains(owner)
+                || rules.stream().flatMap(rule -> rule.in().stream()).anyMatch(named -> named.isOf(owner));
+        Predicate<MethodModel> isTested = method -> isRequiredClass.test(ClassIndex.owner(method))
+                && tested.contains(arity(name(method), method.methodTypeSymbol()));
         Predicate<MethodModel> isNamed = method -> rules.stream()
                 .flatMap(rule -> rule.in().stream())
                 .anyMatch(named -> named.isOf(ClassIndex.owner(method)) && named.isMember(name(method)));

@@ -192,6 +192,23 @@ class CodeReviewTest {
     }
 
     @Test
+    void aHelperClassOfTheSolutionNeedNotBeWritten() {
+        String helper = "class Helper { int size() { %s } }";
+        Assignment assignment = Assignment.of(
+                List.of(),
+                List.of(),
+                compiled(STARTER + helper.formatted("return 0;")).bytes().values(),
+                compiled(SOLUTION + helper.formatted("return hashCode();"))
+                        .bytes()
+                        .values(),
+                tests.bytes().values());
+
+        assertEquals(
+                List.of("Bag", "Bag", "Bag"),
+                assignment.toWrite().stream().map(Assignment.Method::owner).toList());
+    }
+
+    @Test
     void aConstantMayStandForAGetter() throws IOException {
         Lab lab = lab("'kind': 'no-loops', 'in': ['Bag#size'], 'points': 1");
 
