@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
         },
         footer = {
             "  assay publish program --out dist",
-            "  tar xf dist/assay-0.3.0.tar.gz && assay-0.3.0/bin/assay labs"
+            "  tar xf dist/assay-0.4.0.tar.gz && assay-0.4.0/bin/assay labs"
         })
 final class PublishProgramCommand extends AssayCommand {
     private static final double MEGABYTE = 1e6;
