@@ -3,12 +3,15 @@ package dev.assay.grader.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import dev.assay.grader.io.SearchPath;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +28,7 @@ class ReleasedFilesIT {
     private static final Path HOME = Path.of(System.getProperty("assay.home"));
     private static final String VERSION_1 = "57025fe6";
     private static final String VERSION_2 = "dc7988af";
+    private static final String VERSION_3 = "a1fb2b8c";
     private static final String LAB = "key-value-server";
 
     @TempDir
@@ -192,10 +196,11 @@ class ReleasedFilesIT {
         assertTrue(Files.exists(folder.resolve("target/classes/raft/RaftServer.class")));
     }
 
-    @Test
-    @DisplayName("a published project whose pom names version 0.2.0 works with check and with Maven")
-    void publishedProject() throws Exception {
-        unpack(VERSION_2, "student");
+    @ParameterizedTest
+    @CsvSource({VERSION_2, VERSION_3})
+    @DisplayName("a published project whose pom names an earlier version works with check and with Maven")
+    void publishedProject(String release) throws Exception {
+        unpack(release, "student");
         String maven =
                 SearchPath.find("mvn").orElse(Checkout.root().resolve("mvnw")).toString();
         String reference = Checkout.root()
@@ -206,6 +211,106 @@ class ReleasedFilesIT {
         assertContains("tests passed", run("check", LAB, LAB));
         execute(maven, "-q", "-B", "-f", LAB, "-Dassay.home=" + HOME, "test-compile");
         assertTrue(Files.exists(folder.resolve(LAB + "/target/classes/keyvalue/Clerk.class")));
+    }
+
+    @Test
+    @DisplayName("a project with an edition is updated, and keeps the student's work")
+    void projectWithEdition() throws Exception {
+        unpack(VERSION_3, "student");
+        String path = "src/main/java/keyvalue/Clerk.java";
+        Path source = folder.resolve(LAB).resolve(path);
+        String work = Files.readString(source) + "// mine\n";
+        Files.writeString(source, work);
+        run("publish", "students", LAB, "--out", "new");
+
+        String report = run("update", "new/" + LAB + ".zip", LAB);
+
+        assertContains("Updated key-value-server from edition ", report);
+        assertContains("replaced  pom.xml", report);
+        assertEquals(work, Files.readString(source));
+        assertContains("already at edition", run("update", "new/" + LAB, LAB));
+    }
+
+    @Test
+    @DisplayName("a pack with code rules and efficiency tests passes its own CI, and scores as in its release")
+    void packWithRules() throws Exception {
+        unpack(VERSION_3, "packs");
+
+        run("verify", "stack", "--labs", "stack-pack", "--check");
+        run("grade", "stack", "correct", "--labs", "built-labs", "--fail-under", "100");
+        run("grade", "stack", "flawed", "--labs", "built-labs", "--audience", "instructor", "--out", "graded");
+
+        assertEquals(verdicts(file(VERSION_3, "score.json")), verdicts(folder.resolve("graded/score.json")));
+    }
+
+    @Test
+    @DisplayName("a grade database with pushes exports the grades that its release exported")
+    void databaseWithPushes() throws Exception {
+        unpack(VERSION_3, "class");
+
+        for (String format : List.of("csv", "json")) {
+            assertEquals(
+                    Files.readAllLines(file(VERSION_3, "grades." + format)),
+                    run("class", "export", "--lab", "stack", "--format", format)
+                            .lines()
+                            .toList());
+        }
+    }
+
+    @Test
+    @DisplayName("a grading repository is published again with its settings, and then posts only new pushes")
+    void gradingRepository() throws Exception {
+        for (String archive : List.of("github", "class", "packs")) {
+            unpack(VERSION_3, archive);
+        }
+        Path grading = folder.resolve("github/grading");
+        Files.move(folder.resolve("class.db"), grading.resolve("class.db"));
+        String settings = Files.readString(grading.resolve("course.json"));
+
+        run("publish", "github", "stack", "--labs", "stack-pack", "--out", "github");
+
+        assertEquals(settings, Files.readString(grading.resolve("course.json")));
+        assertContains("cron: '17,47 ", Files.readString(grading.resolve(".github/workflows/grade.yml")));
+        try (LoopbackGitHub github = new LoopbackGitHub(folder.resolve("server"))) {
+            // The first three pushes are those in the database.
+            LoopbackGitHub.Repository ada = github.create("stack-ada");
+            ada.push("2026-10-08T10:00:00Z", stack("flawed"), false);
+            ada.push("2026-10-10T10:00:00Z", stack("correct"), false);
+            LoopbackGitHub.Repository bob = github.create("stack-bob");
+            bob.push("2026-10-08T11:00:00Z", stack("flawed"), false);
+            String commit = bob.push("2026-10-09T11:00:00Z", stack("correct"), false);
+
+            execute(
+                    github.environment(),
+                    "sh",
+                    "-c",
+                    "cd github/grading && JDK_JAVA_OPTIONS=-Dassay.aot=off sh assay/bin/assay class update --github");
+
+            assertEquals(List.of(), ada.statuses);
+            assertEquals(
+                    List.of(commit + " 100 of 100 points"),
+                    bob.statuses.stream()
+                            .map(status -> status.commit() + " " + status.text("description"))
+                            .toList());
+        }
+        String grades = run("class", "export", "--course", grading.toString(), "--format", "csv");
+        assertContains("ada,ada,,stack,90,100,1,", grades);
+        assertContains("bob,bob,,stack,100,100,0,", grades);
+    }
+
+    private Map<String, String> stack(String submission) throws Exception {
+        String path = "src/main/java/IntStack.java";
+        return Map.of(path, Files.readString(folder.resolve(submission).resolve(path)));
+    }
+
+    /** Each test's result without its message, which may be reworded. */
+    private static List<String> verdicts(Path score) throws Exception {
+        JsonObject json = JsonParser.parseString(Files.readString(score)).getAsJsonObject();
+        return json.getAsJsonArray("tests").asList().stream()
+                .map(test -> Stream.of("id", "part", "status", "score", "max", "rule", "line")
+                        .map(field -> test.getAsJsonObject().get(field).toString())
+                        .collect(Collectors.joining(" ")))
+                .toList();
     }
 
     private static Path file(String release, String name) {
@@ -228,9 +333,15 @@ class ReleasedFilesIT {
     }
 
     private String execute(String... command) throws Exception {
+        return execute(Map.of(), command);
+    }
+
+    private String execute(Map<String, String> environment, String... command) throws Exception {
         ProcessBuilder builder =
                 new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().put("XDG_CACHE_HOME", folder.resolve("caches").toString());
+        builder.environment().putAll(environment);
         builder.environment().remove("JDK_JAVA_OPTIONS");
         Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
