@@ -31,8 +31,6 @@ import dev.assay.grader.score.GradeInputs;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorer;
 import dev.assay.grader.score.UnwrittenCode;
-import dev.assay.grader.stub.SkeletonStubs;
-import dev.assay.grader.stub.Stub;
 import dev.assay.grader.stub.StubMarks;
 import dev.assay.grader.trace.TraceFile;
 import java.nio.file.Path;
@@ -352,14 +350,13 @@ public final class Grader implements AutoCloseable {
             return switch (build) {
                 case SubmissionBuild.Failed failed -> ungradable(failed.sources(), failed.diagnostics(), failed.refusals());
                 case SubmissionBuild.Ready(_, Compiled.Classes classes, Admission.Admitted admitted) -> {
-                    SkeletonStubs skeleton = SkeletonStubs.of(lab);
-                    List<Stub> stubs = skeleton.leftIn(classes, submission.files());
+                    UnwrittenCode unwritten = UnwrittenCode.in(lab, classes, submission.files());
                     yield examine(
                             submission,
                             classes,
                             Stream.concat(earlier.refusals().stream(), admitted.trapped().stream()).toList(),
-                            new UnwrittenCode(stubs, !skeleton.methods().isEmpty()),
-                            ExaminationRequest.of(lab, StubMarks.addedTo(earlier.with(admitted), stubs))
+                            unwritten,
+                            ExaminationRequest.of(lab, StubMarks.addedTo(earlier.with(admitted), unwritten.stubs()))
                                     .withReference(reference(lab))
                                     .tracing());
                 }

@@ -3,8 +3,13 @@ package dev.assay.grader;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.score.WorkOrder;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -49,11 +54,66 @@ public record StressSearch(long seed, int runs, int atOnce) {
      */
     public Optional<Stop> search(
             ExaminationRequest request, Function<ExaminationRequest, ExaminationResult> examine, IntConsumer progress) {
+        return search(0, request, examine, progress);
+    }
+
+    /**
+     * Searches for the bug to fix first. After a failure, the search continues with the tests of earlier steps, because
+     * their code may be the cause. A test that needs unwritten code does not end the search for the others.
+     *
+     * @return the run that found the earliest step's bug, or else the first run that met unwritten code, with the
+     *     failures of all runs as its outcomes; empty if all runs pass
+     */
+    public Optional<Stop> searchInOrder(
+            ExaminationRequest request,
+            WorkOrder order,
+            Function<ExaminationRequest, ExaminationResult> examine,
+            IntConsumer progress) {
+        Map<String, Outcome> outcomes = new LinkedHashMap<>();
+        Optional<Stop> found = Optional.empty();
+        List<LabManifest.Test> tests = request.tests();
+        int runsDone = 0;
+        while (!tests.isEmpty()) {
+            Optional<Stop> next = search(runsDone, request.withTests(tests), examine, progress);
+            if (next.isEmpty()) {
+                break;
+            }
+            if (!(next.get().result() instanceof ExaminationResult.Outcomes result)) {
+                return next;
+            }
+            result.outcomes().forEach(outcome -> outcomes.put(outcome.testId(), outcome));
+            OptionalInt failedStep = result.outcomes().stream()
+                    .filter(order::isBug)
+                    .mapToInt(outcome -> order.stepIndex(outcome.testId()))
+                    .min();
+            Stop shown = failedStep.isPresent() ? next.get() : found.orElse(next.get());
+            found = Optional.of(new Stop(
+                    shown.run(),
+                    shown.request(),
+                    new ExaminationResult.Outcomes(
+                            List.copyOf(outcomes.values()),
+                            result.printed(),
+                            result.printedDroppedChars(),
+                            result.facts())));
+            tests = tests.stream()
+                    .filter(test -> outcomes.get(test.id()).hasPassed())
+                    .filter(test -> order.stepIndex(test.id()) < failedStep.orElse(Integer.MAX_VALUE))
+                    .toList();
+            runsDone = next.get().run();
+        }
+        return found;
+    }
+
+    private Optional<Stop> search(
+            int runsDone,
+            ExaminationRequest request,
+            Function<ExaminationRequest, ExaminationResult> examine,
+            IntConsumer progress) {
         List<Long> seeds = rootSeeds();
         AtomicInteger firstStop = new AtomicInteger(runs);
-        AtomicInteger passed = new AtomicInteger();
+        AtomicInteger passed = new AtomicInteger(runsDone);
         List<Optional<Stop>> results =
-                Parallel.map(IntStream.range(0, runs).boxed().toList(), atOnce, index -> {
+                Parallel.map(IntStream.range(runsDone, runs).boxed().toList(), atOnce, index -> {
                     if (index > firstStop.get()) {
                         return Optional.empty();
                     }

@@ -43,6 +43,12 @@ public @interface Check {
     /** Help for a student who fails it. */
     String hint() default "";
 
+    /**
+     * The rules whose violation the hint describes. The hint is shown only for a failure of one of these rules. In a lab
+     * with steps, a hint without such a list is never shown.
+     */
+    String[] hintFor() default {};
+
     /** Ids of tests that stand before this one and must have passed; otherwise this one is skipped, not failed. */
     String[] needs() default {};
 

@@ -25,6 +25,7 @@ import java.util.OptionalInt;
  * @param refusals why it was not admitted; empty if it was
  * @param unwritten the methods that still throw the skeleton's exception, in the handout's order; empty unless a test
  *     has stopped at one
+ * @param steps the progress in each step that has a test here, in the order of work; empty for a lab without steps
  */
 public record Scorecard(
         LabName lab,
@@ -37,7 +38,8 @@ public record Scorecard(
         List<TestScore> tests,
         List<Diagnostic> diagnostics,
         List<Refusal> refusals,
-        List<UnwrittenMethod> unwritten) {
+        List<UnwrittenMethod> unwritten,
+        List<StepProgress> steps) {
 
     /** The rule of the tests that the CPU-time backstop stopped or kept from running. */
     public static final String CPU_TIME = Outcome.CPU_TIME;
@@ -49,20 +51,31 @@ public record Scorecard(
         diagnostics = List.copyOf(diagnostics);
         refusals = List.copyOf(refusals);
         unwritten = List.copyOf(unwritten);
+        steps = List.copyOf(steps);
     }
 
-    /** A scorecard without unwritten methods. */
+    /** A scorecard without unwritten methods and steps. */
     public Scorecard(
             LabName lab, Grader grader, SubmissionName submission, Status status, int score, int max,
             List<PartScore> parts, List<TestScore> tests, List<Diagnostic> diagnostics, List<Refusal> refusals) {
-        this(lab, grader, submission, status, score, max, parts, tests, diagnostics, refusals, List.of());
+        this(lab, grader, submission, status, score, max, parts, tests, diagnostics, refusals, List.of(), List.of());
     }
 
     /** The same scorecard with another view of its tests. */
     public Scorecard withTests(List<TestScore> others) {
         return new Scorecard(
                 lab, grader, submission, status, score, max, parts, others, diagnostics, refusals,
-                others.stream().anyMatch(TestScore::notStarted) ? unwritten : List.of());
+                others.stream().anyMatch(TestScore::notStarted) ? unwritten : List.of(), steps);
+    }
+
+    /** The step that a test belongs to, if any. */
+    public Optional<StepProgress> stepOf(TestScore test) {
+        return steps.stream().filter(step -> step.tests().contains(test.id())).findFirst();
+    }
+
+    /** The first step that has not passed. */
+    public Optional<StepProgress> nextStep() {
+        return steps.stream().filter(step -> step.state() != StepProgress.State.PASSED).findFirst();
     }
 
     /**
@@ -201,7 +214,7 @@ public record Scorecard(
      * @param needs ids of the tests that it needs
      * @param statement what students read in place of the message if the test is hidden: fixed text without values
      * @param startHere whether it is the failure that is closest to the cause; true of at most one test
-     * @param notStarted whether it failed because it stopped at a stub of the skeleton
+     * @param notStarted whether it stopped at a stub of the skeleton, or failed in a step that is not started
      * @param stub the stub at which it stopped, or else one that it ran through before it failed
      * @param measurement the counts with which an efficiency assertion has failed
      */

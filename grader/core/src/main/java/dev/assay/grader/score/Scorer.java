@@ -6,14 +6,12 @@ import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.intake.Diagnostic;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Capability;
-import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.score.Scorecard.PartScore;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
 import dev.assay.grader.trace.TraceFile;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -63,24 +61,22 @@ public final class Scorer {
     public Scorecard graded(
             SubmittedSources submission, List<Diagnostic> warnings, List<Refusal> trapped, UnwrittenCode unwritten,
             ExaminationResult.Outcomes outcomes) {
-        Optional<String> start = closestToCause(outcomes, unwritten);
+        WorkOrder order = new WorkOrder(lab, unwritten);
+        List<StepProgress> steps = order.steps(outcomes.outcomes());
+        Optional<String> start = order.firstFailure(outcomes, steps);
         List<TestScore> tests = lab.entries().stream()
                 .map(test -> outcomes.of(test.id())
-                        .map(outcome -> tested(test, outcome, start.equals(Optional.of(test.id())), unwritten))
+                        .map(outcome -> tested(test, outcome, start.equals(Optional.of(test.id())), order))
                         .orElseGet(() -> ungraded(test)))
                 .toList();
         Stream<Diagnostic> races = outcomes.outcomes().stream()
                 .flatMap(outcome -> outcome.observations().toleratedRace().stream())
                 .map(race -> Diagnostic.warning("", "Your code has a data race, which costs no points in this lab. " + race))
                 .limit(1);
-        List<Outcome> ofPublicTests = lab.tests().stream()
-                .filter(test -> !isHidden(test))
-                .flatMap(test -> outcomes.of(test.id()).stream())
-                .toList();
         boolean isUnfinished = tests.stream().anyMatch(test -> test.notStarted() && !test.isStretchGoal());
         return scorecard(
                 Optional.of(submission), Scorecard.Status.GRADED, tests, Stream.concat(warnings.stream(), races).toList(), trapped,
-                isUnfinished ? unwritten.methods(ofPublicTests) : List.of());
+                isUnfinished ? order.methodsLeft(outcomes) : List.of(), steps);
     }
 
     /** The recordings of the failures, by the ids of their tests. */
@@ -108,7 +104,7 @@ public final class Scorer {
     public Scorecard ungradable(
             Optional<SubmittedSources> submission, List<Diagnostic> diagnostics, List<Refusal> refusals) {
         List<TestScore> tests = lab.entries().stream().map(this::ungraded).toList();
-        return scorecard(submission, Scorecard.Status.UNGRADABLE, tests, diagnostics, refusals, List.of());
+        return scorecard(submission, Scorecard.Status.UNGRADABLE, tests, diagnostics, refusals, List.of(), List.of());
     }
 
     private Scorecard scorecard(
@@ -117,7 +113,8 @@ public final class Scorer {
             List<TestScore> tests,
             List<Diagnostic> diagnostics,
             List<Refusal> refusals,
-            List<Scorecard.UnwrittenMethod> unwritten) {
+            List<Scorecard.UnwrittenMethod> unwritten,
+            List<StepProgress> steps) {
         List<PartScore> parts = lab.parts().stream()
                 .map(part -> new PartScore(part.id(), part.title(), sum(part, tests), part.points()))
                 .toList();
@@ -140,7 +137,8 @@ public final class Scorer {
                         .map(one -> new Scorecard.Refusal(
                                 one.file(), one.line(), one.rule().id(), one.message(), one.instead()))
                         .toList(),
-                unwritten);
+                unwritten,
+                steps);
     }
 
     private static int sum(LabManifest.Part part, List<TestScore> tests) {
@@ -159,30 +157,7 @@ public final class Scorer {
                         .toList());
     }
 
-    /**
-     * A failure that involves no stub, if there is one; of those, one that the student can run; of those, the first whose
-     * rule is closest to the cause. Failures that ran through a stub keep the lab's order, which is the order of the work.
-     * A test that stopped at a stub is never chosen.
-     */
-    private Optional<String> closestToCause(ExaminationResult.Outcomes outcomes, UnwrittenCode unwritten) {
-        return lab.entries().stream()
-                .filter(test -> test.points() > 0 || !test.isHidden())
-                .flatMap(test -> outcomes.of(test.id()).stream())
-                .filter(outcome -> !outcome.hasPassed() && outcome.status() != Outcome.Status.SKIPPED)
-                .filter(outcome -> !unwritten.hasStopped(outcome))
-                .min(Comparator.comparing((Outcome outcome) -> unwritten.reachedBy(outcome).isPresent())
-                        .thenComparing(outcome -> lab.test(outcome.testId()).orElseThrow().isHidden())
-                        .thenComparing(outcome -> isStress(outcome) && outcome.trace().isEmpty())
-                        .thenComparingInt(outcome ->
-                                unwritten.reachedBy(outcome).isPresent() ? 0 : lab.guidance().distance(outcome.rule())))
-                .map(Outcome::testId);
-    }
-
-    private boolean isStress(Outcome outcome) {
-        return lab.test(outcome.testId()).orElseThrow().part().equals(Guidance.STRESS.id());
-    }
-
-    private TestScore tested(LabManifest.Test test, Outcome outcome, boolean startHere, UnwrittenCode unwritten) {
+    private TestScore tested(LabManifest.Test test, Outcome outcome, boolean startHere, WorkOrder order) {
         boolean hasPassed = outcome.hasPassed();
         return new TestScore(
                 test.id(),
@@ -205,19 +180,27 @@ public final class Scorer {
                 Stream.concat(test.needs().stream(), present(outcome.unmetNeed()).stream()).distinct().toList(),
                 isHidden(test) && !hasPassed ? present(outcome.statement()) : Optional.empty(),
                 startHere,
-                unwritten.hasStopped(outcome),
-                unwritten.reachedBy(outcome).map(UnwrittenCode::method),
+                order.isNotStarted(outcome),
+                order.stubOf(outcome).map(UnwrittenCode::method),
                 outcome.observations().measurement().filter(_ -> !hasPassed));
     }
 
-    /** The most specific advice: the violation's own, then the broken rule's, then the test's. */
+    /** The most specific advice: the violation's own, then the test's if it is for the broken rule, then the rule's. */
     private Optional<String> hint(LabManifest.Test test, Outcome outcome) {
         // A test's hint is about its rule, which says nothing about code that ran out of fuel.
         return outcome.status() == Outcome.Status.FAILED
                 ? present(outcome.hint())
+                        .or(() -> present(test.hint()).filter(_ ->
+                                test.hintFor().contains(outcome.rule()) && !outcome.observations().isInWorkload()))
                         .or(() -> lab.guidance().hint(outcome.rule()))
-                        .or(() -> present(test.hint()).filter(_ -> isWhatTheTestChecks(outcome) && !speaksForItself(test, outcome)))
+                        .or(() -> present(test.hint()).filter(_ -> isHintForAnyRule(test, outcome)))
                 : Optional.empty();
+    }
+
+    /** Labs without steps need not say which rules a hint is for. */
+    private boolean isHintForAnyRule(LabManifest.Test test, Outcome outcome) {
+        return lab.guidance().steps().isEmpty() && test.hintFor().isEmpty() && isWhatTheTestChecks(outcome)
+                && !speaksForItself(test, outcome);
     }
 
     /** Any test can meet a crash or a deadlock, and a stress workload has another subject than the test that runs it. */

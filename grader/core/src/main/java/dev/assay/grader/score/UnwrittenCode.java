@@ -1,6 +1,9 @@
 package dev.assay.grader.score;
 
+import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.lab.Lab;
 import dev.assay.grader.stub.SkeletonStubs;
 import dev.assay.grader.stub.Stub;
 import java.util.Comparator;
@@ -16,6 +19,13 @@ import java.util.Optional;
 public record UnwrittenCode(List<Stub> stubs, boolean isInHandoutOrder) {
     /** For a submission without stubs. */
     public static final UnwrittenCode NONE = new UnwrittenCode(List.of(), false);
+
+    /** The stubs that a compiled submission has left of a lab's skeleton. */
+    public static UnwrittenCode in(Lab lab, Compiled.Classes classes, List<SourceFile> sources) {
+        SkeletonStubs skeleton = SkeletonStubs.of(lab);
+        return new UnwrittenCode(
+                skeleton.leftIn(classes, sources), !skeleton.methods().isEmpty());
+    }
 
     /** The first stub that a failed test has reached, preferring one that throws. */
     Optional<Stub> reachedBy(Outcome outcome) {

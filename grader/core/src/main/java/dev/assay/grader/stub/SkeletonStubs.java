@@ -3,6 +3,7 @@ package dev.assay.grader.stub;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.junit.TestJar;
+import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.lab.Lab;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.CodeModel;
@@ -23,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a lab says about the stubs of its skeleton, in two optional resources of its contract jar.
+ * What a lab says about the stubs of its skeleton: in its steps, or in two optional resources of its contract jar.
  *
  * @param methods the methods that students write, in the handout's order; if it is empty, any method can have a stub
  * @param starter the stubs that were found in the starter code of a JUnit lab, which can have any form
@@ -39,6 +40,11 @@ public record SkeletonStubs(List<String> methods, Set<String> starter) {
 
     /** Reads what a lab says. */
     public static SkeletonStubs of(Lab lab) {
+        Guidance guidance = lab.manifest().guidance();
+        if (!guidance.steps().isEmpty()) {
+            return new SkeletonStubs(
+                    guidance.methodsOfFirstSteps(guidance.steps().size()), Set.of());
+        }
         Map<String, byte[]> resources = TestJar.read(lab.contractJar()).resources();
         return new SkeletonStubs(lines(resources, METHODS), Set.copyOf(lines(resources, STARTER)));
     }
@@ -103,14 +109,14 @@ public record SkeletonStubs(List<String> methods, Set<String> starter) {
         Optional<Placeholder> stub = Placeholder.of(code)
                 .filter(body -> starter.contains(entry(className, method, body)) || isGenerated(body, name, text));
         if (stub.isPresent()) {
-            return List.of(
-                    new Stub(className, methodName, file, stub.get().line(), stub.get() instanceof Placeholder.Throws));
+            Stub.Kind kind = stub.get() instanceof Placeholder.Throws ? Stub.Kind.THROWS : Stub.Kind.EMPTY_METHOD;
+            return List.of(new Stub(className, methodName, file, stub.get().line(), kind));
         }
         return code.elementStream()
                 .flatMap(element -> element instanceof LineNumber number ? Stream.of(number.line()) : Stream.empty())
                 .distinct()
                 .filter(line -> !methods.isEmpty() && isEmptyTodo(text, line))
-                .map(line -> new Stub(className, methodName, file, line, false))
+                .map(line -> new Stub(className, methodName, file, line, Stub.Kind.EMPTY_BLOCK))
                 .toList();
     }
 

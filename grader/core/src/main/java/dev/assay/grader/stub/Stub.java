@@ -9,9 +9,24 @@ import dev.assay.exam.protocol.Finished;
  * @param methodName as in the class file
  * @param file the path of its source
  * @param line counted from 1
- * @param stopsTests whether it throws; any other stub does nothing or returns a constant, and the test continues
+ * @param kind what a test meets there
  */
-public record Stub(String className, String methodName, String file, int line, boolean stopsTests) {
+public record Stub(String className, String methodName, String file, int line, Kind kind) {
+    /** The forms of a stub. */
+    public enum Kind {
+        /** The method ends by throwing the skeleton's exception. */
+        THROWS,
+        /** The whole method does nothing, or returns a constant. */
+        EMPTY_METHOD,
+        /** A block of a method that has other code. A finished solution may leave it empty. */
+        EMPTY_BLOCK
+    }
+
+    /** Whether a test cannot continue past this stub. */
+    public boolean stopsTests() {
+        return kind == Kind.THROWS;
+    }
+
     /** What the test process calls this stub. */
     public String id() {
         return Finished.stubId(className, methodName, line);

@@ -9,8 +9,9 @@ import java.util.Optional;
  * @param rules rules in the order from causes to symptoms
  * @param closed ids of the parts whose expected values are the answers; no feedback level or package reveals them
  * @param stress the tests of {@code assay stress}: public, without points, and never part of a grade
+ * @param steps the order of work; empty if the lab declares none
  */
-public record Guidance(List<Rule> rules, List<String> closed, List<LabManifest.Test> stress) {
+public record Guidance(List<Rule> rules, List<String> closed, List<LabManifest.Test> stress, List<Step> steps) {
     /** That of a lab which states none. */
     public static final Guidance NONE = new Guidance(List.of(), List.of(), List.of());
 
@@ -22,6 +23,53 @@ public record Guidance(List<Rule> rules, List<String> closed, List<LabManifest.T
         rules = List.copyOf(rules);
         closed = List.copyOf(closed);
         stress = List.copyOf(stress);
+        steps = List.copyOf(steps);
+    }
+
+    /** Guidance without steps. */
+    public Guidance(List<Rule> rules, List<String> closed, List<LabManifest.Test> stress) {
+        this(rules, closed, stress, List.of());
+    }
+
+    /** The step of this id, or else the step that completes the part of this id. */
+    public Optional<Step> step(String id) {
+        return steps.stream()
+                .filter(step -> step.id().equals(id) || step.parts().contains(id))
+                .findFirst();
+    }
+
+    /** The index of a test's step. A test that is in no step, such as a student's own, comes after all steps. */
+    public int stepIndex(LabManifest.Test test) {
+        return (int) steps.stream().takeWhile(step -> !step.has(test)).count();
+    }
+
+    /** The methods of the first {@code count} steps, each once, in the order of work. */
+    public List<String> methodsOfFirstSteps(int count) {
+        return steps.stream()
+                .limit(count)
+                .flatMap(step -> step.methods().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** The methods of a step that no earlier step has. */
+    public List<String> newMethods(Step step) {
+        List<String> earlier = methodsOfFirstSteps(steps.indexOf(step));
+        return step.methods().stream()
+                .filter(method -> !earlier.contains(method))
+                .toList();
+    }
+
+    Guidance withStressTests(List<LabManifest.Test> others) {
+        return new Guidance(rules, closed, others, steps);
+    }
+
+    Guidance withoutStressTests() {
+        return new Guidance(
+                rules,
+                closed,
+                List.of(),
+                steps.stream().map(Step::withoutStressTests).toList());
     }
 
     /**

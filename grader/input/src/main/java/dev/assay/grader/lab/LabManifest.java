@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * @param parts the parts in their order, at least one
  * @param tests the tests in the order in which they run
  * @param design rules about how a submission is built, in their order
- * @param guidance hints by rule, closed parts and stress tests
+ * @param guidance hints by rule, closed parts, stress tests and steps
  * @param junit present in a JUnit lab, whose contract, studentPackage, entry and solution are empty
  * @param rules the code rules of a JUnit lab, in their order
  */
@@ -251,6 +251,7 @@ public record LabManifest(
      * @param feedback how much a student learns of its failure
      * @param needs ids of tests that must have passed; otherwise this one is skipped
      * @param method where it is: {@code fully.qualified.Type#method}
+     * @param hintFor the rules whose violation the hint describes; empty if the lab does not say
      */
     public record Test(
             String id,
@@ -262,11 +263,20 @@ public record LabManifest(
             String hint,
             Feedback feedback,
             List<String> needs,
-            String method) {
+            String method,
+            List<String> hintFor) {
 
-        /** Copies the list. */
+        /** Copies the lists. */
         public Test {
             needs = List.copyOf(needs);
+            hintFor = List.copyOf(hintFor);
+        }
+
+        /** A test that does not say which rules its hint is for. */
+        public Test(
+                String id, String part, String title, Visibility visibility, int points, int schedules, String hint,
+                Feedback feedback, List<String> needs, String method) {
+            this(id, part, title, visibility, points, schedules, hint, feedback, needs, method, List.of());
         }
 
         /** Whether students do not have it. */
@@ -280,17 +290,17 @@ public record LabManifest(
         }
 
         private Test opened() {
-            return new Test(id, part, title, Visibility.OPEN, points, schedules, hint, feedback, needs, method);
+            return new Test(id, part, title, Visibility.OPEN, points, schedules, hint, feedback, needs, method, hintFor);
         }
 
         /** The same test with other points, in hundredths. */
         public Test withPoints(int others) {
-            return new Test(id, part, title, visibility, others, schedules, hint, feedback, needs, method);
+            return new Test(id, part, title, visibility, others, schedules, hint, feedback, needs, method, hintFor);
         }
 
         /** The same test, which needs others. */
         public Test withNeeds(List<String> others) {
-            return new Test(id, part, title, visibility, points, schedules, hint, feedback, others, method);
+            return new Test(id, part, title, visibility, points, schedules, hint, feedback, others, method, hintFor);
         }
 
         /** The fully qualified name of the class that the test is in. */
@@ -299,12 +309,12 @@ public record LabManifest(
         }
 
         private Test forStudents(String nowhere) {
-            return new Test(id, part, title, visibility, points, 1, hint, feedback, needs, nowhere);
+            return new Test(id, part, title, visibility, points, 1, hint, feedback, needs, nowhere, hintFor);
         }
 
         /** The same test for whoever runs it alone. */
         public Test withoutNeeds() {
-            return new Test(id, part, title, visibility, points, schedules, hint, feedback, List.of(), method);
+            return withNeeds(List.of());
         }
     }
 
@@ -391,7 +401,7 @@ public record LabManifest(
                 .collect(Collectors.partitioningBy(test -> test.part().equals(Guidance.STRESS.id())));
         return new LabManifest(
                 id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts,
-                byStress.get(false), design, new Guidance(guidance.rules(), guidance.closed(), byStress.get(true)), junit, rules);
+                byStress.get(false), design, guidance.withStressTests(byStress.get(true)), junit, rules);
     }
 
     /** This manifest with one more part, unchecked. */
@@ -408,7 +418,9 @@ public record LabManifest(
 
     /** This manifest without its stress tests. */
     public LabManifest withoutStressTests() {
-        return withDeclaredTests(tests);
+        return new LabManifest(
+                id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts, tests, design,
+                guidance.withoutStressTests(), junit, rules);
     }
 
     /** This manifest with its stress tests in place of all others. There are no points in it. */
@@ -429,10 +441,7 @@ public record LabManifest(
     public LabManifest withPublicTests() {
         List<Test> open = tests.stream()
                 .filter(test -> !test.isHidden())
-                .map(test -> new Test(
-                        test.id(), test.part(), test.title(), test.visibility(), test.points(), test.schedules(),
-                        test.hint(), test.feedback(),
-                        test.needs().stream().filter(need -> !isHidden(need)).toList(), test.method()))
+                .map(test -> test.withNeeds(test.needs().stream().filter(need -> !isHidden(need)).toList()))
                 .toList();
         LabManifest theirs = new LabManifest(
                 id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts, open,

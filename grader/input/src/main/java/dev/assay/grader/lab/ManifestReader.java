@@ -71,7 +71,7 @@ final class ManifestReader {
         }
         lab.only(
                 "schema", "id", "title", "version", "contract", "studentPackage", "entry", "solution", "skeletonFloor",
-                "fuelPerTest", "design", "rules", "closed", "parts", "tests", "stress");
+                "fuelPerTest", "design", "rules", "closed", "steps", "parts", "tests", "stress");
         require(lab.get("schema"), LabManifest.SCHEMA);
         return new LabManifest(
                 lab.get("id").string(),
@@ -89,7 +89,19 @@ final class ManifestReader {
                 new Guidance(
                         optionalList(lab.get("rules"), ManifestReader::rule),
                         optionalList(lab.get("closed"), JsonValue::string),
-                        withTests ? optionalList(lab.get("stress"), ManifestReader::test) : List.of()));
+                        withTests ? optionalList(lab.get("stress"), ManifestReader::test) : List.of(),
+                        optionalList(lab.get("steps"), ManifestReader::step)));
+    }
+
+    private static Step step(JsonValue step) {
+        step.only("id", "title", "methods", "tests", "stress", "parts");
+        return new Step(
+                step.get("id").string(),
+                step.get("title").string(),
+                step.get("methods").list(JsonValue::string),
+                step.get("tests").list(JsonValue::string),
+                optionalList(step.get("stress"), JsonValue::string),
+                optionalList(step.get("parts"), JsonValue::string));
     }
 
     private static LabManifest.Part part(JsonValue part) {
@@ -99,7 +111,7 @@ final class ManifestReader {
     }
 
     private static LabManifest.Test test(JsonValue test) {
-        test.only("id", "part", "title", "visibility", "points", "schedules", "hint", "feedback", "needs", "method");
+        test.only("id", "part", "title", "visibility", "points", "schedules", "hint", "hintFor", "feedback", "needs", "method");
         return new LabManifest.Test(
                 test.get("id").string(),
                 test.get("part").string(),
@@ -110,7 +122,8 @@ final class ManifestReader {
                 test.get("hint").string(),
                 word(test.get("feedback"), LabManifest.Feedback.values(), LabManifest.Feedback::word),
                 test.get("needs").list(JsonValue::string),
-                test.get("method").string());
+                test.get("method").string(),
+                optionalList(test.get("hintFor"), JsonValue::string));
     }
 
     private static Guidance.Rule rule(JsonValue rule) {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** What must hold between the values of a manifest, stated so that a lab's author knows what to change. */
 final class ManifestRules {
     static final Pattern LAB_ID = Pattern.compile("[a-z][a-z0-9]*(-[a-z0-9]+)*");
-    private static final Pattern SHORT_ID = Pattern.compile("[A-Za-z0-9]+([-.][A-Za-z0-9]+)*");
+    static final Pattern SHORT_ID = Pattern.compile("[A-Za-z0-9]+([-.][A-Za-z0-9]+)*");
     private static final Pattern PACKAGE = Pattern.compile("[a-z][a-z0-9_]*(\\.[a-z][a-z0-9_]*)*");
     private static final Pattern TYPE = Pattern.compile("([a-z][a-z0-9_]*\\.)+[A-Z][A-Za-z0-9_$]*");
     private static final Pattern METHOD = Pattern.compile(TYPE + "#[A-Za-z_$][A-Za-z0-9_$]*");
@@ -37,6 +37,7 @@ final class ManifestRules {
         codeRules();
         points();
         needs();
+        StepRules.problems(lab).forEach(problem -> say("%s", problem));
         return List.copyOf(problems);
     }
 

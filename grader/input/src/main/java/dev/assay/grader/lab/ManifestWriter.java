@@ -43,6 +43,7 @@ final class ManifestWriter {
                 + optional("design", lab.design().stream().map(ManifestWriter::rule).toList())
                 + optional("rules", guidance.rules().stream().map(ManifestWriter::rule).toList())
                 + (closed.isEmpty() ? "" : ",\n  \"closed\": [%s]".formatted(closed))
+                + optional("steps", guidance.steps().stream().map(ManifestWriter::step).toList())
                 + field("parts", lab.parts().stream().map(ManifestWriter::part).toList())
                 + field("tests", lab.tests().stream().map(ManifestWriter::test).toList())
                 + optional("stress", guidance.stress().stream().map(ManifestWriter::test).toList())
@@ -81,6 +82,17 @@ final class ManifestWriter {
                 PRETTY.toJson(part.id()), PRETTY.toJson(part.title()), whole(part.points()));
     }
 
+    private static String step(Step step) {
+        JsonObject json = new JsonObject();
+        json.addProperty("id", step.id());
+        json.addProperty("title", step.title());
+        json.add("methods", array(step.methods()));
+        json.add("tests", array(step.tests()));
+        json.add("stress", array(step.stress()));
+        json.add("parts", array(step.parts()));
+        return fieldPerLine(json);
+    }
+
     private static String test(LabManifest.Test test) {
         JsonObject json = new JsonObject();
         json.addProperty("id", test.id());
@@ -90,11 +102,22 @@ final class ManifestWriter {
         json.addProperty("points", whole(test.points()));
         json.addProperty("schedules", test.schedules());
         json.addProperty("hint", test.hint());
+        if (!test.hintFor().isEmpty()) {
+            json.add("hintFor", array(test.hintFor()));
+        }
         json.addProperty("feedback", test.feedback().word());
-        JsonArray needs = new JsonArray();
-        test.needs().forEach(needs::add);
-        json.add("needs", needs);
+        json.add("needs", array(test.needs()));
         json.addProperty("method", test.method());
+        return fieldPerLine(json);
+    }
+
+    private static JsonArray array(List<String> texts) {
+        JsonArray array = new JsonArray();
+        texts.forEach(array::add);
+        return array;
+    }
+
+    private static String fieldPerLine(JsonObject json) {
         return json.asMap().entrySet().stream()
                 .map(field -> "%s: %s".formatted(PRETTY.toJson(field.getKey()), oneLine(field.getValue())))
                 .collect(Collectors.joining(",\n      ", "{\n      ", "\n    }"));

@@ -97,10 +97,8 @@ public record Overrides(LabManifest stated, SortedMap<String, Integer> parts, So
         }
         List<LabManifest.Test> tests = stated.tests().stream()
                 .filter(test -> !off.contains(test.id()))
-                .map(test -> new LabManifest.Test(
-                        test.id(), test.part(), test.title(), test.visibility(), worth.get(test.id()),
-                        test.schedules(), test.hint(), test.feedback(),
-                        test.needs().stream().filter(need -> !off.contains(need)).toList(), test.method()))
+                .map(test -> test.withPoints(worth.get(test.id()))
+                        .withNeeds(test.needs().stream().filter(need -> !off.contains(need)).toList()))
                 .toList();
         // A rule whose test is off costs nothing; it stays as advice.
         List<LabManifest.DesignRule> design = stated.design().stream()

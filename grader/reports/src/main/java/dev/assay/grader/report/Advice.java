@@ -5,6 +5,7 @@ import dev.assay.grader.lab.Capability;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
+import dev.assay.grader.score.StepProgress;
 import java.util.Optional;
 
 /** What to do after a grade or a check. */
@@ -18,6 +19,10 @@ public final class Advice {
 
     /** One to three sentences that say where to go on; none where no test has failed or there is no choice. */
     public static Optional<String> of(Scorecard card) {
+        Optional<String> ofStep = card.nextStep().flatMap(step -> ofStep(card, step));
+        if (ofStep.isPresent()) {
+            return ofStep;
+        }
         if (start(card).isEmpty()) {
             return NotStarted.of(card).map(NotStarted::advice);
         }
@@ -25,6 +30,25 @@ public final class Advice {
             return start(card).filter(TestScore::isHidden).map(test -> forHidden(card, test));
         }
         return start(card).map(test -> where(card, test) + (test.isHidden() ? " " + forHidden(card, test) : ""));
+    }
+
+    /** The next step's failure, or else the method that its tests need. */
+    private static Optional<String> ofStep(Scorecard card, StepProgress step) {
+        Optional<TestScore> start = start(card);
+        // A grade starts with a public failure, even if a hidden test of an earlier step fails.
+        boolean stepHasBug = Failures.of(card).stream().anyMatch(test -> step.tests().contains(test.id()));
+        if (start.isPresent() && (stepHasBug || NotStarted.of(card).isEmpty())) {
+            TestScore test = start.get();
+            return Optional.of("Start with %s%s.%s%s".formatted(
+                    id(test),
+                    card.stepOf(test).map(its -> ", in " + Sentences.name(its)).orElse(""),
+                    test.stub().map(stub -> " It runs %s, which still has a TODO.".formatted(Sentences.line(stub.name()))).orElse(""),
+                    test.isHidden() ? " " + forHidden(card, test) : ""));
+        }
+        return NotStarted.of(card).map(work -> "%s It is needed for %s.%s".formatted(
+                work.advice(),
+                Sentences.name(step),
+                start.map(later -> " The failure of %s can wait until then.".formatted(id(later))).orElse("")));
     }
 
     /** The failure to fix first; never a test that stopped at a stub. Scorecards of earlier versions mark none. */

@@ -12,6 +12,11 @@ public final class Cells {
         return text.codePoints().map(Cells::width).sum();
     }
 
+    /** The width of the widest of some texts; 0 if there are none. */
+    static int widest(List<String> texts) {
+        return texts.stream().mapToInt(Cells::width).max().orElse(0);
+    }
+
     private static int width(int c) {
         return switch (Character.getType(c)) {
             case Character.NON_SPACING_MARK, Character.ENCLOSING_MARK, Character.FORMAT -> 0;

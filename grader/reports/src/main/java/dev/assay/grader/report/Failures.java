@@ -4,9 +4,12 @@ import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The failures that a report explains one by one. Tests that stopped at a stub belong to {@link NotStarted}. */
 public final class Failures {
@@ -26,11 +29,13 @@ public final class Failures {
         }
     }
 
-    /** First the failure to start with, then the others in the lab's order. Those that ran through a stub come last. */
+    /** First the failure to start with, then the others step by step. Those that ran through a stub come last. */
     public static List<TestScore> of(Scorecard card) {
         return card.tests().stream()
                 .filter(test -> test.hasFailed() && !test.isStretchGoal() && !test.notStarted())
                 .sorted(Comparator.comparing((TestScore test) -> !test.startHere())
+                        .thenComparingInt(test ->
+                                card.stepOf(test).map(card.steps()::indexOf).orElse(Integer.MAX_VALUE))
                         .thenComparing(test -> test.stub().isPresent()))
                 .toList();
     }
@@ -68,15 +73,34 @@ public final class Failures {
                         .findFirst());
     }
 
-    /** An earlier failure with the same rule, message and line. Without a known line, no two failures are the same. */
-    static Optional<TestScore> sameAs(Scorecard card, TestScore test) {
-        return place(card, test)
-                .filter(place -> place.line() > 0)
-                .flatMap(place -> of(card).stream()
-                        .takeWhile(earlier -> !earlier.id().equals(test.id()))
-                        .filter(earlier -> earlier.rule().equals(test.rule())
-                                && earlier.message().equals(test.message())
-                                && place(card, earlier).equals(Optional.of(place)))
-                        .findFirst());
+    /**
+     * The first failure with the same cause as this one, unless that is the test itself: the same rule and line, and the
+     * same message apart from its values. Without a known line, the whole message must be equal, and only labs with steps
+     * have messages that are specific enough to compare.
+     */
+    public static Optional<TestScore> sameAs(Scorecard card, TestScore test) {
+        Optional<Place> place = place(card, test).filter(known -> known.line() > 0);
+        if (test.message().isEmpty() || (place.isEmpty() && card.steps().isEmpty())) {
+            return Optional.empty();
+        }
+        boolean ignoresValues = place.isPresent() && !card.steps().isEmpty();
+        Function<TestScore, Optional<String>> text = ignoresValues
+                ? one -> one.statement()
+                        .or(() -> one.message().flatMap(all -> all.lines().findFirst()))
+                : TestScore::message;
+        return of(card).stream()
+                .takeWhile(earlier -> !earlier.id().equals(test.id()))
+                .filter(earlier -> earlier.rule().equals(test.rule())
+                        && text.apply(earlier).equals(text.apply(test))
+                        && place(card, earlier).equals(place(card, test)))
+                .findFirst();
+    }
+
+    /** The failures of {@link #of}, grouped by cause. A report explains the first of each group, and lists the rest. */
+    public static List<List<TestScore>> byCause(Scorecard card) {
+        return List.copyOf(of(card).stream()
+                .collect(Collectors.groupingBy(
+                        test -> sameAs(card, test).orElse(test).id(), LinkedHashMap::new, Collectors.toList()))
+                .values());
     }
 }

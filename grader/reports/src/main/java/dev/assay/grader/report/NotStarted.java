@@ -4,6 +4,7 @@ import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
 import dev.assay.grader.score.Scorecard.UnwrittenMethod;
+import dev.assay.grader.score.StepProgress;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -15,9 +16,10 @@ import java.util.stream.Collectors;
  * The part of a lab that a student has yet to write. Every format shows it as one list. All texts are safe to print.
  *
  * @param methods in the handout's order; at least one
- * @param tests those that stopped at a stub, and those that were skipped only because of such tests; at least one
+ * @param tests those that need unwritten code, and those that were skipped only because of such tests; at least one
+ * @param next the method to write first
  */
-public record NotStarted(List<UnwrittenMethod> methods, List<TestScore> tests) {
+public record NotStarted(List<UnwrittenMethod> methods, List<TestScore> tests, UnwrittenMethod next) {
     /** The heading of the list. */
     public static final String TITLE = "Not started";
 
@@ -40,7 +42,7 @@ public record NotStarted(List<UnwrittenMethod> methods, List<TestScore> tests) {
         }
         return tests.isEmpty() || card.unwritten().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new NotStarted(card.unwritten(), tests));
+                : Optional.of(new NotStarted(card.unwritten(), tests, next(card, tests)));
     }
 
     /** The sentence that introduces the list. */
@@ -74,17 +76,29 @@ public record NotStarted(List<UnwrittenMethod> methods, List<TestScore> tests) {
         return summary() + lines().stream().map("\n- "::concat).collect(Collectors.joining());
     }
 
-    /** The first method at which a test is known to have stopped. One before it may be a helper that is not needed. */
-    UnwrittenMethod next() {
-        return methods.stream()
-                .filter(method -> tests.stream().anyMatch(test -> test.stub().equals(Optional.of(method))))
-                .findFirst()
-                .orElse(methods.getFirst());
+    /**
+     * The first method of a step that is not started. Otherwise, the first method at which a test of the step is known
+     * to have stopped, because one before it may be a helper that is not needed.
+     */
+    private static UnwrittenMethod next(Scorecard card, List<TestScore> tests) {
+        Optional<StepProgress> step = card.steps().stream()
+                .filter(one -> tests.stream().anyMatch(test -> one.tests().contains(test.id())))
+                .findFirst();
+        Optional<UnwrittenMethod> firstOfStep =
+                step.flatMap(one -> one.unwritten().stream().findFirst());
+        List<UnwrittenMethod> reached = tests.stream()
+                .filter(test -> card.stepOf(test).equals(step))
+                .flatMap(test -> test.stub().stream())
+                .toList();
+        return firstOfStep
+                .filter(_ -> step.orElseThrow().state() == StepProgress.State.NOT_STARTED)
+                .or(() -> card.unwritten().stream().filter(reached::contains).findFirst())
+                .or(() -> firstOfStep)
+                .orElse(card.unwritten().getFirst());
     }
 
     /** What to do if there is no bug to fix first. */
     String advice() {
-        UnwrittenMethod next = next();
         return "Next, write %s (%s).".formatted(Sentences.line(next.name()), Failures.Place.of(next));
     }
 }

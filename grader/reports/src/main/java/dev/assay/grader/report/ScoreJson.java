@@ -53,6 +53,14 @@ public final class ScoreJson {
         if (!card.unwritten().isEmpty()) {
             json.put("unwritten", card.unwritten(), ScoreJson::method);
         }
+        if (!card.steps().isEmpty()) {
+            json.put("steps", card.steps(), step -> new Json()
+                    .put("id", step.id())
+                    .put("title", step.title())
+                    .put("state", step.state().word())
+                    .putTexts("tests", step.tests())
+                    .put("unwritten", step.unwritten(), ScoreJson::method));
+        }
         return (card.dependsOnMachine() ? json.put("dependsOnMachine", true) : json).bytes();
     }
 

@@ -7,6 +7,7 @@ import dev.assay.grader.io.JsonValue;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
+import dev.assay.grader.score.StepProgress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +51,17 @@ final class ScoreReader {
                 json.get("refusals").list(one -> new Scorecard.Refusal(
                         text(one, "file"), number(one, "line"), text(one, "rule"), text(one, "message"),
                         text(one, "instead"))),
-                json.get("unwritten").ifPresent().map(all -> all.list(ScoreReader::method)).orElse(List.of()));
+                json.get("unwritten").ifPresent().map(all -> all.list(ScoreReader::method)).orElse(List.of()),
+                json.get("steps").ifPresent().map(all -> all.list(ScoreReader::step)).orElse(List.of()));
+    }
+
+    private static StepProgress step(JsonValue step) {
+        return new StepProgress(
+                text(step, "id"),
+                text(step, "title"),
+                step.get("state").oneOf(StepProgress.State.values(), StepProgress.State::word),
+                step.get("tests").list(JsonValue::string),
+                step.get("unwritten").list(ScoreReader::method));
     }
 
     private static Scorecard.UnwrittenMethod method(JsonValue method) {

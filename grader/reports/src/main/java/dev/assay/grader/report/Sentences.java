@@ -5,6 +5,7 @@ import dev.assay.grader.score.Audience;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
+import dev.assay.grader.score.StepProgress;
 import dev.assay.grader.trace.TraceFile;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,6 +63,11 @@ final class Sentences {
     /** A test's name: {@code [D2] A crash at any point of granting a vote leaves no second vote}. */
     static String name(TestScore test) {
         return "[%s] %s".formatted(line(test.id()), line(test.title()));
+    }
+
+    /** A step's name: {@code step B (Charge exactly once)}. */
+    static String name(StepProgress step) {
+        return "step %s (%s)".formatted(line(step.id()), line(step.title()));
     }
 
     /** How many tests have passed, of those that were run or would have been; stretch goals do not count. */

@@ -1,16 +1,16 @@
 package dev.assay.grader.report;
 
-import dev.assay.grader.intake.PrintableText;
-import dev.assay.grader.lab.Capability;
-import dev.assay.grader.lab.Guidance;
+import static dev.assay.grader.report.TerminalPage.INDENT;
+import static dev.assay.grader.report.TerminalPage.safe;
+import static dev.assay.grader.report.TerminalPage.safeLines;
+
+import dev.assay.grader.report.TerminalPage.Colour;
 import dev.assay.grader.score.Points;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.PartScore;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -19,14 +19,9 @@ import java.util.stream.Collectors;
  * what was not run and why, the total, and where to go on.
  */
 public final class TerminalCard {
-    private static final int LEAST_WIDTH = 40;
-    private static final int MOST_WIDTH = 100;
     private static final int MOST_BAR = 30;
     private static final int LEAST_BAR = 8;
-    private static final int INDENT = 4;
-    private static final int LABEL = 6;
     private static final int MOST_DIAGNOSTICS = 20;
-    private static final int MOST_CHARS = 2_000;
     private static final String HERE = ".";
     private static final Pattern PLAIN_WORD = Pattern.compile("[A-Za-z0-9._/\\\\:+-]+");
 
@@ -97,16 +92,22 @@ public final class TerminalCard {
         }
 
         /** The command that runs one public test again. */
-        private String checkOf(String testId) {
-            return "%s check%s --test %s%s".formatted(
+        String checkOf(String testId) {
+            return onProject("check", "--test " + word(testId));
+        }
+
+        /** A command for the reader's project, such as {@code ./assay stress my-raft --part B}. */
+        public String onProject(String command, String arguments) {
+            return "%s %s%s%s%s".formatted(
                     word(program),
+                    command,
                     subject.equals(HERE) ? "" : " " + word(subject),
-                    word(testId),
+                    arguments.isEmpty() ? "" : " " + arguments,
                     options());
         }
 
         /** The command that prints a recorded failure step by step. */
-        private String stepsOf(String trace) {
+        String stepsOf(String trace) {
             return "%s replay %s --steps".formatted(word(program), word(results + "/" + trace));
         }
 
@@ -116,31 +117,16 @@ public final class TerminalCard {
         }
     }
 
-    private enum Colour {
-        BOLD("1"),
-        DIM("2"),
-        RED("31"),
-        GREEN("32"),
-        YELLOW("33"),
-        CYAN("36");
-
-        private final String code;
-
-        Colour(String code) {
-            this.code = code;
-        }
-    }
-
-    private final Set<String> shownHints = new HashSet<>();
     private final Scorecard card;
     private final Style style;
     private final int width;
-    private final StringBuilder text = new StringBuilder();
+    private final TerminalPage page;
 
     private TerminalCard(Scorecard card, Style style) {
         this.card = card;
         this.style = style;
-        this.width = Math.clamp(style.width(), LEAST_WIDTH, MOST_WIDTH);
+        this.page = new TerminalPage(style);
+        this.width = page.width();
     }
 
     /** The text of a scorecard; ends with a line end. */
@@ -160,7 +146,34 @@ public final class TerminalCard {
             terminal.trapped();
             terminal.next();
         }
-        return terminal.text.toString();
+        return terminal.page.text();
+    }
+
+    /**
+     * The text of a check or a stress search: the progress in each step, and one failure in full. For a lab without steps,
+     * it is the same as {@link #render}.
+     *
+     * @param showsAll whether every failure is explained in full
+     */
+    public static String progress(Scorecard card, Style style, boolean showsAll) {
+        if (card.steps().isEmpty()) {
+            return render(card, style);
+        }
+        TerminalCard terminal = new TerminalCard(card, style);
+        TerminalProgress progress = new TerminalProgress(card, terminal.page);
+        terminal.title();
+        progress.steps();
+        if (card.max() > 0) {
+            terminal.page.line("");
+            terminal.parts();
+        }
+        progress.failures(showsAll);
+        terminal.skipped();
+        terminal.diagnostics();
+        terminal.trapped();
+        terminal.passed();
+        terminal.next();
+        return terminal.page.text();
     }
 
     /** Hundredths as people write points: 4, 2.5, 0.25. */
@@ -176,17 +189,17 @@ public final class TerminalCard {
         Colour colour = card.status() == Scorecard.Status.UNGRADABLE || card.max() == 0 && !Sentences.allPassed(card)
                 ? Colour.RED
                 : colourOf(card.score(), card.max());
-        String cut = Cells.cut(name, width - Cells.width(total) - 2, ellipsis());
-        line(paint(Colour.BOLD, cut)
+        String cut = Cells.cut(name, width - Cells.width(total) - 2, page.ellipsis());
+        page.line(page.paint(Colour.BOLD, cut)
                 + " ".repeat(width - Cells.width(cut) - Cells.width(total))
-                + paint(Colour.BOLD, paint(colour, total)));
-        line(paint(Colour.DIM, (style.isPlain() ? "-" : "─").repeat(width)));
+                + page.paint(Colour.BOLD, page.paint(colour, total)));
+        page.line(page.paint(Colour.DIM, (style.isPlain() ? "-" : "─").repeat(width)));
         if (card.lab().canVary()) {
-            Cells.wrap(Advice.STANDARD_RUNTIME, width).forEach(text -> line(paint(Colour.DIM, text)));
+            Cells.wrap(Advice.STANDARD_RUNTIME, width).forEach(text -> page.line(page.paint(Colour.DIM, text)));
         }
         card.lab().overrides().ifPresent(otherwise -> {
-            Cells.wrap("In this course: %s.".formatted(safe(otherwise)), width).forEach(this::line);
-            line("");
+            Cells.wrap("In this course: %s.".formatted(safe(otherwise)), width).forEach(page::line);
+            page.line("");
         });
     }
 
@@ -194,30 +207,30 @@ public final class TerminalCard {
 
     private void parts() {
         List<PartScore> shown = card.parts().stream().filter(part -> part.max() > 0).toList();
-        int ids = widest(shown.stream().map(part -> safe(part.id())).toList());
-        int scores = widest(shown.stream().map(part -> points(part.score())).toList());
-        int maxima = widest(shown.stream().map(part -> points(part.max())).toList());
-        int titles = widest(shown.stream().map(part -> safe(part.title())).toList());
+        int ids = Cells.widest(shown.stream().map(part -> safe(part.id())).toList());
+        int scores = Cells.widest(shown.stream().map(part -> points(part.score())).toList());
+        int maxima = Cells.widest(shown.stream().map(part -> points(part.max())).toList());
+        int titles = Cells.widest(shown.stream().map(part -> safe(part.title())).toList());
         int fixed = ids + 2 + 2 + 2 + scores + 3 + maxima;
         int bar = Math.clamp(width - fixed - titles, LEAST_BAR, MOST_BAR);
         titles = Math.min(titles, width - fixed - bar);
         for (PartScore part : shown) {
-            line(Cells.padEnd(safe(part.id()), ids)
+            page.line(Cells.padEnd(safe(part.id()), ids)
                     + "  "
-                    + Cells.padEnd(Cells.cut(safe(part.title()), titles, ellipsis()), titles)
+                    + Cells.padEnd(Cells.cut(safe(part.title()), titles, page.ellipsis()), titles)
                     + "  "
                     + bar(part, bar)
                     + "  "
                     + Cells.padStart(points(part.score()), scores)
-                    + paint(Colour.DIM, " / " + Cells.padStart(points(part.max()), maxima)));
+                    + page.paint(Colour.DIM, " / " + Cells.padStart(points(part.max()), maxima)));
         }
     }
 
     private String bar(PartScore part, int cells) {
         // Rounded down, so that only a full score fills the bar.
         int full = (int) ((long) cells * part.score() / part.max());
-        return paint(colourOf(part.score(), part.max()), (style.isPlain() ? "#" : "█").repeat(full))
-                + paint(Colour.DIM, (style.isPlain() ? "." : "░").repeat(cells - full));
+        return page.paint(colourOf(part.score(), part.max()), (style.isPlain() ? "#" : "█").repeat(full))
+                + page.paint(Colour.DIM, (style.isPlain() ? "." : "░").repeat(cells - full));
     }
 
     private static Colour colourOf(int score, int max) {
@@ -227,74 +240,14 @@ public final class TerminalCard {
     // -------------------------------------------------------------------------------------------------------- tests
 
     private void failures() {
-        Failures.of(card).forEach(this::failure);
+        new TerminalFailure(card, page).all();
     }
 
     private void notStarted(NotStarted work) {
-        line("");
-        line(paint(Colour.BOLD, NotStarted.TITLE));
-        Cells.wrap(work.summary(), width).forEach(one -> line(paint(Colour.DIM, one)));
-        work.lines().forEach(methods -> Cells.wrap(methods, width - INDENT).forEach(one -> line(" ".repeat(INDENT) + one)));
-    }
-
-    /** Says what is wrong, at full length only where an earlier test has not said the same. */
-    private void failure(TestScore test) {
-        line("");
-        String mark = test.status() == TestStatus.SPENT ? (style.isPlain() ? "!" : "◌") : (style.isPlain() ? "x" : "✗");
-        String worth = test.max() == 0 ? "" : "%s%s / %s".formatted(
-                test.isHidden() ? "hidden  " : "", points(test.score()), points(test.max()));
-        String head = safe(test.id()) + "  " + safe(test.title());
-        List<String> heading = Cells.wrap(head, width - 3 - Cells.width(worth));
-        String cut = heading.getFirst();
-        String gap = worth.isEmpty() ? "" : " ".repeat(width - 2 - Cells.width(cut) - Cells.width(worth));
-        line(paint(Colour.RED, mark) + " " + paint(Colour.BOLD, cut) + gap + paint(Colour.DIM, worth));
-        heading.stream().skip(1).forEach(rest -> line("  " + paint(Colour.BOLD, rest)));
-        if (test.message().isEmpty()) {
-            indented("", Sentences.NO_MORE, Colour.DIM);
-        }
-        test.message().ifPresent(message -> indented(
-                card.lab().label(test.rule().orElse("")),
-                Failures.sameAs(card, test).map(first -> "Same failure as " + first.id() + ".").orElse(message),
-                Colour.RED));
-        test.file().ifPresent(file -> indented(
-                "at", test.line().isPresent() ? file + ":" + test.line().getAsInt() : file, Colour.CYAN));
-        if (test.schedule().orElse(0) > 0) {
-            int number = test.schedule().getAsInt() + 1;
-            indented("when", "schedule %d of %d was the first to fail".formatted(number, test.schedules()), Colour.DIM);
-        }
-        Failures.todo(test).ifPresent(todo -> indented("todo", todo, Colour.YELLOW));
-        test.hint().filter(hint -> shownHints.add(test.rule() + "\n" + test.message() + "\n" + hint))
-                .ifPresent(hint -> indented("hint", hint, Colour.YELLOW));
-        // Students cannot run a hidden test again, and instructors know how to. Not broken into lines: it is there to
-        // be copied.
-        test.trace().ifPresent(trace -> line(" ".repeat(INDENT)
-                + paint(Colour.CYAN, Cells.padEnd(test.isHidden() ? "steps" : "rerun", LABEL))
-                + safe(test.isHidden() ? style.stepsOf(trace) : style.replayOf(trace))));
-        if (test.trace().isEmpty() && !test.isHidden() && card.lab().has(Capability.SIMULATED_SERVERS)) {
-            indented("trace", test.status() == TestStatus.SPENT
-                    ? "none, because a run that exceeds a budget is not recorded"
-                    : "none, because this run simulates no processes or is too long to record", Colour.DIM);
-        }
-        // A test that simulates nothing has no recording. A stress run is repeated by its search.
-        if (test.trace().isEmpty() && !test.isHidden() && !test.part().equals(Guidance.STRESS.id())) {
-            line(" ".repeat(INDENT) + paint(Colour.CYAN, Cells.padEnd("rerun", LABEL)) + safe(style.checkOf(test.id())));
-        }
-    }
-
-    /** A text under a test, with a word before it: beside its first line if it is short, else on a line of its own. */
-    private void indented(String label, String content, Colour colour) {
-        String word = safe(label);
-        int column = INDENT + LABEL;
-        boolean fits = Cells.width(word) < LABEL;
-        if (!fits) {
-            line(" ".repeat(INDENT) + paint(colour, Cells.cut(word, width - INDENT, ellipsis())));
-        }
-        boolean isFirst = fits;
-        for (String one : Cells.wrap(safeLines(content), width - column)) {
-            String before = isFirst ? paint(colour, Cells.padEnd(word, LABEL)) : " ".repeat(LABEL);
-            line((" ".repeat(INDENT) + before + one).stripTrailing());
-            isFirst = false;
-        }
+        page.line("");
+        page.line(page.paint(Colour.BOLD, NotStarted.TITLE));
+        Cells.wrap(work.summary(), width).forEach(one -> page.line(page.paint(Colour.DIM, one)));
+        work.lines().forEach(methods -> Cells.wrap(methods, width - INDENT).forEach(one -> page.line(" ".repeat(INDENT) + one)));
     }
 
     private void skipped() {
@@ -302,19 +255,19 @@ public final class TerminalCard {
         if (skipped.isEmpty()) {
             return;
         }
-        line("");
+        page.line("");
         for (TestScore test : skipped) {
             String head = "%s %s  %s".formatted(style.isPlain() ? "-" : "○", safe(test.id()), safe(test.title()));
-            line(paint(Colour.DIM, Cells.cut(head, width, ellipsis())));
-            indented("", (test.isNotCounted() ? "not counted: " : "not run: ") + test.message().orElse("it depends on a test that did not pass."), Colour.DIM);
+            page.line(page.paint(Colour.DIM, Cells.cut(head, width, page.ellipsis())));
+            page.indented("", (test.isNotCounted() ? "not counted: " : "not run: ") + test.message().orElse("it depends on a test that did not pass."), Colour.DIM);
         }
     }
 
     private void passed() {
-        line("");
+        page.line("");
         boolean all = Sentences.allPassed(card);
         String mark = all && !style.isPlain() ? "✓ " : "";
-        line(paint(all ? Colour.GREEN : Colour.DIM, mark + Sentences.passed(card)));
+        page.line(page.paint(all ? Colour.GREEN : Colour.DIM, mark + Sentences.passed(card)));
     }
 
     /** Goals beyond the lab: nothing to mend, and worth no points. */
@@ -325,23 +278,23 @@ public final class TerminalCard {
         if (goals.isEmpty()) {
             return;
         }
-        line("");
-        line("Stretch goals (no points):");
+        page.line("");
+        page.line("Stretch goals (no points):");
         for (TestScore goal : goals) {
             boolean isReached = goal.status() == TestStatus.PASSED;
             String mark = isReached ? (style.isPlain() ? "*" : "★") : (style.isPlain() ? "-" : "☆");
             String head = "%s %s  %s".formatted(mark, safe(goal.id()), safe(goal.title()));
-            line(paint(isReached ? Colour.GREEN : Colour.DIM, Cells.cut(head, width, ellipsis())));
+            page.line(page.paint(isReached ? Colour.GREEN : Colour.DIM, Cells.cut(head, width, page.ellipsis())));
             if (!isReached) {
-                goal.hint().ifPresent(hint -> indented("hint", hint, Colour.DIM));
+                goal.hint().ifPresent(hint -> page.indented("hint", hint, Colour.DIM));
             }
         }
     }
 
     private void next() {
         Advice.of(card).ifPresent(advice -> {
-            line("");
-            Cells.wrap(advice, width).forEach(this::line);
+            page.line("");
+            Cells.wrap(advice, width).forEach(page::line);
         });
     }
 
@@ -350,26 +303,26 @@ public final class TerminalCard {
     private void ungradable() {
         diagnostics();
         refusals();
-        line("");
+        page.line("");
         String sentence = card.refusals().isEmpty()
                 ? "No tests were run. Fix the problems above and try again."
                 : "The code compiles, but it uses something that is not allowed, so no tests were run. Fix the"
                     + " problems above and try again.";
-        Cells.wrap(sentence, width).forEach(this::line);
+        Cells.wrap(sentence, width).forEach(page::line);
     }
 
     private void diagnostics() {
         if (card.diagnostics().isEmpty()) {
             return;
         }
-        line("");
+        page.line("");
         card.diagnostics().stream().limit(MOST_DIAGNOSTICS).forEach(one -> {
             boolean isError = one.severity().equals("error");
             String place = place(one.file(), one.line(), one.column());
-            line(paint(isError ? Colour.RED : Colour.YELLOW, safe(one.severity()))
-                    + (place.isEmpty() ? "" : " " + paint(Colour.CYAN, place)));
+            page.line(page.paint(isError ? Colour.RED : Colour.YELLOW, safe(one.severity()))
+                    + (place.isEmpty() ? "" : " " + page.paint(Colour.CYAN, place)));
             for (String text : Cells.wrap(safeLines(one.message()), width - INDENT)) {
-                line((" ".repeat(INDENT) + text).stripTrailing());
+                page.line((" ".repeat(INDENT) + text).stripTrailing());
             }
         });
         more(card.diagnostics().size());
@@ -379,7 +332,7 @@ public final class TerminalCard {
         if (!card.refusals().isEmpty()) {
             refusals();
             Cells.wrap("Every test that reaches one of these places fails, public or hidden.", width)
-                    .forEach(this::line);
+                    .forEach(page::line);
         }
     }
 
@@ -387,14 +340,14 @@ public final class TerminalCard {
         if (card.refusals().isEmpty()) {
             return;
         }
-        line("");
+        page.line("");
         card.refusals().stream().limit(MOST_DIAGNOSTICS).forEach(one -> {
             String place = place(one.file(), one.line(), 0);
-            line(paint(Colour.RED, "not allowed") + (place.isEmpty() ? "" : " " + paint(Colour.CYAN, place)));
+            page.line(page.paint(Colour.RED, "not allowed") + (place.isEmpty() ? "" : " " + page.paint(Colour.CYAN, place)));
             for (String text : Cells.wrap(safeLines(one.message()), width - INDENT)) {
-                line((" ".repeat(INDENT) + text).stripTrailing());
+                page.line((" ".repeat(INDENT) + text).stripTrailing());
             }
-            indented("use", one.instead(), Colour.YELLOW);
+            page.indented("use", one.instead(), Colour.YELLOW);
         });
         more(card.refusals().size());
     }
@@ -403,7 +356,7 @@ public final class TerminalCard {
         if (count > MOST_DIAGNOSTICS) {
             // Where there are no points, it may well be a check, which writes no score.json.
             String where = card.max() == 0 ? "" : "; see score.json for the full list";
-            line(paint(Colour.DIM, "and %d more%s".formatted(count - MOST_DIAGNOSTICS, where)));
+            page.line(page.paint(Colour.DIM, "and %d more%s".formatted(count - MOST_DIAGNOSTICS, where)));
         }
     }
 
@@ -412,33 +365,6 @@ public final class TerminalCard {
             return "";
         }
         String place = safe(file) + (line > 0 ? ":" + line : "") + (line > 0 && column > 0 ? ":" + column : "");
-        return Cells.cut(place, width - "not allowed ".length(), ellipsis());
-    }
-
-    // --------------------------------------------------------------------------------------------------------- text
-
-    /** In a build's log, a line that a submission could shape would otherwise be a command to the build system. */
-    private void line(String content) {
-        text.append(WorkflowCommands.inert(content)).append('\n');
-    }
-
-    private String paint(Colour colour, String content) {
-        return style.colour() && !content.isEmpty() ? "\033[" + colour.code + "m" + content + "\033[0m" : content;
-    }
-
-    private String ellipsis() {
-        return style.isPlain() ? "..." : "…";
-    }
-
-    private static String safe(String content) {
-        return PrintableText.line(content, MOST_CHARS);
-    }
-
-    private static String safeLines(String content) {
-        return PrintableText.lines(content, MOST_CHARS);
-    }
-
-    private static int widest(List<String> texts) {
-        return texts.stream().mapToInt(Cells::width).max().orElse(0);
+        return Cells.cut(place, width - "not allowed ".length(), page.ellipsis());
     }
 }

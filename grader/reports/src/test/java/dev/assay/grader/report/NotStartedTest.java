@@ -25,9 +25,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** How reports present unwritten code, and which failures they call the same. */
 class NotStartedTest {
-    private static final Stub RULES = new Stub("sample.Rules", "match", "sample/Rules.java", 7, true);
-    private static final Stub GATE = new Stub("sample.Gate", "respond", "sample/Gate.java", 15, true);
-    private static final Stub TIMER = new Stub("sample.Gate", "timer", "sample/Gate.java", 20, false);
+    private static final Stub RULES = new Stub("sample.Rules", "match", "sample/Rules.java", 7, Stub.Kind.THROWS);
+    private static final Stub GATE = new Stub("sample.Gate", "respond", "sample/Gate.java", 15, Stub.Kind.THROWS);
+    private static final Stub TIMER = new Stub("sample.Gate", "timer", "sample/Gate.java", 20, Stub.Kind.EMPTY_METHOD);
     private static final String THREW = "Your code threw UnsupportedOperationException.";
 
     private static Outcome failed(String id, String message, Stub... stubs) {

@@ -57,7 +57,8 @@ public record DiscoveredTests(
                     test.hint(),
                     feedback.orElse(LabManifest.Feedback.SCORE),
                     test.needs(),
-                    test.method()));
+                    test.method(),
+                    test.hintFor()));
         }
         return new DiscoveredTests(tests, partTitles, keeps, problems);
     }

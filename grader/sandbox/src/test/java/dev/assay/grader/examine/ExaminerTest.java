@@ -492,7 +492,7 @@ class ExaminerTest {
                 new Discovered(
                         List.of(new Discovered.Test(
                                 "A1", "A", "First", "Steps", true, 4, 10, "Walk.", "rule", List.of("P1"), "It stays.",
-                                "lab.A#a")),
+                                "lab.A#a", List.of("walk"))),
                         List.of("a problem")),
                 new Done());
         when(source.start(eq(SampleLab.LAB), anyBoolean())).thenReturn(child);
@@ -500,7 +500,7 @@ class ExaminerTest {
         assertEquals(
                 List.of(new LabManifest.Test(
                         "A1", "A", "Steps", LabManifest.Visibility.HIDDEN, 4_00, 10, "Walk.",
-                        LabManifest.Feedback.RULE, List.of("P1"), "lab.A#a")),
+                        LabManifest.Feedback.RULE, List.of("P1"), "lab.A#a", List.of("walk"))),
                 discovery.tests());
         assertEquals(Map.of("A", "First"), discovery.partTitles());
         assertEquals(Map.of("A1", "It stays."), discovery.keeps());

@@ -138,7 +138,8 @@ final class TestDiscovery {
                 check.feedback().word(),
                 List.of(check.needs()),
                 check.keeps(),
-                place));
+                place,
+                List.of(check.hintFor())));
     }
 
     /** The part that a class states, or a class around it. */

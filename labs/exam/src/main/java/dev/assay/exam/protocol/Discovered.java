@@ -31,6 +31,7 @@ public record Discovered(List<Test> tests, List<String> problems) implements Fra
      * @param needs ids of the tests that must have passed
      * @param keeps why the test stays although another one catches all that it catches; may be empty
      * @param method where it is: {@code fully.qualified.Type#method}
+     * @param hintFor the rules whose violation the hint describes
      */
     public record Test(
             String id,
@@ -44,9 +45,11 @@ public record Discovered(List<Test> tests, List<String> problems) implements Fra
             String feedback,
             List<String> needs,
             String keeps,
-            String method) {
-        /** Copies the list. */
+            String method,
+            List<String> hintFor) {
+        /** Copies the lists. */
         public Test {
+            hintFor = List.copyOf(hintFor);
             needs = List.copyOf(needs);
         }
     }

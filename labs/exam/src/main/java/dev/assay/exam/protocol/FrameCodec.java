@@ -162,7 +162,8 @@ public final class FrameCodec {
                         .text(test.feedback(), MOST_NAME_CHARS)
                         .texts(test.needs(), MOST_TESTS, MOST_NAME_CHARS)
                         .text(test.keeps(), MOST_MESSAGE_CHARS)
-                        .text(test.method(), MOST_NAME_CHARS))
+                        .text(test.method(), MOST_NAME_CHARS)
+                        .texts(test.hintFor(), MOST_TESTS, MOST_NAME_CHARS))
                 .texts(discovered.problems(), MOST_TESTS, MOST_MESSAGE_CHARS);
     }
 
@@ -304,7 +305,8 @@ public final class FrameCodec {
                         source.text(MOST_NAME_CHARS),
                         source.texts(MOST_TESTS, MOST_NAME_CHARS),
                         source.text(MOST_MESSAGE_CHARS),
-                        source.text(MOST_NAME_CHARS))),
+                        source.text(MOST_NAME_CHARS),
+                        source.texts(MOST_TESTS, MOST_NAME_CHARS))),
                 source.texts(MOST_TESTS, MOST_MESSAGE_CHARS));
     }
 

@@ -45,7 +45,7 @@ class TestDiscoveryTest {
         assertEquals(
                 new Discovered.Test(
                         "H1", "H", "Hidden tests", "Counts", true, 40, 20, "Add.", "hint", List.of(), "",
-                        "dev.assay.exam.tinylab.hidden.HiddenChecks#counts"),
+                        "dev.assay.exam.tinylab.hidden.HiddenChecks#counts", List.of()),
                 found.tests().get(1));
         assertEquals(List.of("H1"), found.tests().get(2).needs());
         assertEquals("score", found.tests().get(2).feedback());

@@ -90,7 +90,8 @@ class FrameCodecTest {
             new Printed("hello\n", 17),
             new Discovered(
                     List.of(new Discovered.Test(
-                            "A1", "A", "First", "Says", true, 4, 10, "hint", "rule", List.of("P1"), "", "lab.A#a")),
+                            "A1", "A", "First", "Says", true, 4, 10, "hint", "rule", List.of("P1"), "", "lab.A#a",
+                            List.of("walk"))),
                     List.of("a problem")),
             new ChildFailed("no lab"),
             new Done());

@@ -33,18 +33,20 @@ import picocli.CommandLine.Parameters;
         name = "check",
         description = {
             "Run the lab's public tests and your own tests on your project.",
+            "The output has a line for each step of the lab, explains the first failure, and says what to do next.",
             "Your own tests are those in src/test/java. The tests run in the same sandbox that is used for grading."
                     + " Any points shown are for practice and are not your grade."
         },
         exitCodeList = {
             "0:All tests passed.",
             "1:A test failed, or was skipped because a test that it depends on failed.",
-            "2:The lab, path or test does not exist.",
+            "2:The lab, path, step or test does not exist.",
             "3:Your code does not compile, or uses something that is not allowed.",
             "4:Internal error. This is not a problem with your code."
         },
         footer = {
             "  assay check",
+            "  assay check --part B",
             "  assay check my-raft --watch",
             "  assay check raft-election my-raft"
         })
@@ -78,11 +80,8 @@ public final class CheckCommand extends LabCommand {
                     + " (default: ${DEFAULT-VALUE}).")
     private Path out;
 
-    @Option(
-            names = "--test",
-            paramLabel = "ID",
-            description = "Run only this test. Repeat the option to run several tests.")
-    private List<String> onlyTests = List.of();
+    @Mixin
+    private SelectionOptions selection;
 
     @Option(
             names = "--no-own-tests",
@@ -135,7 +134,7 @@ public final class CheckCommand extends LabCommand {
 
     /** The ids of a student's own tests are known only after they have been compiled. */
     private void requireNamedTests(Scorecard card, Lab lab) {
-        for (String id : onlyTests) {
+        for (String id : selection.namedTests()) {
             boolean isUnknown = card.status() == Scorecard.Status.GRADED
                     && card.tests().stream().noneMatch(test -> test.id().equals(id));
             if (isUnknown) {
@@ -154,7 +153,7 @@ public final class CheckCommand extends LabCommand {
         try {
             OwnTests own = noOwnTests ? OwnTests.NONE : OwnTests.in(subject.path(), subject.program(), subject.lab());
             graded = grader.check(
-                    subject.lab(), subject.path(), new TestChoice(own, onlyTests), subject.earlier(),
+                    subject.lab(), subject.path(), choice(own, subject.lab()), subject.earlier(),
                     line.watcher());
         } finally {
             line.clear();
@@ -186,13 +185,23 @@ public final class CheckCommand extends LabCommand {
     }
 
     private void tell(Scorecard card, Subject subject) {
-        terminal.out().print(TerminalCard.render(card, style(subject)));
+        terminal.out().print(TerminalCard.progress(card, style(subject), selection.showsAllFailures()));
         if (card.max() > 0 && card.status() == Scorecard.Status.GRADED) {
             terminal.out().println(subject.lab().manifest().has(Capability.PUBLIC_POINTS)
                     ? "These are the points of the tests that you have. Your course may grade with more tests."
                     : "These points are for practice: the real grade uses different random schedules.");
         }
+        LabManifest lab = subject.lab().manifest();
+        if (exitCode(card) == ExitCode.HOLDS && !card.steps().isEmpty() && selection.namedTests().isEmpty()) {
+            new AfterPassing(lab.guidance(), selection.step(lab), style(subject))
+                    .check(card)
+                    .ifPresent(advice -> terminal.out().print("\n" + advice + "\n"));
+        }
         terminal.out().flush();
+    }
+
+    private TestChoice choice(OwnTests own, Lab lab) {
+        return new TestChoice(own, selection.testIds(lab.manifest().withPublicTests()));
     }
 
     private static int exitCode(Scorecard card) {

@@ -23,8 +23,11 @@ import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.score.GradeInputs;
+import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorer;
 import dev.assay.grader.score.UnwrittenCode;
+import dev.assay.grader.score.WorkOrder;
+import dev.assay.grader.stub.StubMarks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,6 +37,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -42,18 +46,24 @@ import picocli.CommandLine.Parameters;
         name = "stress",
         description = {
             "Use random requests and injected faults to find bugs in your project.",
-            "Every run is checked against the lab's general rules. The search stops at the first failing run. Assay"
-                    + " then shrinks that run, explains the failure and draws a diagram.",
+            "Every run is checked against the lab's general rules. After a failure, the search continues only"
+                    + " in the earlier steps of the lab. Assay then shrinks the failing run of the earliest step, explains"
+                    + " the failure and draws a diagram.",
             "The search is deterministic: the same code and options give the same result. It awards no points."
         },
         exitCodeList = {
             "0:No bug was found.",
-            "1:A bug was found.",
-            "2:The lab or path does not exist, or the lab has no stress tests.",
+            "1:A bug was found, or a test needs code that is not written yet.",
+            "2:The lab, path, step or test does not exist, or the lab has no stress tests.",
             "3:Your code does not compile or cannot run.",
             "4:Internal error. This is not a problem with your code."
         },
-        footer = {"  assay stress", "  assay stress --seed 2 --runs 1000", "  assay stress raft-election my-raft"})
+        footer = {
+            "  assay stress",
+            "  assay stress --part B",
+            "  assay stress --seed 2 --runs 1000",
+            "  assay stress raft-election my-raft"
+        })
 public final class StressCommand extends LabCommand {
     private static final int MAX_RUNS = 1_000_000;
 
@@ -94,6 +104,9 @@ public final class StressCommand extends LabCommand {
             description = "Folder for traces/ and stress.html (default: ${DEFAULT-VALUE}).")
     private Path out;
 
+    @Mixin
+    private SelectionOptions selection;
+
     @Override
     public Integer call() throws IOException {
         if (runs < 1 || runs > MAX_RUNS) {
@@ -109,6 +122,7 @@ public final class StressCommand extends LabCommand {
             throw usage("this copy of %s has no stress tests; `%s check` runs its public tests"
                     .formatted(lab.manifest().id(), Terminal.program()));
         }
+        LabManifest selected = selected(lab.manifest());
         FailurePage page = new FailurePage(terminal, OutputFolder.asked(spec, out), out, "stress.html");
         ProgressLine line = new ProgressLine(terminal, false);
         AotCaches caches = AotCaches.postponedIn(program.cache(), line::announce);
@@ -118,18 +132,29 @@ public final class StressCommand extends LabCommand {
         try (Compiler compiler = new Compiler(caches)) {
             line.show("compiling");
             SubmissionBuild build = new SubmissionBuilder(program, compiler).build(lab, named.path());
-            if (build instanceof SubmissionBuild.Ready(var sources, var _, var fit)) {
+            if (build instanceof SubmissionBuild.Ready(var sources, var classes, var fit)) {
+                UnwrittenCode unwritten = UnwrittenCode.in(lab, classes, sources.files());
                 line.show("starting %d runs".formatted(runs));
                 Optional<StressSearch.Stop> stop = new StressSearch(
                                 seed, runs, Runtime.getRuntime().availableProcessors())
-                        .search(
-                                ExaminationRequest.of(lab, fit.classes()).tracing(),
+                        .searchInOrder(
+                                ExaminationRequest.of(lab, StubMarks.addedTo(fit.classes(), unwritten.stubs()))
+                                        .withTests(selected.tests())
+                                        .tracing(),
+                                new WorkOrder(selected, unwritten),
                                 request -> examiner.examine(request, ExaminationProgress.NONE),
                                 passed -> line.show("%d of %d runs have passed".formatted(passed, runs)));
                 line.clear();
                 return stop.isEmpty()
-                        ? reportNothing(lab, page)
-                        : report(stop.get(), program, named.path(), sources, fit.trapped(), page);
+                        ? reportNothing(selected, named.path(), page)
+                        : report(
+                                stop.get(),
+                                scorer(program, lab, selected),
+                                named.path(),
+                                sources,
+                                fit.trapped(),
+                                unwritten,
+                                page);
             }
             line.clear();
             return explainUnfit(program, named.lab(), (SubmissionBuild.Failed) build);
@@ -141,50 +166,86 @@ public final class StressCommand extends LabCommand {
         }
     }
 
-    private int reportNothing(Lab lab, FailurePage page) {
-        page.clear(lab.manifest().tests().stream().map(LabManifest.Test::id).toList());
+    /** The manifest with only the tests that the options select. */
+    private LabManifest selected(LabManifest lab) {
+        List<String> known = lab.tests().stream().map(LabManifest.Test::id).toList();
+        List<String> ids = selection.testIds(lab);
+        for (String id : ids) {
+            if (!known.contains(id)) {
+                throw usage(
+                        "--test: there is no stress test %s; choose one of %s".formatted(id, String.join(", ", known)));
+            }
+        }
+        return ids.isEmpty()
+                ? lab
+                : lab.withTests(lab.tests().stream()
+                        .filter(test -> ids.contains(test.id()))
+                        .map(LabManifest.Test::withoutNeeds)
+                        .toList());
+    }
+
+    private int reportNothing(LabManifest lab, String path, FailurePage page) {
+        page.clear(lab.tests().stream().map(LabManifest.Test::id).toList());
         terminal.out()
                 .println(("No bug found in %d runs with seed %d. There may still be bugs: --seed %d tries different"
                                 + " runs.")
                         .formatted(runs, seed, seed + 1));
+        new AfterPassing(lab.guidance(), selection.step(lab), style().of(path, out.toString()))
+                .nextStep()
+                .ifPresent(terminal.out()::println);
         return ExitCode.HOLDS;
     }
 
     private int report(
             StressSearch.Stop stop,
-            Installation program,
+            Scorer scorer,
             String path,
             SubmittedSources sources,
             List<Refusal> trapped,
+            UnwrittenCode unwritten,
             FailurePage page) {
         if (!(stop.result() instanceof ExaminationResult.Outcomes outcomes)) {
             terminal.say("internal error in run %d (not a problem with your code): %s"
                     .formatted(stop.run(), ((ExaminationResult.Trouble) stop.result()).message()));
             return ExitCode.TROUBLE;
         }
-        Scorer scorer = scorer(program, stop.request().lab());
-        var card = scorer.graded(sources, List.of(), trapped, UnwrittenCode.NONE, outcomes);
-        terminal.out().print(TerminalCard.render(card, style().of(path, out.toString())));
+        var card = scorer.graded(sources, List.of(), trapped, unwritten, outcomes);
         terminal.out()
-                .println(("Run %d found this failure. `%s stress%s --seed %d --runs %d` repeats the search up to that"
-                                + " run.")
-                        .formatted(stop.run(), Terminal.program(), projectArguments(), seed, stop.run()));
+                .print(TerminalCard.progress(card, style().of(path, out.toString()), selection.showsAllFailures()));
+        card.tests().stream()
+                .filter(Scorecard.TestScore::startHere)
+                .forEach(test -> terminal.out()
+                        .println(
+                                "Run %d found this failure. `%s stress%s%s --seed %d --runs %d` repeats the search up to that run."
+                                        .formatted(
+                                                stop.run(),
+                                                Terminal.program(),
+                                                projectArguments(),
+                                                card.steps().isEmpty()
+                                                                && selection
+                                                                        .namedTests()
+                                                                        .isEmpty()
+                                                        ? ""
+                                                        : " --test " + test.id(),
+                                                seed,
+                                                stop.run())));
         terminal.out().flush();
         page.write(card, sources.files(), scorer.traces(outcomes), style().of(path, out.toString()));
         return ExitCode.DOES_NOT_HOLD;
     }
 
     private int explainUnfit(Installation program, Lab lab, SubmissionBuild.Failed failed) {
-        var card = scorer(program, lab).ungradable(failed.sources(), failed.diagnostics(), failed.refusals());
+        var card = scorer(program, lab, lab.manifest())
+                .ungradable(failed.sources(), failed.diagnostics(), failed.refusals());
         terminal.out().print(TerminalCard.render(card, style()));
         return ExitCode.UNGRADABLE;
     }
 
     /** A trace carries its own seed, so it names the lab as every other run does. */
-    private static Scorer scorer(Installation program, Lab lab) {
+    private static Scorer scorer(Installation program, Lab lab, LabManifest selected) {
         ExaminationRequest standard =
                 ExaminationRequest.of(lab, new TreeMap<>()).withSeed(ExaminationRequest.STANDARD_ROOT_SEED, 1);
-        return new Scorer(lab.manifest(), GradeInputs.of(GradeInputs.graderVersion(program), standard), 1);
+        return new Scorer(selected, GradeInputs.of(GradeInputs.graderVersion(program), standard), 1);
     }
 
     /** The lab, the path and the packs as they were given, quoted for a shell. */

@@ -1,0 +1,58 @@
+package dev.assay.grader.cli.student;
+
+import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.lab.Guidance;
+import dev.assay.grader.lab.Step;
+import dev.assay.grader.report.TerminalCard;
+import dev.assay.grader.score.Scorecard;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a student does next, after all selected tests of a lab with steps have passed.
+ *
+ * @param step the step that was selected; empty if all were run
+ */
+record AfterPassing(Guidance lab, Optional<Step> step, TerminalCard.Style style) {
+    private static final int MAX_CHARS = 300;
+
+    /** The advice after {@code check}, or empty if there is nothing left to run. */
+    Optional<String> check(Scorecard card) {
+        Optional<Scorecard.UnwrittenMethod> unwritten =
+                card.steps().stream().flatMap(one -> one.unwritten().stream()).findFirst();
+        if (unwritten.isPresent()) {
+            Scorecard.UnwrittenMethod method = unwritten.get();
+            return Optional.of("Next, write %s (%s:%d).\nNo public test calls it, but graded tests may. Then run: %s"
+                    .formatted(
+                            method.name(),
+                            PrintableText.line(method.file(), MAX_CHARS),
+                            method.line(),
+                            style.onProject("check", "")));
+        }
+        boolean hasStress =
+                step.map(one -> !one.stress().isEmpty()).orElse(!lab.stress().isEmpty());
+        return hasStress
+                ? Optional.of("Next, search for bugs that these examples miss: "
+                        + style.runOn("")
+                                .onProject(
+                                        "stress", step.map(AfterPassing::option).orElse("")))
+                : nextStep();
+    }
+
+    /** Where to continue after the selected step. */
+    Optional<String> nextStep() {
+        List<Step> steps = lab.steps();
+        return step.map(done -> steps.indexOf(done) + 1).map(index -> {
+            if (index == steps.size()) {
+                return "Next, check the whole lab: " + style.onProject("check", "");
+            }
+            Step next = steps.get(index);
+            return "Next, continue with step %s (%s): %s"
+                    .formatted(next.id(), next.title(), style.onProject("check", option(next)));
+        });
+    }
+
+    private static String option(Step step) {
+        return "--part " + step.id();
+    }
+}

@@ -1,0 +1,81 @@
+package dev.assay.grader.cli.student;
+
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.Step;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The options of {@code check} and {@code stress} that choose which tests run, and how many failures are explained. */
+final class SelectionOptions {
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
+    @Option(
+            names = "--part",
+            paramLabel = "ID",
+            description = "Run only the tests of this step. The id of a part selects the step that completes it.")
+    private String part;
+
+    @Option(
+            names = "--test",
+            paramLabel = "ID",
+            description = "Run only this test. Repeat the option to run several tests.")
+    private List<String> tests = List.of();
+
+    @Option(names = "--all", description = "Explain every failure in full, instead of only the first.")
+    private boolean all;
+
+    /** The ids that {@code --test} names. */
+    List<String> namedTests() {
+        return tests;
+    }
+
+    boolean showsAllFailures() {
+        return all || !tests.isEmpty();
+    }
+
+    /** The step that {@code --part} selects; empty without that option, and in a lab without steps. */
+    Optional<Step> step(LabManifest lab) {
+        return Optional.ofNullable(part).flatMap(lab.guidance()::step);
+    }
+
+    /**
+     * The ids of the selected tests; empty for all.
+     *
+     * @param lab lists the tests that the command can run
+     * @throws ParameterException if {@code --part} selects no test
+     */
+    List<String> testIds(LabManifest lab) {
+        if (part == null) {
+            return tests;
+        }
+        Optional<Step> step = step(lab);
+        List<String> ofPart = lab.entries().stream()
+                .filter(test ->
+                        step.map(one -> one.has(test)).orElse(test.part().equals(part)))
+                .map(LabManifest.Test::id)
+                .toList();
+        if (ofPart.isEmpty()) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--part: `%s` has no tests for %s; choose one of %s".formatted(spec.name(), part, choices(lab)));
+        }
+        return Stream.concat(ofPart.stream(), tests.stream()).distinct().toList();
+    }
+
+    private static String choices(LabManifest lab) {
+        List<Step> steps = lab.guidance().steps();
+        Stream<String> names = steps.isEmpty()
+                ? lab.parts().stream().map(one -> "%s (%s)".formatted(one.id(), one.title()))
+                : steps.stream()
+                        .filter(one -> lab.tests().stream().anyMatch(one::has))
+                        .map(one -> "%s (%s)".formatted(one.id(), one.title()));
+        return names.collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,37 @@
+package dev.assay.grader.score;
+
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * How far a submission has come in one step of a lab. It depends only on the sources and on which tests passed, so every
+ * audience may see it.
+ *
+ * @param tests ids of the step's tests in this scorecard, at least one
+ * @param unwritten the step's own methods that still have the skeleton's stub, in the order of work
+ */
+public record StepProgress(
+        String id, String title, State state, List<String> tests, List<Scorecard.UnwrittenMethod> unwritten) {
+    /** Copies the lists. */
+    public StepProgress {
+        tests = List.copyOf(tests);
+        unwritten = List.copyOf(unwritten);
+    }
+
+    /** The states of a step. The first step that has not passed is the student's next step. */
+    public enum State {
+        /** All of its tests pass. */
+        PASSED,
+        /** A test does not pass, and work on the step has begun or comes next. */
+        STARTED,
+        /** Its methods are still the skeleton's stubs. */
+        NOT_STARTED,
+        /** An earlier step is unfinished, and the stubs cannot tell whether work on this one has begun. */
+        WAITING;
+
+        /** As written in score.json. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+}

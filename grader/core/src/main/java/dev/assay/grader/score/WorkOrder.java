@@ -1,0 +1,184 @@
+package dev.assay.grader.score;
+
+import dev.assay.grader.examine.ExaminationResult;
+import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.lab.Guidance;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.Step;
+import dev.assay.grader.score.StepProgress.State;
+import dev.assay.grader.stub.Stub;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The one definition of what a student should do next: which steps are finished, which failures only reflect unwritten
+ * code, and which failure to fix first. Grades, checks, stress searches and {@code verify} all use it.
+ */
+public final class WorkOrder {
+    private final LabManifest lab;
+    private final Guidance guidance;
+    private final UnwrittenCode unwritten;
+
+    /** @param lab lists the tests that were run */
+    public WorkOrder(LabManifest lab, UnwrittenCode unwritten) {
+        this.lab = lab;
+        this.guidance = lab.guidance();
+        this.unwritten = unwritten;
+    }
+
+    /** The index of the step that a test belongs to; the same for all tests of a lab without steps. */
+    public int stepIndex(String testId) {
+        return guidance.stepIndex(lab.test(testId).orElseThrow());
+    }
+
+    /** Whether a test ran and failed for another reason than unwritten code. */
+    public boolean isBug(Outcome outcome) {
+        return hasFailed(outcome) && !isNotStarted(outcome);
+    }
+
+    /** Whether a test stopped at a stub, or failed in a step that is not started. */
+    boolean isNotStarted(Outcome outcome) {
+        return unwritten.hasStopped(outcome)
+                || (hasFailed(outcome)
+                        && stepOf(outcome).filter(this::isUntouched).isPresent());
+    }
+
+    /**
+     * The stub at which a test stopped, or else one that it ran through and that may explain its failure. In a lab with
+     * steps, that is only an empty method that the test's own step adds.
+     */
+    Optional<Stub> stubOf(Outcome outcome) {
+        if (guidance.steps().isEmpty() || unwritten.hasStopped(outcome)) {
+            return unwritten.reachedBy(outcome);
+        }
+        return stepOf(outcome)
+                .filter(step -> !isUntouched(step))
+                .flatMap(step -> new UnwrittenCode(wholeStubs(guidance.newMethods(step)), true).reachedBy(outcome));
+    }
+
+    /** The state of each step that has a test in the manifest. */
+    public List<StepProgress> steps(List<Outcome> outcomes) {
+        Set<String> passed = outcomes.stream()
+                .filter(Outcome::hasPassed)
+                .map(Outcome::testId)
+                .collect(Collectors.toSet());
+        List<StepProgress> progress = new ArrayList<>();
+        boolean isEarlierUnfinished = false;
+        for (Step step : guidance.steps()) {
+            List<LabManifest.Test> tests =
+                    lab.tests().stream().filter(step::has).toList();
+            List<LabManifest.Test> open = tests.stream()
+                    .filter(test -> !passed.contains(test.id()))
+                    .filter(test -> test.points() > 0 || !test.isHidden())
+                    .toList();
+            State state = open.isEmpty() ? State.PASSED : unfinishedState(step, isEarlierUnfinished);
+            if (!tests.isEmpty()) {
+                progress.add(new StepProgress(
+                        step.id(),
+                        step.title(),
+                        state,
+                        tests.stream().map(LabManifest.Test::id).toList(),
+                        wholeStubs(guidance.newMethods(step)).stream()
+                                .filter(stub -> stub.stopsTests() || state != State.PASSED)
+                                .map(UnwrittenCode::method)
+                                .toList()));
+            }
+            isEarlierUnfinished |= open.stream().anyMatch(test -> !test.isHidden());
+        }
+        return progress;
+    }
+
+    private State unfinishedState(Step step, boolean isEarlierUnfinished) {
+        if (isUntouched(step)) {
+            return State.NOT_STARTED;
+        }
+        return isEarlierUnfinished && allHaveStubs(guidance.newMethods(step)) ? State.WAITING : State.STARTED;
+    }
+
+    /**
+     * The failure to fix first. A failure that the student can run comes before a hidden one, and an earlier step before
+     * a later one. Within a step, failures that involve no stub come first, ordered by how close their rule is to the
+     * cause.
+     */
+    Optional<String> firstFailure(ExaminationResult.Outcomes outcomes, List<StepProgress> steps) {
+        Set<String> waiting = steps.stream()
+                .filter(step -> step.state() == State.WAITING)
+                .flatMap(step -> step.tests().stream())
+                .collect(Collectors.toSet());
+        Comparator<Outcome> byStub =
+                Comparator.comparing(outcome -> stubOf(outcome).isPresent());
+        Comparator<Outcome> byVisibility =
+                Comparator.comparing(outcome -> test(outcome).isHidden());
+        // Without steps, only the stubs that a test ran through suggest that it belongs to later work.
+        Comparator<Outcome> order = guidance.steps().isEmpty()
+                ? byStub.thenComparing(byVisibility)
+                : byVisibility
+                        .thenComparingInt(outcome -> stepIndex(outcome.testId()))
+                        .thenComparing(byStub);
+        return lab.entries().stream()
+                .filter(test -> (test.points() > 0 || !test.isHidden()) && !waiting.contains(test.id()))
+                .flatMap(test -> outcomes.of(test.id()).stream())
+                .filter(this::isBug)
+                .min(order.thenComparing(this::isStressWithoutTrace)
+                        .thenComparingInt(
+                                outcome -> stubOf(outcome).isPresent() ? 0 : guidance.distance(outcome.rule())))
+                .map(Outcome::testId);
+    }
+
+    /** The methods that are left to write, in the order of work. */
+    List<Scorecard.UnwrittenMethod> methodsLeft(ExaminationResult.Outcomes outcomes) {
+        if (guidance.steps().isEmpty()) {
+            return unwritten.methods(lab.tests().stream()
+                    .filter(test -> !test.isHidden())
+                    .flatMap(test -> outcomes.of(test.id()).stream())
+                    .toList());
+        }
+        return guidance.steps().stream()
+                .flatMap(step -> wholeStubs(guidance.newMethods(step)).stream()
+                        .filter(stub -> stub.stopsTests() || isUntouched(step)))
+                .map(UnwrittenCode::method)
+                .toList();
+    }
+
+    /**
+     * Whether the stubs show that a step is not started. Empty stubs alone do not show that if the step also extends
+     * earlier methods, because a student's design may not need them.
+     */
+    private boolean isUntouched(Step step) {
+        List<String> added = guidance.newMethods(step);
+        List<Stub> stubs = wholeStubs(added);
+        boolean isAllEmpty = stubs.stream().map(Stub::name).toList().containsAll(step.methods());
+        return isAllEmpty || (allHaveStubs(added) && stubs.stream().anyMatch(Stub::stopsTests));
+    }
+
+    private boolean allHaveStubs(List<String> methods) {
+        return unwritten.stubs().stream().map(Stub::name).toList().containsAll(methods);
+    }
+
+    private List<Stub> wholeStubs(List<String> methods) {
+        return unwritten.stubs().stream()
+                .filter(stub -> stub.kind() != Stub.Kind.EMPTY_BLOCK && methods.contains(stub.name()))
+                .toList();
+    }
+
+    private Optional<Step> stepOf(Outcome outcome) {
+        return guidance.steps().stream().filter(step -> step.has(test(outcome))).findFirst();
+    }
+
+    private LabManifest.Test test(Outcome outcome) {
+        return lab.test(outcome.testId()).orElseThrow();
+    }
+
+    private boolean isStressWithoutTrace(Outcome outcome) {
+        return test(outcome).part().equals(Guidance.STRESS.id())
+                && outcome.trace().isEmpty();
+    }
+
+    private static boolean hasFailed(Outcome outcome) {
+        return !outcome.hasPassed() && outcome.status() != Outcome.Status.SKIPPED;
+    }
+}

@@ -1,0 +1,93 @@
+package dev.assay.grader.lab;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** Checks that the steps of a manifest divide up its tests and parts. */
+final class StepRules {
+    private static final int MIN_STEPS = 3;
+    private static final Pattern METHOD = Pattern.compile("[A-Za-z_][\\w$]*\\.[A-Za-z_][\\w$]*");
+
+    private final LabManifest lab;
+    private final List<Step> steps;
+    private final List<String> problems = new ArrayList<>();
+
+    private StepRules(LabManifest lab) {
+        this.lab = lab;
+        this.steps = lab.guidance().steps();
+    }
+
+    /** One sentence for each problem. A lab without steps has none. */
+    static List<String> problems(LabManifest lab) {
+        StepRules rules = new StepRules(lab);
+        if (!rules.steps.isEmpty()) {
+            rules.check();
+        }
+        return rules.problems;
+    }
+
+    private void check() {
+        if (steps.size() < MIN_STEPS) {
+            problems.add("\"steps\" has %d entries; declare at least %d, or remove the list"
+                    .formatted(steps.size(), MIN_STEPS));
+        }
+        List<String> parts = lab.parts().stream().map(LabManifest.Part::id).toList();
+        Set<String> ids = new HashSet<>();
+        for (Step step : steps) {
+            if (!ManifestRules.SHORT_ID.matcher(step.id()).matches() || !ids.add(step.id())) {
+                report(step, "needs a unique id of letters and digits, like \"A\" or \"2\"");
+            }
+            if (parts.contains(step.id()) && !step.parts().contains(step.id())) {
+                report(step, "has the id of a part that it does not complete; give it another id");
+            }
+            if (step.title().isBlank()
+                    || step.methods().isEmpty()
+                    || step.tests().isEmpty()) {
+                report(step, "needs a title, at least one method and at least one public test");
+            }
+            step.methods().stream()
+                    .filter(method -> !METHOD.matcher(method).matches())
+                    .forEach(method ->
+                            report(step, "lists the method \"%s\"; write it as Class.method".formatted(method)));
+        }
+        List<String> publicTests = lab.tests().stream()
+                .filter(test -> test.visibility() == LabManifest.Visibility.PUBLIC)
+                .map(LabManifest.Test::id)
+                .toList();
+        List<String> stressTests =
+                lab.guidance().stress().stream().map(LabManifest.Test::id).toList();
+        List<String> gradedParts = lab.parts().stream()
+                .filter(part -> part.points() > 0)
+                .map(LabManifest.Part::id)
+                .toList();
+        eachInOneStep("public test", publicTests, Step::tests);
+        eachInOneStep("stress test", stressTests, Step::stress);
+        eachInOneStep("graded part", gradedParts, Step::parts);
+    }
+
+    private void eachInOneStep(String kind, List<String> ids, Function<Step, List<String>> listed) {
+        for (Step step : steps) {
+            listed.apply(step).stream()
+                    .filter(id -> !ids.contains(id))
+                    .forEach(id -> report(step, "lists \"%s\", which is not a %s of this lab".formatted(id, kind)));
+        }
+        for (String id : ids) {
+            long count = steps.stream()
+                    .flatMap(step -> listed.apply(step).stream())
+                    .filter(id::equals)
+                    .count();
+            if (count != 1) {
+                problems.add("the %s \"%s\" is listed %d times in \"steps\"; list it in exactly one step"
+                        .formatted(kind, id, count));
+            }
+        }
+    }
+
+    private void report(Step step, String problem) {
+        problems.add("step \"%s\" %s".formatted(step.id(), problem));
+    }
+}

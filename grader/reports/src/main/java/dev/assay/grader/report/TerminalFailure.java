@@ -1,0 +1,126 @@
+package dev.assay.grader.report;
+
+import static dev.assay.grader.report.TerminalPage.INDENT;
+import static dev.assay.grader.report.TerminalPage.LABEL;
+import static dev.assay.grader.report.TerminalPage.safe;
+
+import dev.assay.grader.lab.Guidance;
+import dev.assay.grader.report.TerminalPage.Colour;
+import dev.assay.grader.score.Scorecard;
+import dev.assay.grader.score.Scorecard.TestScore;
+import dev.assay.grader.score.Scorecard.TestStatus;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Writes failed tests to a terminal, in full or on one line. */
+final class TerminalFailure {
+    private final Scorecard card;
+    private final TerminalPage page;
+    private final TerminalCard.Style style;
+
+    TerminalFailure(Scorecard card, TerminalPage page) {
+        this.card = card;
+        this.page = page;
+        this.style = page.style();
+    }
+
+    /**
+     * Explains each cause once. In a lab without steps, every failed test keeps its own entry and commands, and only
+     * its message refers to the earlier failure.
+     */
+    void all() {
+        for (List<TestScore> sameCause : Failures.byCause(card)) {
+            TestScore first = sameCause.getFirst();
+            if (!card.steps().isEmpty()) {
+                inFull(sameCause);
+                continue;
+            }
+            inFull(List.of(first));
+            for (TestScore test : sameCause.subList(1, sameCause.size())) {
+                heading(test);
+                details(
+                        test,
+                        Optional.of("Same failure as " + first.id() + "."),
+                        test.hint().filter(_ -> !test.hint().equals(first.hint())));
+            }
+        }
+    }
+
+    /** Explains the first of several failures with one cause, and lists the others. */
+    void inFull(List<TestScore> sameCause) {
+        TestScore first = sameCause.getFirst();
+        heading(first);
+        details(first, first.message(), first.hint());
+        Set<String> shownHints = new HashSet<>(first.hint().stream().toList());
+        for (TestScore test : sameCause.subList(1, sameCause.size())) {
+            oneLine(test, "same failure as " + safe(first.id()));
+            test.hint().filter(shownHints::add).ifPresent(hint -> page.indented("hint", hint, Colour.YELLOW));
+        }
+    }
+
+    /** The test's title, cut to leave room for a note and the points. */
+    void oneLine(TestScore test, String note) {
+        String end = (safe(note) + "  " + worth(test)).strip();
+        int room = page.width() - 2;
+        end = Cells.cut(end, room * 2 / 3, page.ellipsis());
+        String head = Cells.cut(name(test), room - 2 - Cells.width(end), page.ellipsis());
+        page.line(mark(test) + " "
+                + (end.isEmpty() ? head : Cells.padEnd(head, room - Cells.width(end)) + page.paint(Colour.DIM, end)));
+    }
+
+    private void heading(TestScore test) {
+        page.line("");
+        String worth = worth(test);
+        List<String> heading = Cells.wrap(name(test), page.width() - 3 - Cells.width(worth));
+        String cut = heading.getFirst();
+        String gap = worth.isEmpty() ? "" : " ".repeat(page.width() - 2 - Cells.width(cut) - Cells.width(worth));
+        page.line(mark(test) + " " + page.paint(Colour.BOLD, cut) + gap + page.paint(Colour.DIM, worth));
+        heading.stream().skip(1).forEach(rest -> page.line("  " + page.paint(Colour.BOLD, rest)));
+    }
+
+    private void details(TestScore test, Optional<String> message, Optional<String> hint) {
+        if (message.isEmpty()) {
+            page.indented("", Sentences.NO_MORE, Colour.DIM);
+        }
+        message.ifPresent(text -> page.indented(card.lab().label(test.rule().orElse("")), text, Colour.RED));
+        test.file()
+                .ifPresent(file -> page.indented(
+                        "at", test.line().isPresent() ? file + ":" + test.line().getAsInt() : file, Colour.CYAN));
+        if (test.schedule().orElse(0) > 0) {
+            int number = test.schedule().getAsInt() + 1;
+            page.indented(
+                    "when", "schedule %d of %d was the first to fail".formatted(number, test.schedules()), Colour.DIM);
+        }
+        Failures.todo(test).ifPresent(todo -> page.indented("todo", todo, Colour.YELLOW));
+        hint.ifPresent(text -> page.indented("hint", text, Colour.YELLOW));
+        // Students cannot rerun a hidden test. A stress failure without a trace is repeated by its search.
+        if (test.trace().isPresent()) {
+            String trace = test.trace().get();
+            command(
+                    test.isHidden() ? "steps" : "rerun",
+                    test.isHidden() ? style.stepsOf(trace) : style.replayOf(trace));
+        } else if (!test.isHidden() && !test.part().equals(Guidance.STRESS.id())) {
+            command("rerun", style.checkOf(test.id()));
+        }
+    }
+
+    /** A command is never wrapped, so that it can be copied. */
+    private void command(String label, String command) {
+        page.line(" ".repeat(INDENT) + page.paint(Colour.CYAN, Cells.padEnd(label, LABEL)) + safe(command));
+    }
+
+    private String mark(TestScore test) {
+        boolean isSpent = test.status() == TestStatus.SPENT;
+        return page.paint(Colour.RED, style.isPlain() ? (isSpent ? "!" : "x") : (isSpent ? "◌" : "✗"));
+    }
+
+    private static String name(TestScore test) {
+        return safe(test.id()) + "  " + safe(test.title());
+    }
+
+    private static String worth(TestScore test) {
+        return test.max() == 0 ? "" : (test.isHidden() ? "hidden  " : "") + Sentences.points(test.score(), test.max());
+    }
+}

@@ -1,0 +1,124 @@
+package dev.assay.grader.report;
+
+import static dev.assay.grader.report.TerminalPage.safe;
+
+import dev.assay.grader.lab.Guidance;
+import dev.assay.grader.report.TerminalPage.Colour;
+import dev.assay.grader.score.Scorecard;
+import dev.assay.grader.score.Scorecard.TestScore;
+import dev.assay.grader.score.Scorecard.TestStatus;
+import dev.assay.grader.score.StepProgress;
+import dev.assay.grader.score.StepProgress.State;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What {@code check} and {@code stress} show of a lab with steps: a line for each step, and one failure in full. */
+final class TerminalProgress {
+    private static final int MIN_TESTS_WIDTH = 8;
+
+    private final Scorecard card;
+    private final TerminalPage page;
+
+    TerminalProgress(Scorecard card, TerminalPage page) {
+        this.card = card;
+        this.page = page;
+    }
+
+    private record Row(String mark, String id, String title, String tests, String result, Colour colour) {}
+
+    void steps() {
+        List<Row> rows = new ArrayList<>(card.steps().stream().map(this::row).toList());
+        List<TestScore> others = card.tests().stream()
+                .filter(test -> card.stepOf(test).isEmpty())
+                .toList();
+        for (Scorecard.PartScore part : card.parts()) {
+            List<TestScore> tests = others.stream()
+                    .filter(test -> test.part().equals(part.id()))
+                    .toList();
+            if (!tests.isEmpty()) {
+                rows.add(new Row(" ", "", safe(part.title()), "", passed(tests), Colour.DIM));
+            }
+        }
+        int ids = Cells.widest(rows.stream().map(Row::id).toList());
+        int results = Cells.widest(rows.stream().map(Row::result).toList());
+        int room = Math.max(2 * MIN_TESTS_WIDTH, page.width() - ids - results - 8);
+        int titles = Math.min(Cells.widest(rows.stream().map(Row::title).toList()), room - MIN_TESTS_WIDTH);
+        for (Row row : rows) {
+            page.line("%s %s  %s  %s  %s"
+                    .formatted(
+                            page.paint(row.colour(), row.mark()),
+                            Cells.padEnd(row.id(), ids),
+                            column(row.title(), titles),
+                            page.paint(Colour.DIM, column(row.tests(), room - titles)),
+                            page.paint(row.colour(), Cells.padStart(row.result(), results))));
+        }
+    }
+
+    /** @param showsAll whether to explain every failure, except those of tests that stopped at a stub */
+    void failures(boolean showsAll) {
+        TerminalFailure writer = new TerminalFailure(card, page);
+        if (showsAll) {
+            Failures.of(card).forEach(test -> writer.inFull(List.of(test)));
+            card.tests().stream()
+                    .filter(test -> test.notStarted() && test.stub().isEmpty())
+                    .forEach(test -> writer.inFull(List.of(test)));
+            return;
+        }
+        List<TestScore> failures = Failures.of(card).stream()
+                .filter(test -> card.stepOf(test)
+                        .filter(step -> step.state() == State.WAITING)
+                        .isEmpty())
+                .toList();
+        if (failures.isEmpty()) {
+            return;
+        }
+        writer.inFull(failures.subList(0, 1));
+        if (failures.size() > 1) {
+            page.line("");
+            page.line(page.paint(Colour.DIM, "Also failing (--all shows the details):"));
+        }
+        for (TestScore test : failures.subList(1, failures.size())) {
+            writer.oneLine(
+                    test,
+                    Failures.sameAs(card, test)
+                            .map(first -> "same failure as " + first.id())
+                            .or(() -> card.stepOf(test).map(step -> "step " + step.id()))
+                            .orElse(""));
+        }
+    }
+
+    private Row row(StepProgress step) {
+        List<TestScore> tests = card.tests().stream()
+                .filter(test -> step.tests().contains(test.id()))
+                .toList();
+        boolean isNext = card.nextStep().equals(Optional.of(step));
+        boolean isPlain = page.style().isPlain();
+        boolean hasPassed = step.state() == State.PASSED;
+        boolean isStress = tests.getFirst().part().equals(Guidance.STRESS.id());
+        String result = switch (step.state()) {
+            case PASSED -> isStress ? "no bug found" : "passed";
+            case STARTED -> passed(tests);
+            case NOT_STARTED -> "not started";
+            case WAITING -> "later";
+        };
+        return new Row(
+                hasPassed ? (isPlain ? "+" : "✓") : isNext ? (isPlain ? ">" : "→") : " ",
+                safe(step.id()),
+                safe(step.title()),
+                safe(TestIds.inRanges(step.tests())),
+                result,
+                hasPassed ? Colour.GREEN : isNext ? Colour.YELLOW : Colour.DIM);
+    }
+
+    private static String passed(List<TestScore> tests) {
+        long passed = tests.stream()
+                .filter(test -> test.status() == TestStatus.PASSED)
+                .count();
+        return "%d of %d passed".formatted(passed, tests.size());
+    }
+
+    private String column(String text, int width) {
+        return Cells.padEnd(Cells.cut(text, width, page.ellipsis()), width);
+    }
+}

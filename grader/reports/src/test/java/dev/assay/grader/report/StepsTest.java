@@ -1,0 +1,260 @@
+package dev.assay.grader.report;
+
+import static dev.assay.grader.score.SampleOutcomes.passed;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.exam.protocol.Observations;
+import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.lab.Guidance;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.Step;
+import dev.assay.grader.score.Audience;
+import dev.assay.grader.score.SampleOutcomes;
+import dev.assay.grader.score.Scorecard;
+import dev.assay.grader.score.Scorer;
+import dev.assay.grader.score.StepProgress;
+import dev.assay.grader.score.StepProgress.State;
+import dev.assay.grader.score.UnwrittenCode;
+import dev.assay.grader.stub.Stub;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** What a student sees of a lab with steps. Step A adds Ring.add, B extends it, and C adds Table.fill. */
+class StepsTest {
+    private static final Stub ADD = new Stub("s.Ring", "add", "s/Ring.java", 7, Stub.Kind.THROWS);
+    private static final Stub ADD_CASE = new Stub("s.Ring", "add", "s/Ring.java", 9, Stub.Kind.EMPTY_BLOCK);
+    private static final Stub FILL = new Stub("s.Table", "fill", "s/Table.java", 4, Stub.Kind.THROWS);
+    private static final LabManifest LAB = new LabManifest(
+            "ring",
+            "Ring",
+            "1",
+            "c",
+            "s",
+            "s.Solution",
+            "c.Solution",
+            0,
+            1,
+            List.of(new LabManifest.Part("P", "Public", 0), new LabManifest.Part("A", "Ring", 100_00)),
+            List.of(test("P1", 0), test("P2", 0), test("P3", 0), test("P4", 0), test("A1", 60_00), test("A2", 40_00)),
+            List.of(),
+            new Guidance(
+                    List.of(new Guidance.Rule("cause", ""), new Guidance.Rule("owner", "The rule's hint.")),
+                    List.of(),
+                    List.of(),
+                    List.of(
+                            new Step(
+                                    "A",
+                                    "Add nodes",
+                                    List.of("Ring.add"),
+                                    List.of("P2", "P3"),
+                                    List.of(),
+                                    List.of("A")),
+                            new Step("B", "Weights", List.of("Ring.add"), List.of("P4"), List.of(), List.of()),
+                            new Step("C", "Table", List.of("Table.fill"), List.of("P1"), List.of(), List.of()))));
+
+    private static LabManifest.Test test(String id, int points) {
+        return new LabManifest.Test(
+                id,
+                id.substring(0, 1),
+                "Title of " + id,
+                points == 0 ? LabManifest.Visibility.PUBLIC : LabManifest.Visibility.HIDDEN,
+                points,
+                1,
+                "Hint of " + id + ".",
+                LabManifest.Feedback.HINT,
+                List.of(),
+                "c.Tests#" + id,
+                List.of("order"));
+    }
+
+    private static Outcome failed(String id, String rule, Stub... reached) {
+        return new Outcome(
+                id,
+                Outcome.Status.FAILED,
+                rule,
+                "Message of " + id + ".",
+                "",
+                0,
+                0,
+                1,
+                5,
+                "",
+                Optional.empty(),
+                "The " + rule + " is wrong.",
+                "",
+                Observations.NONE.reaching(Stream.of(reached).map(Stub::id).toList()));
+    }
+
+    private static Scorecard card(LabManifest lab, List<Stub> stubs, Outcome... outcomes) {
+        return new Scorer(lab, SampleOutcomes.IDENTITY, 1)
+                .graded(
+                        SampleOutcomes.SUBMISSION,
+                        List.of(),
+                        List.of(),
+                        new UnwrittenCode(stubs, true),
+                        SampleOutcomes.outcomes(outcomes));
+    }
+
+    private static Scorecard check(List<Stub> stubs, Outcome... outcomes) {
+        return card(LAB.withPublicTests(), stubs, outcomes);
+    }
+
+    private static String shown(Scorecard card, boolean showsAll) {
+        return TerminalCard.progress(card, new TerminalCard.Style(false, 60, true), showsAll);
+    }
+
+    @Test
+    @DisplayName(
+            "an untouched skeleton is sent to its first method, even if a later test fails without reaching a stub")
+    void untouched() {
+        Scorecard card = check(
+                List.of(ADD, FILL),
+                failed("P1", "size"),
+                failed("P2", "API", ADD),
+                failed("P3", "API", ADD),
+                failed("P4", "API", ADD));
+        assertEquals("""
+                Ring                                           0 of 4 passed
+                ------------------------------------------------------------
+                > A  Add nodes  P2 P3                            not started
+                  B  Weights    P4                                     later
+                  C  Table      P1                               not started
+
+                0 of 4 tests passed.
+
+                Next, write Ring.add (s/Ring.java:7). It is needed for step
+                A (Add nodes).
+                """, shown(card, false));
+        assertTrue(shown(card, true).contains("Message of P1."));
+    }
+
+    @Test
+    @DisplayName(
+            "the earliest step's failure is shown in full, others on one line, and those of a waiting step on request")
+    void oneProblem() {
+        Scorecard card =
+                check(List.of(), failed("P1", "cause"), passed("P2"), failed("P3", "size"), failed("P4", "cause"));
+        assertEquals(
+                List.of(State.STARTED, State.WAITING, State.STARTED),
+                card.steps().stream().map(StepProgress::state).toList());
+        String text = shown(card, false);
+        assertTrue(text.contains("Message of P3.") && text.contains("Start with P3, in step A (Add nodes)."), text);
+        assertTrue(text.lines().anyMatch(line -> line.matches("x P1  Title of P1 +step C")), text);
+        assertFalse(text.contains("Message of P1.") || text.contains("Title of P4"), text);
+        assertTrue(shown(card, true).contains("Message of P4."));
+    }
+
+    @Test
+    @DisplayName("where steps share a method, the next step is the first whose tests fail, and no empty case is blamed")
+    void sharedMethod() {
+        Scorecard card = check(
+                List.of(ADD_CASE, FILL),
+                failed("P1", "API", FILL),
+                passed("P2"),
+                passed("P3"),
+                failed("P4", "size", ADD_CASE));
+        assertEquals(Optional.of("Start with P4, in step B (Weights)."), Advice.of(card));
+        assertFalse(shown(card, false).contains("TODO"));
+    }
+
+    @Test
+    @DisplayName("a bug in a later step is shown, but the next step is still the first unfinished one")
+    void outOfOrder() {
+        Scorecard card = check(
+                List.of(ADD),
+                failed("P1", "size"),
+                failed("P2", "API", ADD),
+                failed("P3", "API", ADD),
+                failed("P4", "API", ADD));
+        assertTrue(shown(card, false).contains("Message of P1."));
+        assertTrue(Advice.of(card).orElseThrow().startsWith("Next, write Ring.add"));
+    }
+
+    @Test
+    @DisplayName("a test's hint appears only for the rules that it is for")
+    void hints() {
+        Scorecard card =
+                check(List.of(), failed("P1", "order"), failed("P2", "owner"), failed("P3", "size"), passed("P4"));
+        assertEquals(
+                List.of("Hint of P1.", "The rule's hint.", "", ""),
+                card.tests().stream().map(test -> test.hint().orElse("")).toList());
+    }
+
+    @Test
+    @DisplayName("a grade explains failures with one cause once, and its steps survive score.json")
+    void grade() {
+        Scorecard card = Audience.STUDENT.of(
+                card(
+                        LAB,
+                        List.of(FILL),
+                        failed("P1", "API", FILL),
+                        passed("P2"),
+                        passed("P3"),
+                        passed("P4"),
+                        failed("A1", "owner"),
+                        failed("A2", "owner")),
+                LAB);
+        String text = TerminalCard.render(card, TerminalCard.Style.DEFAULT);
+        assertEquals(
+                1,
+                text.lines()
+                        .filter(line -> line.contains("The owner is wrong."))
+                        .count(),
+                text);
+        assertTrue(text.contains("same failure as A1") && text.contains("Start with A1, in step A"), text);
+        assertEquals(card, ScoreJson.read(ScoreJson.bytes(card)));
+    }
+
+    @Test
+    @DisplayName("a manifest must put each public test and graded part into exactly one of at least three steps")
+    void manifest() {
+        LabManifest broken = new LabManifest(
+                "ring",
+                "Ring",
+                "1",
+                "c",
+                "s",
+                "s.Solution",
+                "c.Solution",
+                0,
+                1,
+                LAB.parts(),
+                LAB.tests(),
+                List.of(),
+                new Guidance(
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(
+                                new Step("A", "One", List.of("add"), List.of("P1", "P2", "A1"), List.of(), List.of()),
+                                new Step(
+                                        "2",
+                                        "Two",
+                                        List.of("Ring.add"),
+                                        List.of("P2", "P3", "P4"),
+                                        List.of("X1"),
+                                        List.of()))));
+        assertEquals(List.of(), LAB.problems("lab.json"));
+        assertEquals(
+                List.of(
+                        "lab.json: \"steps\" has 2 entries; declare at least 3, or remove the list",
+                        "lab.json: step \"A\" has the id of a part that it does not complete; give it another id",
+                        "lab.json: step \"A\" lists the method \"add\"; write it as Class.method",
+                        "lab.json: step \"A\" lists \"A1\", which is not a public test of this lab",
+                        "lab.json: the public test \"P2\" is listed 2 times in \"steps\"; list it in exactly one step",
+                        "lab.json: step \"2\" lists \"X1\", which is not a stress test of this lab",
+                        "lab.json: the graded part \"A\" is listed 0 times in \"steps\"; list it in exactly one step"),
+                broken.problems("lab.json"));
+    }
+
+    @Test
+    @DisplayName("three or more consecutive test ids are shown as a range")
+    void ranges() {
+        assertEquals("P1-P3 P8 P9 P11 own.a", TestIds.inRanges(List.of("P1", "P2", "P3", "P8", "P9", "P11", "own.a")));
+    }
+}
