@@ -5,6 +5,7 @@ import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.verify.VerifyReport.Role;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -17,6 +18,7 @@ import java.util.stream.Collectors;
  * @param submission its sources
  * @param tests the tests that it meets
  * @param caughtBy of a flawed one the ids of the tests that it names, the first of which must catch it; otherwise empty
+ * @param rare as in {@link Overlay}
  */
 record KnownSolution(
         Role role,
@@ -24,7 +26,14 @@ record KnownSolution(
         String place,
         SubmittedSources submission,
         List<LabManifest.Test> tests,
-        List<String> caughtBy) {
+        List<String> caughtBy,
+        Optional<String> rare) {
+
+    KnownSolution(
+            Role role, String name, String place, SubmittedSources submission, List<LabManifest.Test> tests,
+            List<String> caughtBy) {
+        this(role, name, place, submission, tests, caughtBy, Optional.empty());
+    }
 
     /** As it is shown while it is examined: {@code flawed/TwoStepSave}. */
     String shown() {

@@ -32,6 +32,7 @@ public final class ManifestCheck {
         fields.put("points", test -> VerifyReport.points(test.points()));
         fields.put("schedules", LabManifest.Test::schedules);
         fields.put("hint", LabManifest.Test::hint);
+        fields.put("hintFor", LabManifest.Test::hintFor);
         fields.put("feedback", test -> test.feedback().word());
         fields.put("needs", LabManifest.Test::needs);
         fields.put("method", LabManifest.Test::method);

@@ -39,6 +39,7 @@ final class OutcomeCheck {
             case REFERENCE, UNUSUAL -> passesAll(candidate, outcomes);
             case SKELETON -> scores(candidate, score);
             case DEFAULTS -> throw new IllegalArgumentException("DefaultsCheck grades this solution");
+            case STEPS -> throw new IllegalArgumentException("StepCheck runs these solutions");
             case FLAWED -> isCaught(candidate, outcomes);
         };
         return new VerifyReport.Result(
@@ -71,7 +72,7 @@ final class OutcomeCheck {
         return manifest.test(outcome.testId()).orElseThrow();
     }
 
-    private static String line(Outcome outcome) {
+    static String line(Outcome outcome) {
         return outcome.status() == Outcome.Status.SKIPPED && outcome.message().isEmpty()
                 ? "%s: skipped, because it needs %s".formatted(outcome.testId(), outcome.unmetNeed())
                 : outcome.schedule() < 0

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -28,11 +29,14 @@ import java.util.stream.Stream;
  * @param about what it does, in the words of its author
  * @param caughtBy ids of the tests that catch it, the first of which must; empty for an unusual solution
  * @param submission its sources, as if a student had handed them in
+ * @param rare why no public test catches it although it loses many points, from a line {@code rare: REASON}
  */
-public record Overlay(String name, String place, String about, List<String> caughtBy, SubmittedSources submission) {
+public record Overlay(
+        String name, String place, String about, List<String> caughtBy, SubmittedSources submission, Optional<String> rare) {
     private static final String SUFFIX = ".edit";
     private static final String ABOUT = "ABOUT";
     private static final String CAUGHT_BY = "caught by:";
+    private static final String RARE = "rare:";
     private static final String SECTION = "=== ";
     private static final String OLD = "<<<<";
     private static final String NEW = "====";
@@ -46,13 +50,14 @@ public record Overlay(String name, String place, String about, List<String> caug
     /** The same solution in a lab without some of its tests. */
     Overlay without(Set<String> tests) {
         return new Overlay(
-                name, place, about, caughtBy.stream().filter(id -> !tests.contains(id)).toList(), submission);
+                name, place, about, caughtBy.stream().filter(id -> !tests.contains(id)).toList(), submission, rare);
     }
 
     /** Whether a solution of this kind is one that tests must catch. */
     enum Kind {
         FLAWED("flawed"),
-        UNUSUAL("unusual");
+        UNUSUAL("unusual"),
+        STEP("steps");
 
         private final String folder;
 
@@ -151,7 +156,12 @@ public record Overlay(String name, String place, String about, List<String> caug
         if (submission.digest().equals(reference.digest())) {
             throw new Invalid(place, "is identical to the reference solution; add a change or delete it");
         }
-        return new Overlay(name, place, about(place, header), caughtBy(place, kind, header), submission);
+        Optional<String> rare = header.stream()
+                .filter(line -> line.startsWith(RARE))
+                .map(line -> line.substring(RARE.length()).strip())
+                .filter(reason -> !reason.isEmpty())
+                .findFirst();
+        return new Overlay(name, place, about(place, header), caughtBy(place, kind, header), submission, rare);
     }
 
     private static List<String> lines(Path file) throws IOException {
@@ -177,7 +187,7 @@ public record Overlay(String name, String place, String about, List<String> caug
 
     private static String about(String place, List<String> header) throws Invalid {
         String about = String.join(" ", header.stream()
-                        .filter(line -> !line.startsWith(CAUGHT_BY))
+                        .filter(line -> !line.startsWith(CAUGHT_BY) && !line.startsWith(RARE))
                         .map(String::strip)
                         .toList())
                 .strip();
@@ -190,10 +200,10 @@ public record Overlay(String name, String place, String about, List<String> caug
 
     private static List<String> caughtBy(String place, Kind kind, List<String> header) throws Invalid {
         List<String> stated = header.stream().filter(line -> line.startsWith(CAUGHT_BY)).toList();
-        if (kind == Kind.UNUSUAL) {
+        if (kind != Kind.FLAWED) {
             if (!stated.isEmpty()) {
                 throw new Invalid(place,
-                        "has a \"caught by\" line, but solutions in unusual/ must be correct; move it to flawed/");
+                        "has a \"caught by\" line, but solutions in %s/ must be correct; move it to flawed/".formatted(kind.folder));
             }
             return List.of();
         }

@@ -37,6 +37,8 @@ final class SolutionCheck {
     private final Map<KnownSolution, VerifyReport.Result> results = new LinkedHashMap<>();
     private final Map<String, Set<String>> killers = new TreeMap<>();
     private final Map<String, Set<String>> inWorkload = new TreeMap<>();
+    private final Map<KnownSolution, List<Outcome>> buggyOutcomes = new LinkedHashMap<>();
+    private final Map<Long, SolutionExaminer> examiners = new ConcurrentHashMap<>();
     private Optional<SolutionResult> referenceResult = Optional.empty();
     private int done;
 
@@ -71,6 +73,16 @@ final class SolutionCheck {
         return List.copyOf(results.values());
     }
 
+    /** The outcomes of each buggy solution under the first seed. */
+    Map<KnownSolution, List<Outcome>> buggyOutcomes() {
+        return buggyOutcomes;
+    }
+
+    /** The examiner that {@link #run} used for the first seed, which may know what each test reaches. */
+    SolutionExaminer selectiveExaminer() {
+        return examiners.get(options.rootSeeds().getFirst());
+    }
+
     /** By the name of each flawed solution, the tests that it has met and that caught it under every seed. */
     Map<String, Set<String>> killers() {
         return killers;
@@ -99,6 +111,7 @@ final class SolutionCheck {
         SolutionExaminer selective = meetAll < WORTH_COVERAGE || reference.isEmpty()
                 ? examiner
                 : examiner.using(examiner.coverage(solutions.reference().orElseThrow(), seeded, options.atOnce()));
+        examiners.put(seed, selective);
         return Parallel.map(solutions.chosen(), options.atOnce(), candidate -> {
             // The reference runs every test exactly as it does in a grading.
             SolutionResult result = (candidate.role() == Role.REFERENCE ? examiner : selective)
@@ -145,6 +158,7 @@ final class SolutionCheck {
                 results.merge(candidate, result, (earlier, later) -> earlier.holds() ? later : earlier);
                 problems.forEach(problem -> findings.problems.add(where + problem));
                 if (candidate.role() == Role.FLAWED) {
+                    buggyOutcomes.putIfAbsent(candidate, marked.outcomes());
                     marked.outcomes().stream()
                             .filter(this::lacksStatement)
                             .findFirst()

@@ -124,7 +124,7 @@ final class SolutionReader {
                 .filter(manifest::canCostPoints)
                 .map(test -> test.withNeeds(List.of()))
                 .toList();
-        candidates.add(new KnownSolution(Role.FLAWED, one.name(), one.place(), one.submission(), met, one.caughtBy()));
+        candidates.add(new KnownSolution(Role.FLAWED, one.name(), one.place(), one.submission(), met, one.caughtBy(), one.rare()));
     }
 
     private List<KnownSolution> chosen() {
@@ -132,7 +132,9 @@ final class SolutionReader {
             return candidates;
         }
         for (String name : options.only()) {
-            if (!name.equals(Role.DEFAULTS.word()) && candidates.stream().noneMatch(one -> one.name().equals(name))) {
+            boolean isDerived = name.equals(Role.DEFAULTS.word())
+                    || name.equals(Role.STEPS.word()) && !manifest.guidance().steps().isEmpty();
+            if (!isDerived && candidates.stream().noneMatch(one -> one.name().equals(name))) {
                 findings.problems.add("%s: has no solution \"%s\"; use the file name of a solution, or `reference`"
                         .formatted(solutions, name));
             }

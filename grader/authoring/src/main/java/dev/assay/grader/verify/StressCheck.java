@@ -139,7 +139,7 @@ final class StressCheck {
     }
 
     /** Each test needs the one before it, so that none runs after the first failure. */
-    private static ExaminationRequest untilFailure(ExaminationRequest request) {
+    static ExaminationRequest untilFailure(ExaminationRequest request) {
         List<LabManifest.Test> chained = new ArrayList<>();
         for (LabManifest.Test test : request.tests()) {
             chained.add(

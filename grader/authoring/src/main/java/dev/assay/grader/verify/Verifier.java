@@ -133,6 +133,13 @@ public final class Verifier {
                             isRequired ? findings.problems : findings.warnings)
                     .ifPresent(results::add);
         }
+        Optional<KnownSolution> skeleton = solutions.all().stream().filter(one -> one.role() == Role.SKELETON).findFirst();
+        if (!manifest.guidance().steps().isEmpty() && isProven(results) && !reference.isEmpty() && skeleton.isPresent()
+                && options.seedFactor() == 1 && (options.only().isEmpty() || options.only().contains(Role.STEPS.word()))) {
+            StepSolutions steps =
+                    new StepSolutions(checkout, manifest, solutions.reference().orElseThrow(), skeleton.get().submission());
+            results.addAll(new StepCheck(lab, steps, examiner, check.selectiveExaminer(), reference, options).run(findings));
+        }
         Map<String, Set<String>> killers = check.killers();
 
         List<KnownSolution> flawed = solutions.all().stream().filter(one -> one.role() == Role.FLAWED).toList();
@@ -141,6 +148,11 @@ public final class Verifier {
                 options.isMatrix() && !killers.isEmpty() ? Optional.of(tests.matrix(killers)) : Optional.empty();
         if (matrix.isPresent()) {
             tests.falseClaims(killers);
+            if (lab.overrides().isEmpty()) {
+                // Packs that passed with an earlier release must still pass, even with --strict.
+                (installation.packOf(manifest.id()).isEmpty() ? findings.problems : findings.warnings)
+                        .addAll(new SurpriseCheck(lab, examiner, exam, options).run(check.buggyOutcomes()));
+            }
         }
         kind.reviewTests(
                 new KindChecks.Review(solutions, examiner, isProven(results), options, findings),

@@ -77,6 +77,8 @@ public record VerifyReport(
         SKELETON("skeleton"),
         /** The skeleton with stubs that return default values. It earns no more than the skeleton may. */
         DEFAULTS("defaults"),
+        /** What a student has written after a step. It passes the tests of the steps so far. */
+        STEPS("steps"),
         /** Scores everything, in another way. */
         UNUSUAL("unusual"),
         /** Is caught by the test that it names. */
@@ -147,7 +149,7 @@ public record VerifyReport(
 
     private static String label(Role role) {
         return switch (role) {
-            case REFERENCE, SKELETON, DEFAULTS -> role.word();
+            case REFERENCE, SKELETON, DEFAULTS, STEPS -> role.word();
             case UNUSUAL -> "alternative";
             case FLAWED -> "buggy";
         };
@@ -158,6 +160,7 @@ public record VerifyReport(
         return switch (role) {
             case REFERENCE, SKELETON, DEFAULTS -> "%s points".formatted(
                     of.getFirst().score().map(VerifyReport::points).orElse("no"));
+            case STEPS -> "%d of %d steps can be finished in order".formatted(hold, of.size());
             case UNUSUAL -> "%d of %d solutions get full points".formatted(hold, of.size());
             case FLAWED -> "%d of %d solutions fail their expected test".formatted(hold, of.size());
         };

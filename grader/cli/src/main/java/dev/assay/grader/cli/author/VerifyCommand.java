@@ -77,7 +77,7 @@ public final class VerifyCommand extends LabCommand {
     @Option(
             names = "--only",
             paramLabel = "NAME",
-            description = "Verify only this solution: its file name, `reference`, `skeleton` or `defaults`. Repeat the"
+            description = "Verify only this solution: its file name, `reference`, `skeleton`, `steps` or `defaults`. Repeat the"
                     + " option to select several solutions.")
     private List<String> only = List.of();
 

@@ -1,0 +1,235 @@
+package dev.assay.grader.verify;
+
+import dev.assay.grader.Parallel;
+import dev.assay.grader.PreparedSolution;
+import dev.assay.grader.SolutionExaminer;
+import dev.assay.grader.SolutionResult;
+import dev.assay.grader.examine.ExaminationRequest;
+import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.Step;
+import dev.assay.grader.score.StepProgress;
+import dev.assay.grader.score.UnwrittenCode;
+import dev.assay.grader.score.WorkOrder;
+import dev.assay.grader.stub.SkeletonStubs;
+import dev.assay.grader.stub.Stub;
+import dev.assay.grader.stub.StubMarks;
+import dev.assay.grader.verify.VerifyReport.Role;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Checks that a student can work through a lab in the order of its steps: the solution of each step passes the tests so
+ * far, earns the points of its parts, and is sent to the next step.
+ */
+final class StepCheck {
+    private final Lab lab;
+    private final List<Step> steps;
+    private final StepSolutions solutions;
+    private final SolutionExaminer examiner;
+    private final SolutionExaminer gradedExaminer;
+    private final SortedMap<String, byte[]> reference;
+    private final VerifyOptions options;
+
+    /**
+     * @param gradedExaminer runs the graded tests, and may skip those that behave as in the reference solution
+     * @param reference the admitted classes of the reference solution
+     */
+    StepCheck(
+            Lab lab,
+            StepSolutions solutions,
+            SolutionExaminer examiner,
+            SolutionExaminer gradedExaminer,
+            SortedMap<String, byte[]> reference,
+            VerifyOptions options) {
+        this.lab = lab;
+        this.steps = lab.manifest().guidance().steps();
+        this.solutions = solutions;
+        this.examiner = examiner;
+        this.gradedExaminer = gradedExaminer;
+        this.reference = reference;
+        this.options = options;
+    }
+
+    /** One result for each step. */
+    List<VerifyReport.Result> run(VerifyFindings findings) {
+        String manifest = "labs/%s/lab.json: ".formatted(lab.manifest().id());
+        solutions
+                .unknownMethods()
+                .forEach(method -> findings.problems.add(
+                        manifest + "a step lists %s, but the skeleton has no such method".formatted(method)));
+        List<String> hintsWithoutRules = lab.manifest().declaredTests().stream()
+                .filter(test -> !test.hint().isEmpty() && test.hintFor().isEmpty())
+                .map(LabManifest.Test::id)
+                .toList();
+        if (!hintsWithoutRules.isEmpty()) {
+            findings.advice.add(
+                    "the hints of %s are never shown; list the rules that each describes in the `hintFor` of its @Check"
+                            .formatted(String.join(", ", hintsWithoutRules)));
+        }
+        List<VerifyFindings> found =
+                Parallel.map(IntStream.rangeClosed(0, steps.size()).boxed().toList(), options.atOnce(), this::check);
+        List<VerifyReport.Result> results = new ArrayList<>();
+        for (int done = 0; done <= steps.size(); done++) {
+            String solution = done == 0
+                    ? "the skeleton "
+                    : "the solution of step %s ".formatted(steps.get(done - 1).id());
+            VerifyFindings one = found.get(done);
+            one.problems.forEach(problem -> findings.problems.add(manifest + solution + problem));
+            one.troubles.forEach(trouble -> findings.troubles.add(manifest + solution + trouble));
+            if (done > 0) {
+                boolean passes = one.problems.isEmpty() && one.troubles.isEmpty();
+                results.add(
+                        new VerifyReport.Result(Role.STEPS, steps.get(done - 1).id(), Optional.empty(), passes));
+            }
+        }
+        return results;
+    }
+
+    /** Checks the solution of a student who has finished so many steps. */
+    private VerifyFindings check(int done) {
+        VerifyFindings findings = new VerifyFindings();
+        SubmittedSources sources;
+        try {
+            sources = solutions.after(done);
+        } catch (Overlay.Invalid e) {
+            findings.problems.add("cannot be derived: " + e.getMessage());
+            return findings;
+        } catch (IOException e) {
+            throw new UncheckedIOException("the edit of a step cannot be read", e);
+        }
+        PreparedSolution prepared = examiner.prepare(sources);
+        if (!(prepared instanceof PreparedSolution.Fit fit)) {
+            findings.problems.add(((SolutionResult.Unfit) prepared).why());
+            return findings;
+        }
+        if (done == 0) {
+            checkStubsAreListed(fit, sources, findings);
+        }
+        UnwrittenCode unwritten = UnwrittenCode.in(lab, fit.compiled(), sources.files());
+        SortedMap<String, byte[]> marked = StubMarks.addedTo(fit.admitted(), unwritten.stubs());
+        // As in a student's project: without the reference solution, and with the standard seed.
+        Lab open = lab.withPublicTests();
+        Optional<List<Outcome>> checked =
+                outcomes(examiner.examine(fit, _ -> ExaminationRequest.of(open, marked)), findings);
+        checked.ifPresent(
+                outcomes -> checkProgress(done, new WorkOrder(open.manifest(), unwritten), outcomes, findings));
+
+        List<Outcome> soFar = new ArrayList<>(checked.orElse(List.of()));
+        soFar.removeIf(outcome ->
+                !isFinished(done, lab.manifest().test(outcome.testId()).orElseThrow()));
+        Lab stress = lab.withStressTests();
+        List<LabManifest.Test> stressTests = finished(done, stress.manifest().tests());
+        if (!stressTests.isEmpty()) {
+            outcomes(
+                            examiner.examine(
+                                    fit,
+                                    _ -> ExaminationRequest.of(stress, marked).withTests(stressTests)),
+                            findings)
+                    .ifPresent(soFar::addAll);
+        }
+        List<LabManifest.Test> graded = finished(done, lab.manifest().tests());
+        if (graded.stream().anyMatch(test -> test.points() > 0) && !isReference(done, sources)) {
+            SolutionResult result = gradedExaminer.examine(
+                    fit,
+                    all -> all.withReference(reference)
+                            .withSeed(options.rootSeeds().getFirst(), 1)
+                            .withTests(graded));
+            outcomes(result, findings)
+                    .ifPresent(outcomes -> outcomes.stream()
+                            .filter(outcome -> lab.manifest()
+                                            .test(outcome.testId())
+                                            .orElseThrow()
+                                            .points()
+                                    > 0)
+                            .forEach(soFar::add));
+        }
+        soFar.removeIf(Outcome::hasPassed);
+        if (!soFar.isEmpty()) {
+            findings.problems.add(
+                    "must pass the tests of the steps so far, but fails those below. If a test needs a method of a"
+                            + " later step, move the method or the test.\n" + lines(soFar));
+        }
+        return findings;
+    }
+
+    /** The reference solution is graded by another check. */
+    private boolean isReference(int done, SubmittedSources sources) {
+        return done == steps.size()
+                && sources.digest().equals(solutions.reference().digest());
+    }
+
+    private void checkProgress(int done, WorkOrder order, List<Outcome> outcomes, VerifyFindings findings) {
+        if (done == steps.size()) {
+            return;
+        }
+        Step next = steps.get(done);
+        List<StepProgress> progress = order.steps(outcomes);
+        if (progress.stream()
+                .anyMatch(step -> step.id().equals(next.id()) && step.state() == StepProgress.State.PASSED)) {
+            findings.problems.add(
+                    ("already passes the public tests of step %s, so `check` would skip that step. Add a test that"
+                                    + " needs the step's work. If the steps share a method, remove the later work in"
+                                    + " solutions/%s/steps/ID.edit.")
+                            .formatted(next.id(), lab.manifest().id()));
+        }
+        Set<String> shown = progress.stream()
+                .filter(step -> step.state() == StepProgress.State.STARTED)
+                .flatMap(step -> step.tests().stream())
+                .collect(Collectors.toSet());
+        List<Outcome> premature = outcomes.stream()
+                .filter(outcome -> order.stepIndex(outcome.testId()) > done)
+                .filter(outcome -> shown.contains(outcome.testId()) && order.isBug(outcome))
+                .toList();
+        if (!premature.isEmpty()) {
+            findings.problems.add(
+                    ("is shown failures of steps after step %s, as if they were started. List only methods that"
+                                    + " have a stub with a TODO in the skeleton.\n%s")
+                            .formatted(next.id(), lines(premature)));
+        }
+    }
+
+    private void checkStubsAreListed(PreparedSolution.Fit skeleton, SubmittedSources sources, VerifyFindings findings) {
+        List<String> listed = lab.manifest().guidance().methodsOfFirstSteps(steps.size());
+        new SkeletonStubs(List.of(), Set.of())
+                .leftIn(skeleton.compiled(), sources.files()).stream()
+                        .filter(Stub::stopsTests)
+                        .map(Stub::name)
+                        .distinct()
+                        .filter(name -> !listed.contains(name))
+                        .forEach(
+                                name -> findings.problems.add("has a stub in %s, which no step lists".formatted(name)));
+    }
+
+    private List<LabManifest.Test> finished(int done, List<LabManifest.Test> tests) {
+        return tests.stream().filter(test -> isFinished(done, test)).toList();
+    }
+
+    private boolean isFinished(int done, LabManifest.Test test) {
+        return lab.manifest().guidance().stepIndex(test) < done;
+    }
+
+    private static Optional<List<Outcome>> outcomes(SolutionResult result, VerifyFindings findings) {
+        switch (result) {
+            case SolutionResult.Examined examined -> {
+                return Optional.of(examined.outcomes());
+            }
+            case SolutionResult.Unfit unfit -> findings.problems.add(unfit.why());
+            case SolutionResult.Unknown unknown -> findings.troubles.add("could not be run: " + unknown.why());
+        }
+        return Optional.empty();
+    }
+
+    private static String lines(List<Outcome> outcomes) {
+        return outcomes.stream().map(OutcomeCheck::line).collect(Collectors.joining("\n"));
+    }
+}
