@@ -19,12 +19,14 @@ public final class Handout {
     /** Guides that show failures of a lab, by the lab. */
     private static final Map<String, String> GUIDES = Map.of("raft-election", "docs/how-to/reading-a-failure.md");
 
+    private final Path checkout;
     private final Path folder;
     private final String place;
     private final String labId;
     private final HandoutRuns trials;
 
     private Handout(Path checkout, String place, String labId, HandoutRuns trials) {
+        this.checkout = checkout;
         this.folder = checkout.resolve(place).getParent();
         this.place = place;
         this.labId = labId;
@@ -103,7 +105,7 @@ public final class Handout {
         if (!Files.exists(file)) {
             throw new MalformedHandout(place, 1, "the file does not exist; create it");
         }
-        return new HandoutText(labId, place, read(file), trials);
+        return new HandoutText(checkout, labId, place, read(file), trials);
     }
 
     private String name() {

@@ -40,7 +40,8 @@ public record HandoutRun(Scorecard card, SortedMap<String, TraceFile> traces) {
      */
     List<String> checked(List<String> tests) {
         List<String> shown = new ArrayList<>();
-        for (String paragraph : TerminalCard.render(card, STYLE).split("\n\n")) {
+        boolean showsAll = !tests.isEmpty() && !card.steps().isEmpty();
+        for (String paragraph : TerminalCard.progress(card, STYLE, showsAll).split("\n\n")) {
             Matcher failure = FAILURE.matcher(paragraph);
             if (tests.isEmpty() || !failure.matches() || tests.contains(failure.group(1))) {
                 shown.add(paragraph);
@@ -48,7 +49,7 @@ public record HandoutRun(Scorecard card, SortedMap<String, TraceFile> traces) {
                 shown.add(LEFT_OUT);
             }
         }
-        return lines("$ " + PROGRAM + " check\n" + String.join("\n\n", shown));
+        return lines("$ " + PROGRAM + (showsAll ? " check --all\n" : " check\n") + String.join("\n\n", shown));
     }
 
     /** Whether a test does not pass. */

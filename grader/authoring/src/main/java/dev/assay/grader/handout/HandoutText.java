@@ -3,6 +3,7 @@ package dev.assay.grader.handout;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.verify.Overlay;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.regex.Pattern;
  *   <li>{@code <!-- figure: flawed/NAME TEST -->}: an image follows, {@code ![what it shows](figures/LAB/name.svg)},
  *       whose file is the drawing of that failure
  *   <li>{@code <!-- history: flawed/NAME TEST -->}: the same for the operations of clients that contradict each other
+ *   <li>{@code <!-- step: ID, TYPE... -->}: a list follows, with what {@link StepLists} says of that step
  * </ul>
  *
  * <p>With {@code , N to M} after the test only these steps are shown, by their numbers in report.html.
@@ -31,10 +33,12 @@ final class HandoutText {
     private static final Pattern INSTRUCTION = Pattern.compile(
             "<!-- (run: check|run: steps|figure:|history:) flawed/(\\w+)((?: [A-Z]\\d+)*)"
                     + "(?:, (\\d{1,3}) to (\\d{1,3}))? -->");
+    private static final Pattern STEP = Pattern.compile("<!-- step: ([\\w.-]+), (\\w+(?: \\w+)*) -->");
     private static final Pattern IMAGE = Pattern.compile("!\\[([^]]+)]\\((figures/[^)]+)\\)");
     private static final String OPEN = "```console";
     private static final String CLOSE = "```";
 
+    private final Path checkout;
     private final String labId;
     private final String place;
     private final List<String> lines;
@@ -42,12 +46,16 @@ final class HandoutText {
     private final List<String> made = new ArrayList<>();
     private final List<String> differences = new ArrayList<>();
     private final SortedMap<String, String> drawings = new TreeMap<>();
+    private final List<String> listedSteps = new ArrayList<>();
+    private StepLists stepLists;
 
     /**
      * @param place the handout's path from the checkout, for messages
      * @param text the handout as it stands
      */
-    HandoutText(String labId, String place, String text, HandoutRuns trials) throws IOException, MalformedHandout {
+    HandoutText(Path checkout, String labId, String place, String text, HandoutRuns trials)
+            throws IOException, MalformedHandout {
+        this.checkout = checkout;
         this.labId = labId;
         this.place = place;
         this.lines = text.lines().toList();
@@ -57,8 +65,13 @@ final class HandoutText {
             String line = lines.get(at++);
             made.add(line);
             if (line.startsWith(COMMENT)) {
-                at = obey(line, at);
+                Matcher step = STEP.matcher(line);
+                at = step.matches() ? stepList(at, step.group(1), List.of(step.group(2).split(" "))) : obey(line, at);
             }
+        }
+        if (stepLists != null && !listedSteps.equals(stepLists.stepIds())) {
+            throw malformed(1, "the handout lists the steps %s, but lab.json has %s; list each once, in that order"
+                    .formatted(listedSteps, stepLists.stepIds()));
         }
     }
 
@@ -90,7 +103,8 @@ final class HandoutText {
         Matcher instruction = INSTRUCTION.matcher(comment);
         if (!instruction.matches()) {
             throw malformed(at, "unknown instruction in this comment; use `run: check flawed/NAME [TEST...]`, `run:"
-                    + " steps flawed/NAME TEST`, `figure: flawed/NAME TEST[, N to M]` or `history: flawed/NAME TEST`");
+                    + " steps flawed/NAME TEST`, `figure: flawed/NAME TEST[, N to M]`, `history: flawed/NAME TEST` or"
+                    + " `step: ID, TYPE...`");
         }
         HandoutRun trial;
         try {
@@ -117,6 +131,24 @@ final class HandoutText {
             case "run: steps" -> transcript(at, recorded(at, trial, trial.steps(only(at, tests))));
             default -> drawing(at, trial, only(at, tests), instruction.group(1).equals("history:"));
         };
+    }
+
+    /** Replaces the list below the comment, which ends at the next empty line. */
+    private int stepList(int at, String stepId, List<String> types) throws IOException, MalformedHandout {
+        int end = at + (int) lines.stream().skip(at).takeWhile(line -> line.stripLeading().startsWith("- ")).count();
+        if (end < lines.size() && !lines.get(end).isBlank()) {
+            throw malformed(end + 1, "a step's list is generated here; put an empty line before this text");
+        }
+        try {
+            stepLists = stepLists == null ? new StepLists(checkout, labId) : stepLists;
+            List<String> list = stepLists.of(stepId, types);
+            compare(at, lines.subList(at, end), list);
+            made.addAll(list);
+        } catch (StepLists.Invalid invalid) {
+            throw malformed(at, invalid.getMessage());
+        }
+        listedSteps.add(stepId);
+        return end;
     }
 
     private int transcript(int at, List<String> printed) throws MalformedHandout {

@@ -16,7 +16,8 @@ final class PackageLinks {
     private PackageLinks() {}
 
     /**
-     * Returns the page with every link to a file outside the package replaced by the link's text.
+     * Returns the page with every link to a file outside the package replaced by the link's text. A link to a
+     * source of the contract or the kit leads to the package's copy.
      *
      * @param files the paths of all files in the package, with slashes
      * @param page the path of this page among them
@@ -33,7 +34,7 @@ final class PackageLinks {
         if (files.stream().anyMatch(file -> file.equals(target) || file.startsWith(target + "/"))) {
             return link.group();
         }
-        String moved = MovedPages.current(target);
+        String moved = MovedPages.current(target).replaceFirst("^labs/[^/]+/src/main/java/", "contract/");
         if (!files.contains(moved)) {
             return link.group(1);
         }
