@@ -73,6 +73,8 @@ class HandoutSiteIT {
         browser.screen(360, 900, "dark", "screen");
         for (URI page : pages) {
             assertOpens(page, 360);
+            assertEquals(List.of(), strings("[...document.images]"
+                    + ".filter(image => image.getBoundingClientRect().right > 360).map(image => image.src)"));
         }
     }
 
@@ -93,7 +95,11 @@ class HandoutSiteIT {
         List<String> broken = new ArrayList<>();
         links.forEach((link, from) -> {
             URI uri = URI.create(link);
-            if (uri.getScheme().equals("file")) {
+            if (uri.getScheme().equals("file") && !uri.getPath().endsWith(".html")) {
+                if (!Files.isRegularFile(Path.of(uri))) {
+                    broken.add(from + " -> " + link);
+                }
+            } else if (uri.getScheme().equals("file")) {
                 Set<String> ids = places.get(link.replaceFirst("#.*", ""));
                 if (ids == null || uri.getFragment() != null && !ids.contains(uri.getFragment())) {
                     broken.add(from + " -> " + link);
@@ -143,6 +149,28 @@ class HandoutSiteIT {
                     })()""".formatted(words));
             assertTrue(count.matches("\\d+ results?"), words + ": " + count);
         }
+    }
+
+    @Test
+    @DisplayName("shows that a date has passed since the site was built")
+    void passedDates() throws Exception {
+        Files.writeString(folder.resolve("course.json"), """
+                { "schema": "assay/course/v1", "timeZone": "UTC", "labs": {
+                  "consistent-hashing": { "due": "2020-02-01 12:00" },
+                  "raft-election": { "due": "2099-02-01 12:00" },
+                  "chat": { "release": "2020-03-01 12:00" } } }
+                """);
+        Program.Result result = new Program(folder).run(
+                "publish", "handouts", "--course", "course.json", "--now", "2020-01-01 12:00", "--out", "course");
+        assertEquals(0, result.exitCode(), result.out() + result.err());
+        browser.screen(360, 900, "light", "screen");
+
+        browser.open(folder.resolve("course/index.html").toUri());
+
+        assertEquals(
+                List.of("true", "false", "true"),
+                strings("[...document.querySelectorAll('.labs li')].map(lab => `${lab.innerText.includes('has passed')}`)"));
+        assertEquals("[]", Axe.violations(browser));
     }
 
     private static URI page(String name) {

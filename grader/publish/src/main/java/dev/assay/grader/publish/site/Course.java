@@ -11,7 +11,7 @@ import java.util.Optional;
  * Everything that a site knows about a course. It has no students and no key, so no page can show them.
  *
  * @param labs in the order in which the site lists them
- * @param now the time that decides which labs are released
+ * @param now the time that decides which labs are released, and which deadlines have passed
  */
 public record Course(String title, LateRules rules, List<Assignment> labs, Instant now) {
     /** Copies the list. */

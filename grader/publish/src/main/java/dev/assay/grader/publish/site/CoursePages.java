@@ -25,10 +25,12 @@ final class CoursePages {
             values.put("id", assignment.lab().id());
             values.put("title", assignment.lab().title());
             if (course.isReleased(assignment)) {
-                values.putAll(facts(assignment));
+                values.putAll(facts(course, assignment));
                 values.put("builds", table.builds(assignment.lab().id()));
             } else {
-                values.put("release", date(assignment.release().orElseThrow()));
+                ZonedDateTime release = assignment.release().orElseThrow();
+                values.put("release", date(release));
+                values.put("releaseInstant", release.toInstant());
             }
             labs.add(values);
         }
@@ -38,8 +40,8 @@ final class CoursePages {
     }
 
     /** Adds the course's details to a handout, and replaces the points in its table of parts. */
-    static void complete(Page handout, Course.Assignment assignment, Layout layout) {
-        Map<String, Object> values = facts(assignment);
+    static void complete(Page handout, Course course, Course.Assignment assignment, Layout layout) {
+        Map<String, Object> values = facts(course, assignment);
         if (assignment.hasOverrides()) {
             handout.body().select("table").forEach(table -> reweight(table, assignment.lab()));
             values.put(
@@ -51,10 +53,13 @@ final class CoursePages {
                                     .map(part -> "%s (%s) %s".formatted(part.id(), part.title(), points(part.points())))
                                     .toList()));
         }
-        handout.body().prependChild(layout.fragment("assignment.mustache", values));
+        values.put("hasHowToSubmit", assignment.howToSubmit().isPresent());
+        Element details = layout.fragment("assignment.mustache", values);
+        assignment.howToSubmit().ifPresent(text -> LinkedText.append(details.expectFirst(".as-typed"), text.strip()));
+        handout.body().prependChild(details);
     }
 
-    private static Map<String, Object> facts(Course.Assignment assignment) {
+    private static Map<String, Object> facts(Course course, Course.Assignment assignment) {
         Map<String, Object> values = new HashMap<>();
         values.put("file", assignment.lab().id() + ".html");
         values.put("id", assignment.lab().id());
@@ -63,8 +68,11 @@ final class CoursePages {
         if (assignment.testPoints() != assignment.maxPoints()) {
             values.put("testPoints", points(assignment.testPoints()));
         }
-        assignment.due().ifPresent(time -> values.put("due", date(time)));
-        assignment.howToSubmit().ifPresent(text -> values.put("howToSubmit", text.strip()));
+        assignment.due().ifPresent(time -> {
+            values.put("due", date(time));
+            values.put("dueInstant", time.toInstant());
+            values.put("isPastDue", course.now().isAfter(time.toInstant()));
+        });
         return values;
     }
 

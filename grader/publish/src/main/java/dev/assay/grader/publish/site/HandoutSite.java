@@ -115,7 +115,8 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> warn
         }
         pages.addAll(api.pages());
         if (course.isPresent()) {
-            course.get().released().forEach(one -> CoursePages.complete(labPages.get(one.lab().id()), one, layout));
+            course.get().released()
+                    .forEach(one -> CoursePages.complete(labPages.get(one.lab().id()), course.get(), one, layout));
             Optional<String> calendar = CourseCalendar.of(course.get());
             calendar.ifPresent(text -> files.add(CourseCalendar.FILE, text));
             pages.add(CoursePages.home(course.get(), table, layout, calendar.isPresent()));

@@ -108,6 +108,8 @@ final class MarkdownDocument {
             Element paragraph = picture.parent();
             if (paragraph.ownText().isBlank()) {
                 paragraph.tagName("figure");
+                // A phone shrinks the figure to fit, so the reader needs a way to see it at full size.
+                paragraph.appendElement("a").attr("href", picture.attr("src")).appendChild(picture);
                 String caption = picture.attr("title");
                 if (!caption.isEmpty()) {
                     picture.removeAttr("title");

@@ -53,6 +53,7 @@ final class SearchIndex {
         void read(Node node) {
             switch (node) {
                 case TextNode words -> text.append(words.getWholeText());
+                case Element notice when notice.hasAttr("hidden") -> { }
                 case Element heading when heading.normalName().matches("h[2-6]") -> {
                     close();
                     href = page.file() + "#" + heading.id();

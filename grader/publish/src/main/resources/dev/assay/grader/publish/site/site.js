@@ -121,8 +121,15 @@
     }
   });
 
+  // The site may have been built before a date that has passed by now.
+  const showNotices = () => document.querySelectorAll('[data-after]').forEach((notice) => {
+    if (Date.now() > Date.parse(notice.dataset.after)) notice.hidden = false;
+  });
+  showNotices();
+  document.addEventListener('visibilitychange', showNotices);
+
   // What scrolls sideways can be reached with the keyboard; the rest is no stop on the way.
-  const reach = () => document.querySelectorAll('pre, .wide, figure').forEach((part) => {
+  const reach = () => document.querySelectorAll('pre, .wide').forEach((part) => {
     if (part.scrollWidth > part.clientWidth) part.tabIndex = 0;
     else part.removeAttribute('tabindex');
   });

@@ -155,7 +155,7 @@ class HandoutSiteTest {
         HandoutSite site = site();
         Document page = page(site, "clocks.html");
         assertFalse(page.html().contains("assay check") || page.html().contains("figure: x"), page.html());
-        assertEquals("Two clocks", page.selectFirst("figure > img").attr("alt"));
+        assertEquals("Two clocks", page.selectFirst("figure > a[href$=drift.svg] > img").attr("alt"));
         assertEquals("They drift", page.selectFirst("figcaption").text());
         assertTrue(site.files().items().containsKey(page.selectFirst("img").attr("src")));
     }
@@ -263,7 +263,7 @@ class HandoutSiteTest {
                 now.toInstant());
         HandoutSite site = HandoutSite.of(List.of(checkout), course, List.of(), step -> {});
 
-        Document home = page(site, "index.html");
+        Document home = visible(site, "index.html");
         assertEquals("<b>Systems</b>", home.selectFirst("h1").text());
         assertEquals("Drums Opens Thu 1 Oct 2026, 09:00:01 Europe/Berlin (UTC+02:00)",
                 home.select(".labs li").last().text());
@@ -275,7 +275,7 @@ class HandoutSiteTest {
                         "Each further late day costs 10% of your score. Part of a day counts as a whole day.",
                         "A submission that is more than 5 days late does not count."),
                 home.select("#late-rules + ul li").eachText());
-        Document clocks = page(site, "clocks.html");
+        Document clocks = visible(site, "clocks.html");
         List<String> facts = clocks.select(".assignment dd").eachText();
         assertEquals("Sat 31 Oct 2026, 09:00 Europe/Berlin (UTC+01:00) · Late rules", facts.getFirst());
         assertEquals("20, of which the tests give up to 15.5", facts.get(2));
@@ -287,6 +287,31 @@ class HandoutSiteTest {
                 assertFalse(text.contains(leak), name + " has " + leak);
             }
         });
+    }
+
+    @Test
+    @DisplayName("says that a deadline has passed, and links the address for submissions")
+    void passedDeadline() throws IOException {
+        ZonedDateTime due = ZonedDateTime.parse("2026-10-01T09:00+02:00[Europe/Berlin]");
+        Course course = new Course(
+                "Systems",
+                new Course.LateRules(true, Duration.ZERO, 0, 0, 0, Optional.empty()),
+                List.of(new Course.Assignment(CLOCKS, false, 1, 1, Optional.empty(), Optional.of(due),
+                        Optional.of("Upload it to https://example.edu/clocks."))),
+                due.plusSeconds(1).toInstant());
+        HandoutSite site = HandoutSite.of(List.of(checkout), course, List.of(), step -> {});
+
+        for (String name : List.of("index.html", "clocks.html")) {
+            assertEquals("The deadline has passed.", visible(site, name).select(".past-due").text(), name);
+        }
+        assertEquals("https://example.edu/clocks", page(site, "clocks.html").select(".as-typed a").attr("href"));
+    }
+
+    /** What a reader without JavaScript sees. */
+    private static Document visible(HandoutSite site, String name) {
+        Document page = page(site, name);
+        page.select("[hidden]").remove();
+        return page;
     }
 
     private HandoutSite site() throws IOException {
