@@ -15,11 +15,15 @@ import java.util.List;
 public record Change(String path, Kind kind, List<String> diff) {
     private static final int CONTEXT_LINES = 3;
 
-    /** The first three kinds change the project, and the others leave the student's file as it is. */
+    /** The first five kinds change the project, and the others leave the student's file as it is. */
     public enum Kind {
         ADDED,
         REPLACED,
         REMOVED,
+        /** The student has asked for the course's file in place of one that they wrote or may have edited. */
+        OVERWRITTEN,
+        /** The student has asked for a source file that they had deleted or renamed. */
+        RESTORED,
         /** The student and the course have both changed the file. */
         EDITED,
         /** The student has deleted or renamed a source file that the course has changed. */
@@ -40,7 +44,10 @@ public record Change(String path, Kind kind, List<String> diff) {
 
     /** Whether the student's version stays. */
     public boolean isKept() {
-        return kind != Kind.ADDED && kind != Kind.REPLACED && kind != Kind.REMOVED;
+        return switch (kind) {
+            case ADDED, REPLACED, REMOVED, OVERWRITTEN, RESTORED -> false;
+            case EDITED, DELETED, OBSOLETE, OWN, UNKNOWN, BLOCKED -> true;
+        };
     }
 
     /** Whether the file is part of Assay itself. */

@@ -2,26 +2,17 @@ package dev.assay.grader.update;
 
 import dev.assay.grader.intake.IgnoredNames;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.ProviderNotFoundException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -32,8 +23,6 @@ import java.util.stream.Stream;
  */
 public record CoursePackage(Edition edition, SortedMap<String, byte[]> files) {
     private static final int MAX_DEPTH = 4;
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
-    private static final int MAX_DOWNLOAD_MINUTES = 15;
     private static final String DOWNLOAD_AGAIN = "Download the package again";
 
     /** Whether the argument of {@link #read} would be downloaded. */
@@ -45,13 +34,13 @@ public record CoursePackage(Edition edition, SortedMap<String, byte[]> files) {
      * Reads the package for a project.
      *
      * @param source the path of a zip file or a folder, or the URL of a zip file
-     * @throws UpdateRefused if it is missing, damaged or for another lab
+     * @throws UpdateRefused if it is missing, damaged or for another lab, or if the download would not be encrypted
      */
     public static CoursePackage read(String source, StudentProject project) throws IOException, UpdateRefused {
         if (isUrl(source)) {
             Path zip = Files.createTempFile("assay-update-", ".zip");
             try {
-                download(source, zip);
+                PackageDownload.save(source, zip);
                 return inZip(zip, "the download", project);
             } finally {
                 Files.delete(zip);
@@ -63,33 +52,6 @@ public record CoursePackage(Edition edition, SortedMap<String, byte[]> files) {
                     source + " does not exist. Name the zip file, folder or URL that your course published");
         }
         return Files.isDirectory(path) ? inFolder(path, source, project) : inZip(path, source, project);
-    }
-
-    /** The messages leave out the URL, because it may contain a token. */
-    private static void download(String url, Path zip) throws UpdateRefused {
-        String remedy = "Check the URL, or download the zip file in your browser and name that file";
-        HttpClient client = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .followRedirects(HttpClient.Redirect.NORMAL)
-                .connectTimeout(CONNECT_TIMEOUT)
-                .build();
-        try {
-            CompletableFuture<HttpResponse<Path>> response = client.sendAsync(
-                    HttpRequest.newBuilder(URI.create(url.replace(" ", "%20"))).build(),
-                    BodyHandlers.limiting(BodyHandlers.ofFile(zip), StudentProject.MAX_BYTES));
-            int status = response.orTimeout(MAX_DOWNLOAD_MINUTES, TimeUnit.MINUTES)
-                    .join()
-                    .statusCode();
-            if (status != 200) {
-                throw new UpdateRefused("the server answered with HTTP status %d. %s".formatted(status, remedy));
-            }
-        } catch (IllegalArgumentException e) {
-            throw new UpdateRefused("the URL is malformed. " + remedy, e);
-        } catch (CompletionException e) {
-            throw new UpdateRefused("the download failed (%s). %s".formatted(e.getCause(), remedy), e);
-        } finally {
-            client.shutdownNow();
-        }
     }
 
     private static CoursePackage inZip(Path file, String name, StudentProject project) throws UpdateRefused {

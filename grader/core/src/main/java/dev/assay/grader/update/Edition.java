@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -23,12 +24,13 @@ import java.util.zip.ZipOutputStream;
 /**
  * One publication of a lab's student project, as the project records it in {@value #FILE}.
  *
- * @param id twelve hexadecimal digits that depend on all other components
+ * @param id twelve hexadecimal digits that depend on the lab, the files and the scripts
  * @param lab the lab's id
  * @param files the {@link #digest} of every published file except the record, by its path with slashes
  * @param executable the paths of the scripts; many ways of copying a project lose that permission
+ * @param earlier the ids of the editions that this one has replaced, in the published folder or in the project
  */
-public record Edition(String id, String lab, Map<String, String> files, List<String> executable) {
+public record Edition(String id, String lab, Map<String, String> files, List<String> executable, List<String> earlier) {
     /** The folder of Assay in a project. */
     public static final String HOME = ".assay";
 
@@ -43,14 +45,21 @@ public record Edition(String id, String lab, Map<String, String> files, List<Str
     /** Paths that leave the project on some system, or that lead into a git repository's own folder. */
     private static final Pattern UNSAFE_PATH = Pattern.compile("(?i)^[a-z]:|[\\\\\\p{Cntrl}]|(^|/)(\\.*|\\.git)(/|$)");
 
+    /** The records of release 0.3.0 list no earlier editions. */
+    public Edition {
+        earlier = earlier == null ? List.of() : earlier;
+    }
+
     /**
      * Makes the record and the originals for a project that has all its other files.
      *
      * @param project the content of each file, by path
      * @param executable the sorted paths of its scripts
+     * @param previous the edition that it replaces, if that is known
      * @return the files to add, by path
      */
-    public static Map<String, byte[]> filesFor(String lab, Map<String, byte[]> project, List<String> executable)
+    public static Map<String, byte[]> filesFor(
+            String lab, Map<String, byte[]> project, List<String> executable, Optional<Edition> previous)
             throws IOException {
         Map<String, String> files = new TreeMap<>();
         ByteArrayOutputStream originals = new ByteArrayOutputStream();
@@ -66,8 +75,9 @@ public record Edition(String id, String lab, Map<String, String> files, List<Str
             }
         }
         files.put(ORIGINALS, digest(originals.toByteArray()));
-        Edition edition = new Edition(idOf(lab, files, executable), lab, files, executable);
-        return Map.of(ORIGINALS, originals.toByteArray(), FILE, edition.json());
+        Edition edition = new Edition(idOf(lab, files, executable), lab, files, executable, List.of());
+        Edition record = previous.map(old -> EditionOrder.after(old, edition)).orElse(edition);
+        return Map.of(ORIGINALS, originals.toByteArray(), FILE, record.json());
     }
 
     /**
@@ -91,6 +101,7 @@ public record Edition(String id, String lab, Map<String, String> files, List<Str
         return lab != null
                 && files != null
                 && executable != null
+                && earlier.stream().allMatch(Objects::nonNull)
                 && idOf(lab, files, executable).equals(id)
                 && files.keySet().stream()
                         .noneMatch(path -> UNSAFE_PATH.matcher(path).find());

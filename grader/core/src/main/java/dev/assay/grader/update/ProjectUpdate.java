@@ -37,6 +37,8 @@ public final class ProjectUpdate {
     private final Edition edition;
     private final SortedMap<String, byte[]> files;
     private final List<Change> changes = new ArrayList<>();
+    private final Map<String, String> copies = new TreeMap<>();
+    private final Optional<String> whyOlder;
 
     /**
      * Plans an update, and changes nothing yet.
@@ -47,7 +49,11 @@ public final class ProjectUpdate {
     public ProjectUpdate(StudentProject project, CoursePackage update, Predicate<String> isGivenUp)
             throws IOException, UpdateRefused {
         this.project = project;
-        this.edition = update.edition();
+        this.whyOlder = project.edition().flatMap(present -> EditionOrder.whyOlder(update.edition(), present));
+        this.edition = project.edition()
+                .filter(_ -> whyOlder.isEmpty())
+                .map(present -> EditionOrder.after(present, update.edition()))
+                .orElse(update.edition());
         this.files = new TreeMap<>(update.files());
         if (files.containsKey(POM)
                 && plan(POM, isGivenUp.test(POM))
@@ -91,7 +97,6 @@ public final class ProjectUpdate {
         // Restoring a source that the student has removed could define its classes twice.
         boolean isDeleted = present.isEmpty() && publishedDigest.isPresent() && path.startsWith("src/main/");
         boolean isCourses = Edition.isProgram(path)
-                || isGivenUp
                 || present.map(bytes -> project.isUnedited(path, bytes)).orElse(!isDeleted);
         boolean isBlocked = project.isBlocked(path);
         if (isCourses && !isBlocked) {
@@ -100,6 +105,9 @@ public final class ProjectUpdate {
         }
         if (wanted.isEmpty()) {
             return Optional.of(new Change(path, Kind.OBSOLETE));
+        }
+        if (isGivenUp && !isBlocked) {
+            return Optional.of(new Change(path, present.isEmpty() ? Kind.RESTORED : Kind.OVERWRITTEN));
         }
         if (publishedDigest.equals(wantedDigest)) {
             return Optional.empty();
@@ -136,6 +144,16 @@ public final class ProjectUpdate {
     /** The planned changes, sorted by path. A file that only the student has changed is not among them. */
     public List<Change> changes() {
         return List.copyOf(changes);
+    }
+
+    /** Why the package is older than the project, as a clause; empty if there is no evidence that it is. */
+    public Optional<String> whyOlder() {
+        return whyOlder;
+    }
+
+    /** The path in the project at which {@link #apply} saved a replaced or removed file; empty for any other file. */
+    public Optional<String> copyOf(Change change) {
+        return Optional.ofNullable(copies.get(change.path()));
     }
 
     /**
@@ -188,8 +206,8 @@ public final class ProjectUpdate {
             diffs.addAll(change.diff());
             if (change.isKept() && files.containsKey(path)) {
                 write(savedFolder() + "/new/" + path, files.get(path));
-            } else if (!change.isKept() && change.kind() != Kind.ADDED && !path.startsWith(Edition.HOME + "/")) {
-                saveOld(savedFolder() + "/old/" + path, Files.readAllBytes(file(path)));
+            } else if (!change.isKept() && Files.exists(file(path)) && !path.startsWith(Edition.HOME + "/")) {
+                copies.put(path, saveOld(savedFolder() + "/old/" + path, Files.readAllBytes(file(path))));
             }
         }
         if (!diffs.isEmpty()) {
@@ -197,13 +215,14 @@ public final class ProjectUpdate {
         }
     }
 
-    /** Never overwrites an earlier copy, which may be the only one of the student's work. */
-    private void saveOld(String path, byte[] bytes) throws IOException {
+    /** Returns the path used. It never overwrites an earlier copy, which may be the only one of the student's work. */
+    private String saveOld(String path, byte[] bytes) throws IOException {
         String free = path;
         for (int n = 2; Files.exists(file(free)) && !Arrays.equals(Files.readAllBytes(file(free)), bytes); n++) {
             free = path + "." + n;
         }
         write(free, bytes);
+        return free;
     }
 
     private void apply(Change change) throws IOException {

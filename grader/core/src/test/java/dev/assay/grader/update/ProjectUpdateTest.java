@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.Gson;
 import com.sun.net.httpserver.HttpServer;
 import dev.assay.grader.io.Folders;
 import dev.assay.grader.publish.Bundle;
@@ -15,11 +16,13 @@ import dev.assay.grader.update.Change.Kind;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,7 +46,13 @@ class ProjectUpdateTest {
     private Path zip;
 
     private static Bundle edition(String lab, int number) throws IOException {
+        return edition(lab, number, "0.4.0", Optional.empty());
+    }
+
+    private static Bundle edition(String lab, int number, String assayVersion, Optional<Edition> previous)
+            throws IOException {
         Bundle bundle = new Bundle()
+                .add(".assay/lib/assay-grader-cli-" + assayVersion + ".jar", "\0")
                 .addProgram("assay", ("launcher " + number + "\n").getBytes(UTF_8))
                 .add(".assay/lib/assay-cli-" + number + ".jar", "\0" + number)
                 .add(".assay/box/assay-kit-" + number + ".jar", "\0" + number)
@@ -55,7 +64,7 @@ class ProjectUpdateTest {
                 .add(TEST, "test " + number + "\n");
         Map<String, byte[]> files = new TreeMap<>();
         bundle.items().forEach((path, item) -> files.put(path, item.bytes()));
-        Edition.filesFor(lab, files, List.of("assay")).forEach(bundle::add);
+        Edition.filesFor(lab, files, List.of("assay"), previous).forEach(bundle::add);
         return bundle;
     }
 
@@ -94,6 +103,12 @@ class ProjectUpdateTest {
         edition("limiter", 2).items().forEach((path, item) -> expected.put(path, new String(item.bytes(), ISO_8859_1)));
         Map<String, String> actual = contents();
         actual.keySet().removeIf(path -> path.startsWith(".assay/updates/"));
+        // The project's record also lists the editions that it has had.
+        String id = new Gson()
+                .fromJson(expected.remove(Edition.FILE), Edition.class)
+                .id();
+        actual.remove(Edition.FILE);
+        assertEquals(id, Edition.in(project).orElseThrow().id());
         assertEquals(expected, actual);
         assertTrue(Files.isExecutable(project.resolve("assay")));
     }
@@ -163,10 +178,69 @@ class ProjectUpdateTest {
     void everyVersionThatIsGivenUpIsSaved() throws Exception {
         for (String text : List.of("first", "second")) {
             write(SOURCE, text);
-            update(zip, SOURCE);
+            ProjectUpdate update = plan(zip, SOURCE);
+            update.apply();
+            assertEquals(
+                    text,
+                    contents()
+                            .get(update.copyOf(new Change(SOURCE, Kind.OVERWRITTEN))
+                                    .orElseThrow()));
         }
         assertIsSecondEdition();
         assertTrue(contents().values().containsAll(List.of("first", "second")));
+    }
+
+    @Test
+    void theStudentsWorkIsToldFromUneditedFilesWhenBothAreGivenUp() throws Exception {
+        write("README.md", "edited");
+        write("docs/page2.md", "written");
+        Files.delete(project.resolve(SOURCE));
+        Map<String, Change> changes = update(zip, "README.md", "docs/page2.md", SOURCE, TEST);
+        assertEquals(Kind.OVERWRITTEN, changes.get("README.md").kind());
+        assertEquals(Kind.OVERWRITTEN, changes.get("docs/page2.md").kind());
+        assertEquals(Kind.RESTORED, changes.get(SOURCE).kind());
+        assertEquals(Kind.REPLACED, changes.get(TEST).kind());
+        assertIsSecondEdition();
+    }
+
+    @Test
+    void anEditionThatTheProjectHasLeftIsOlderAndCanStillBeInstalled() throws Exception {
+        Path first = published("first", edition("limiter", 1));
+        assertEquals(Optional.empty(), plan(zip).whyOlder());
+        update(zip);
+        update(zip);
+        assertEquals(Optional.empty(), plan(zip).whyOlder());
+        assertTrue(plan(first).whyOlder().orElseThrow().contains("came before"));
+        update(first);
+        assertEquals("test 1\n", contents().get(TEST));
+        assertEquals(Optional.empty(), plan(zip).whyOlder());
+    }
+
+    @Test
+    void anEditionThatTheCourseHasReplacedIsOlderUnlessTheCourseReturnsToIt() throws Exception {
+        Path second = published("second", edition("limiter", 2));
+        Path third = published("third", edition("limiter", 3, "0.4.0", Edition.in(second)));
+        update(third);
+        assertTrue(plan(second).whyOlder().isPresent());
+        Path reverted = published("reverted", edition("limiter", 2, "0.4.0", Edition.in(third)));
+        assertEquals(Optional.empty(), plan(reverted).whyOlder());
+    }
+
+    @Test
+    void aPackageWithAnEarlierAssayIsOlder() throws Exception {
+        assertEquals(
+                Optional.of("it has Assay 0.3.0, and your project had 0.4.0"),
+                plan(published("old", edition("limiter", 2, "0.3.0", Optional.empty())))
+                        .whyOlder());
+        assertEquals(
+                Optional.empty(),
+                plan(published("new", edition("limiter", 2, "0.10.0", Optional.empty())))
+                        .whyOlder());
+    }
+
+    private Path published(String name, Bundle edition) throws IOException {
+        edition.writeFolder(folder.resolve(name));
+        return folder.resolve(name);
     }
 
     @Test
@@ -255,10 +329,25 @@ class ProjectUpdateTest {
         edition("limiter", 2).writeFolder(other);
         for (String path : List.of("../x", folder.resolve("x").toString(), "a\\b", "C:x", ".GIT/config", "a//b")) {
             Map<String, String> files = Map.of(path, "");
-            Edition edition = new Edition(Edition.idOf("limiter", files, List.of()), "limiter", files, List.of());
+            Edition edition =
+                    new Edition(Edition.idOf("limiter", files, List.of()), "limiter", files, List.of(), List.of());
             Files.write(other.resolve(Edition.FILE), edition.json());
             assertRefused(other, "edition.json is invalid");
         }
+    }
+
+    @Test
+    void plainHttpIsAllowedOnlyOnThisMachine() {
+        URI local = URI.create("http://localhost/a");
+        for (String url :
+                List.of("HTTPS://example.edu/a", "http://LOCALHOST:80/a", "http://127.0.0.1/a", "http://[::1]/a")) {
+            assertTrue(PackageDownload.isAllowed(local, URI.create(url)), url);
+        }
+        for (String host :
+                List.of("example.edu", "localhost.example.edu", "127.0.0.1.example.edu", "localhost@example.edu")) {
+            assertFalse(PackageDownload.isAllowed(local, URI.create("http://" + host + "/a")), host);
+        }
+        assertFalse(PackageDownload.isAllowed(URI.create("https://example.edu/a"), local));
     }
 
     @Test
@@ -280,11 +369,23 @@ class ProjectUpdateTest {
             exchange.getResponseBody().write(bytes, 0, 100);
             exchange.close();
         });
+        // This name leads to the same server, but is not one of the names that count as this machine.
+        String remote = "http://[::ffff:127.0.0.1]:%d/limiter.zip"
+                .formatted(server.getAddress().getPort());
+        Map.of("/away", remote, "/loop", "/loop")
+                .forEach((path, target) -> server.createContext(path, exchange -> {
+                    exchange.getResponseHeaders().add("Location", target);
+                    exchange.sendResponseHeaders(302, -1);
+                    exchange.close();
+                }));
         server.start();
         try {
             String site = "http://localhost:" + server.getAddress().getPort();
             assertRefused(site + "/missing.zip", "HTTP status 404");
             assertRefused(site + "/cut", "the download failed");
+            assertRefused(remote, "the URL starts with http://");
+            assertRefused(site + "/away", "the URL redirects to http://");
+            assertRefused(site + "/loop", "redirected more than 5 times");
             update(site + "/latest");
             assertIsSecondEdition();
         } finally {

@@ -48,6 +48,15 @@ class CourseSiteIT {
             List<String> names = zip.stream().map(ZipEntry::getName).toList();
             assertTrue(names.contains("rate-limiter/assay"));
             assertFalse(names.stream().anyMatch(name -> name.contains("hidden")));
+            String guides = "";
+            for (String guide : List.of("explore", "run")) {
+                ZipEntry entry = zip.getEntry("rate-limiter/docs/how-to/%s.md".formatted(guide));
+                guides += new String(zip.getInputStream(entry).readAllBytes(), StandardCharsets.UTF_8);
+            }
+            assertTrue(guides.contains("`last-permit`"), guides);
+            for (String other : List.of("chat", "lost-push", "two-votes", "raft", "hotel-booking")) {
+                assertFalse(guides.contains(other), other);
+            }
         }
         requireNowhere("private-student", "private.key");
 

@@ -7,12 +7,14 @@ import dev.assay.grader.io.SearchPath;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A student updates a project of release dc7988af with the Assay in a new package, and then uses git and Maven. */
+/** A student updates a project with the built program. */
 @DisabledOnOs(OS.WINDOWS)
 class ProjectUpdateIT {
     private static final String LAB = "key-value-server";
@@ -50,6 +52,30 @@ class ProjectUpdateIT {
         assertTrue(
                 Files.exists(folder.resolve(LAB + "/target/classes/dev/assay/labs/keyvalue/KeyValueSolution.class")),
                 "the contract is a source folder");
+    }
+
+    @Test
+    void aDowngradeAndOverwrittenWorkAreReported() throws Exception {
+        Program assay = new Program(folder);
+        assertEquals(
+                0,
+                assay.run("publish", "students", LAB, "--out", "new", "--no-stress")
+                        .exitCode());
+        shell(0, ".", "mv new/%s.zip old.zip".formatted(LAB));
+        assertEquals(0, assay.run("publish", "students", LAB, "--out", "new").exitCode());
+        String source = "src/main/java/keyvalue/Clerk.java";
+        shell(0, ".", "cp -R new/%s mine && echo '// mine' >> mine/%s".formatted(LAB, source));
+
+        Program.Result result = assay.run("update", "old.zip", "mine", "--replace", ".");
+
+        assertEquals(0, result.exitCode(), result.err());
+        assertContains("Downgraded " + LAB, result.out());
+        assertContains("warning: you have installed an older package", result.err());
+        assertContains("warning: --replace overwrote your version of 1 file.", result.err());
+        Matcher line = Pattern.compile("overwrote " + source + " \\(your version is in (.*)\\)")
+                .matcher(result.out());
+        assertTrue(line.find(), result.out());
+        assertTrue(Files.readString(Path.of(line.group(1))).endsWith("// mine\n"));
     }
 
     private String shell(int exitCode, String where, String command) throws Exception {

@@ -72,7 +72,7 @@ final class CourseSite {
         return new Course(file.title().filter(title -> !title.isBlank()).orElse("Labs"), rules, labs, now);
     }
 
-    /** The same zip as {@code assay publish students} writes with the lab's settings. */
+    /** The same zip as {@code assay publish students} writes with the lab's settings into a new folder. */
     byte[] project(Lab lab) throws IOException {
         Publication settings = file.publications().get(lab.manifest().id());
         StudentPackage.Contents contents =
@@ -84,7 +84,7 @@ final class CourseSite {
             new ProgramFiles(earlierLab, StudentPackage.HOME + "/").addPublic(earlier);
         }
         return new StudentPackage(program, lab, contents)
-                .bundle(earlierLab)
+                .bundle(earlierLab, Optional.empty())
                 .zipped(lab.manifest().id());
     }
 

@@ -12,6 +12,7 @@ import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.ProgramFiles;
 import dev.assay.grader.publish.PublishedFolder;
 import dev.assay.grader.publish.student.StudentPackage;
+import dev.assay.grader.update.Edition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,8 +97,9 @@ final class StudentsCommand extends LabCommand {
             if (earlier.containsKey(id)) {
                 new ProgramFiles(earlierLab, StudentPackage.HOME + "/").addPublic(earlier.get(id));
             }
-            Bundle project = new StudentPackage(program, announced(labFolders.lab(id)), contents).bundle(earlierLab);
             Path folder = out.resolve(id);
+            Bundle project = new StudentPackage(program, announced(labFolders.lab(id)), contents)
+                    .bundle(earlierLab, Edition.in(folder));
             PublishedFolder published = published(id);
             published.clear(StudentPackage.HOME);
             published.write(project);

@@ -3,6 +3,7 @@ package dev.assay.grader.cli.student;
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.intake.Wording;
 import dev.assay.grader.update.Change;
 import dev.assay.grader.update.CoursePackage;
 import dev.assay.grader.update.Edition;
@@ -45,7 +46,10 @@ import picocli.CommandLine.Parameters;
 public final class UpdateCommand extends AssayCommand {
     private static final int MAX_LINE_CHARS = 500;
 
-    @Parameters(index = "0", paramLabel = "PACKAGE", description = "The new package: a zip file, a folder or a URL.")
+    @Parameters(
+            index = "0",
+            paramLabel = "PACKAGE",
+            description = "The new package: a zip file, a folder or an https:// URL.")
     private String source;
 
     @Parameters(
@@ -87,6 +91,7 @@ public final class UpdateCommand extends AssayCommand {
             return ExitCode.TROUBLE;
         }
         report(project, published.edition(), update);
+        warn(update);
         return ExitCode.HOLDS;
     }
 
@@ -126,13 +131,21 @@ public final class UpdateCommand extends AssayCommand {
         print(
                 before.equals(Optional.of(edition.id()))
                         ? "%s is already at edition %s.".formatted(project.lab(), edition.id())
-                        : "Updated %s%s to edition %s."
+                        : "%s %s%s to edition %s."
                                 .formatted(
+                                        update.whyOlder().isPresent() ? "Downgraded" : "Updated",
                                         project.lab(),
                                         before.map(" from edition "::concat).orElse(""),
                                         edition.id()));
         for (Change change : update.changes()) {
-            if (!change.isKept() && !change.isProgram()) {
+            if (change.kind() == Change.Kind.OVERWRITTEN) {
+                print("  overwrote %s (your version is in %s)"
+                        .formatted(
+                                change.path(),
+                                shown(project, update.copyOf(change).orElseThrow())));
+            } else if (change.kind() == Change.Kind.RESTORED) {
+                print("  restored  %s (you had deleted or renamed it)".formatted(change.path()));
+            } else if (!change.isKept() && !change.isProgram()) {
                 print("  %-9s %s".formatted(change.kind().name().toLowerCase(Locale.ROOT), change.path()));
             }
         }
@@ -153,7 +166,7 @@ public final class UpdateCommand extends AssayCommand {
             print("If you did not edit a kept file, repeat the command with --replace PATH to get the new version.");
         }
         Path saved = project.folder().resolve(update.savedFolder());
-        Path shown = project.folder().equals(Path.of("").toAbsolutePath()) ? Path.of(update.savedFolder()) : saved;
+        Path shown = shown(project, update.savedFolder());
         if (Files.exists(saved.resolve("new"))) {
             print("");
             print("The course's versions of the kept files are in " + shown.resolve("new"));
@@ -166,6 +179,29 @@ public final class UpdateCommand extends AssayCommand {
         }
     }
 
+    /** These come last, so that a long list of changes cannot hide them. */
+    private void warn(ProjectUpdate update) {
+        terminal.out().flush();
+        long overwritten = update.changes().stream()
+                .filter(change -> change.kind() == Change.Kind.OVERWRITTEN)
+                .count();
+        if (overwritten > 0) {
+            terminal.say(("warning: --replace overwrote your version of %s. To get your work back, use the copy that"
+                            + " each line with \"overwrote\" names.")
+                    .formatted(Wording.count(overwritten, "file")));
+        }
+        update.whyOlder()
+                .ifPresent(why -> terminal.say(("warning: you have installed an older package: %s. If you did not mean"
+                                + " to, download the current package and run the update with it.")
+                        .formatted(why)));
+    }
+
+    private static Path shown(StudentProject project, String path) {
+        return project.folder().equals(Path.of("").toAbsolutePath())
+                ? Path.of(path)
+                : project.folder().resolve(path);
+    }
+
     private static String reason(Change.Kind kind) {
         return switch (kind) {
             case EDITED -> "you edited it";
@@ -174,7 +210,8 @@ public final class UpdateCommand extends AssayCommand {
             case OWN -> "you wrote it, and the lab now has a file with this name";
             case UNKNOWN -> "you may have edited it";
             case BLOCKED -> "a symbolic link, a folder or another file is in the way";
-            case ADDED, REPLACED, REMOVED -> throw new IllegalArgumentException(kind + " keeps nothing");
+            case ADDED, REPLACED, REMOVED, OVERWRITTEN, RESTORED ->
+                throw new IllegalArgumentException(kind + " keeps nothing");
         };
     }
 

@@ -24,6 +24,7 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.commons.codec.digest.DigestUtils;
@@ -101,17 +102,18 @@ public final class StudentPackage {
      * @throws IOException if something cannot be read
      */
     public Bundle bundle() throws IOException {
-        return bundle(new Bundle());
+        return bundle(new Bundle(), Optional.empty());
     }
 
     /**
      * The project with further files. Files that are added afterwards are not part of its {@link Edition}, so
      * {@code assay update} ignores them.
      *
+     * @param previous the edition that this one replaces, so that an update back to it gets a warning
      * @throws InvalidLab as {@link #bundle()} does
      * @throws IOException if something cannot be read
      */
-    public Bundle bundle(Bundle more) throws IOException {
+    public Bundle bundle(Bundle more, Optional<Edition> previous) throws IOException {
         Bundle bundle = lab.manifest().isJUnit() ? junitBundle() : contractBundle();
         more.items().forEach((path, item) -> {
             if (item.isExecutable()) {
@@ -123,7 +125,7 @@ public final class StudentPackage {
         Map<String, byte[]> files = new TreeMap<>();
         bundle.items().forEach((path, item) -> files.put(path, item.bytes()));
         List<String> scripts = files.keySet().stream().filter(path -> bundle.items().get(path).isExecutable()).toList();
-        Edition.filesFor(lab.manifest().id(), files, scripts).forEach(bundle::add);
+        Edition.filesFor(lab.manifest().id(), files, scripts, previous).forEach(bundle::add);
         return bundle;
     }
 
@@ -241,9 +243,9 @@ public final class StudentPackage {
         Path checkout = installation.checkout();
         Map<String, String> pages = pages(GUIDES, bundle);
         if (Files.exists(lab.runJar())) {
-            pages.put(RUNNING, Files.readString(checkout.resolve(RUNNING)));
+            pages.put(RUNNING, guide(RUNNING));
         }
-        pages.put(WRITING_TESTS, writingTests(Files.readString(checkout.resolve(WRITING_TESTS)), bundle));
+        pages.put(WRITING_TESTS, writingTests(guide(WRITING_TESTS), bundle));
         bundle.addAll("contract/", sources().resolve("labs/%s/src/main/java".formatted(lab.manifest().id())));
         List<Bundle.Item> users = bundle.items().entrySet().stream()
                 .filter(item -> item.getKey().startsWith("contract/") || item.getKey().startsWith("src/main/"))
@@ -258,7 +260,7 @@ public final class StudentPackage {
     private Map<String, String> pages(List<String> guides, Bundle bundle) throws IOException {
         Map<String, String> pages = new TreeMap<>();
         for (String page : guides) {
-            pages.put(page, Files.readString(installation.checkout().resolve(page)));
+            pages.put(page, guide(page));
         }
         if (hasHandout()) {
             pages.put(handout(), RuleText.addedTo(Files.readString(sources().resolve(handout())), lab.manifest()));
@@ -268,6 +270,10 @@ public final class StudentPackage {
             }
         }
         return pages;
+    }
+
+    private String guide(String path) throws IOException {
+        return LabRows.only(lab.manifest().id(), Files.readString(installation.checkout().resolve(path)));
     }
 
     private static void addLinked(Bundle bundle, Map<String, String> pages) {
