@@ -1,0 +1,113 @@
+package dev.assay.grader.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An author declares steps in a lab of their own, and a student works through them. */
+class StepsIT {
+    @TempDir
+    Path folder;
+
+    private SteppedPack pack;
+
+    @BeforeEach
+    void createPack() throws Exception {
+        pack = new SteppedPack(folder);
+    }
+
+    /** Runs a command, and returns its output with each run of white space as one space. */
+    private String expect(int exitCode, String command, String... texts) throws Exception {
+        Program.Result result = new Program(folder).run((command + " --labs pack").split(" ", -1));
+        String output = (result.out() + result.err()).replaceAll("\\s+", " ");
+        assertEquals(exitCode, result.exitCode(), output);
+        Stream.of(texts).forEach(text -> assertTrue(output.contains(text), text + " is missing in " + output));
+        return output;
+    }
+
+    private void student(String add, String doubled) throws Exception {
+        String source = Files.readString(pack.file("skeletons/tally/src/main/java/tally/Counter.java"))
+                .replace("throw new UnsupportedOperationException(\"add is not implemented\");", add);
+        if (!doubled.isEmpty()) {
+            source =
+                    source.replace("throw new UnsupportedOperationException(\"doubled is not implemented\");", doubled);
+        }
+        JUnitProject.write(folder, Map.of("work/src/main/java/tally/Counter.java", source));
+    }
+
+    @Test
+    @DisplayName("verify refuses steps that a student could not finish in order, and warns of an expensive surprise")
+    void author() throws Exception {
+        expect(
+                0,
+                "verify tally --matrix --strict",
+                "3 of 3 steps",
+                "LargeTotal.edit: loses 100 points, but passes every public test");
+        assertTrue(Files.readString(pack.file("handouts/tally.md")).contains("""
+                <!-- step: 1, Tally -->
+                - **Files:** `src/main/java/tally/Counter.java`
+                - **Methods:** `Counter.add`
+                - **Specification:** the Javadoc of [`Tally`](../labs/tally/src/main/java/course/tally/Tally.java)
+                - **Public tests:** `./assay check --part 1`
+                  - P1: Adds
+                - **Stress tests:** `./assay stress --part 1`
+                  - X2: Adds any number
+
+                """));
+
+        pack.replace(SteppedPack.BUG, "caught by: A1", "caught by: A1\nrare: Only one number in twenty shows it.");
+        String withException = expect(0, "verify tally --matrix", "at most a fifth");
+        assertFalse(withException.contains("passes every public test"), withException);
+
+        Files.delete(pack.file(SteppedPack.EDIT));
+        pack.replace(SteppedPack.COUNTER, "total += number;", "total = doubled() / 2 + number;");
+        pack.replace(SteppedPack.BUG, "total += number;", "total = doubled() / 2 + number;");
+        expect(
+                1,
+                "verify tally --only steps",
+                "the solution of step 1 must pass the tests of the steps so far",
+                "A1 (schedule 0)");
+
+        pack.replace(SteppedPack.COUNTER, "total = doubled() / 2 + number;", "total += number;");
+        pack.replace(SteppedPack.BUG, "total = doubled() / 2 + number;", "total += number;");
+        pack.replace(SteppedPack.MANIFEST, "Counter.doubled", "Counter.twice");
+        expect(
+                1,
+                "verify tally --only steps",
+                "a step lists Counter.twice, but the skeleton has no such method",
+                "has a stub in Counter.doubled, which no step lists",
+                "the solution of step 1 already passes the public tests of step 2");
+    }
+
+    @Test
+    @DisplayName("check and stress lead a student through the steps in the same order")
+    void student() throws Exception {
+        expect(0, "verify tally");
+        student("return total += number;", "");
+        expect(1, "check tally work", "✗ P2", "Start with P2, in step 2 (Limit).");
+        expect(0, "check tally work --part 1", "1 of 1 passed", "assay stress work --part 1");
+        expect(1, "check tally work --part A", "0 of 1 passed", "✗ P2");
+        expect(2, "check tally work --part Z", "choose one of 1 (Add), 2 (Limit), 3 (Double)");
+        expect(0, "stress tally work --part 1 --runs 2", "No bug found", "continue with step 2 (Limit)");
+        expect(2, "stress tally work --test P1", "choose one of X1, X2");
+        String unfinished = expect(1, "stress tally work --runs 2", "Next, write Counter.doubled");
+        assertFalse(unfinished.contains("Exception") || unfinished.contains("✗"), unfinished);
+
+        // X1 of the last step fails in every run, and X2 of the first step, which has the bug, in one of twenty.
+        student("return total = Math.min(number / 50 == 19 ? number - 1 : number, 1000);", "return 2 * total;");
+        expect(0, "check tally work", "All 3 tests passed.", "assay stress work");
+        expect(1, "stress tally work --runs 1", "Start with X1");
+        String found = expect(1, "stress tally work", "Start with X2, in step 1 (Add).", "--test X2");
+        assertTrue(found.indexOf("✗ X2") < found.indexOf("✗ X1"), found);
+        expect(1, "stress tally work --test X1", "0 of 1 passed");
+    }
+}
