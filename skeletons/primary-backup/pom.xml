@@ -11,6 +11,8 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <!-- Keeps the message and stack trace of an exception that is thrown very often. -->
+    <argLine>-XX:-OmitStackTraceInFastThrow</argLine>
     <!-- Tells `assay check` which lab this is. -->
     <assay.lab>primary-backup</assay.lab>
     <!-- Assay's folder. You compile against the same jars that the grader uses. -->
@@ -98,7 +100,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <trimStackTrace>true</trimStackTrace>
+          <trimStackTrace>false</trimStackTrace>
           <properties>
             <configurationParameters>
               jqwik.database = target/jqwik-database
