@@ -1,14 +1,13 @@
 package dev.assay.exam;
 
+import dev.assay.simulator.fuel.ExceptionMessages;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
-import java.util.function.Function;
 
 /** Two values that differ, in words: short ones whole, of long ones the part in which they differ. */
 final class Difference {
@@ -42,7 +41,14 @@ final class Difference {
                 return ofTexts(what, one, other);
             }
         }
-        return what + " must be " + must + ", but is " + is + ".";
+        return must.equals(is)
+                ? what + " must be " + must + typeOf(expected) + ", but is " + is + typeOf(actual) + "."
+                : what + " must be " + must + ", but is " + is + ".";
+    }
+
+    /** Tells apart values that print alike, such as the Integer 1 and the Long 1. */
+    private static String typeOf(Object value) {
+        return value == null ? "" : " (" + ExceptionMessages.plain(value.getClass().getName()) + ")";
     }
 
     private static String ofLists(String what, List<?> expected, List<?> actual) {
@@ -66,7 +72,7 @@ final class Difference {
         if (from > 0) {
             words.add(from + " more");
         }
-        list.subList(Math.min(from, to), to).forEach(element -> words.add(element(element)));
+        list.subList(Math.min(from, to), to).forEach(element -> words.add(Values.text(element)));
         if (to < list.size()) {
             words.add(list.size() - to + " more");
         }
@@ -78,22 +84,22 @@ final class Difference {
         List<Object> extra = without(actual, expected);
         String sizes = "." + sizes("size", expected.size(), actual.size());
         if (extra.isEmpty()) {
-            return what + " must hold " + named(missing) + " too" + sizes;
+            return what + " must also contain " + named(missing) + sizes;
         }
         return missing.isEmpty()
-                ? what + " must not hold " + named(extra) + sizes
-                : what + " must hold " + named(missing) + " too, and not hold " + named(extra) + sizes;
+                ? what + " must not contain " + named(extra) + sizes
+                : what + " must also contain " + named(missing) + ", and must not contain " + named(extra) + sizes;
     }
 
     private static List<Object> without(Set<?> all, Set<?> others) {
-        Set<Object> rest = new LinkedHashSet<>(inOrder(all));
+        Set<Object> rest = new LinkedHashSet<>(Values.sorted(all));
         others.forEach(rest::remove);
         return List.copyOf(rest);
     }
 
     private static String named(List<Object> elements) {
         StringJoiner words = new StringJoiner(", ", "[", "]");
-        elements.stream().limit(MOST_NAMED).forEach(element -> words.add(element(element)));
+        elements.stream().limit(MOST_NAMED).forEach(element -> words.add(Values.text(element)));
         if (elements.size() > MOST_NAMED) {
             words.add(elements.size() - MOST_NAMED + " more");
         }
@@ -113,7 +119,8 @@ final class Difference {
     private static String around(String text, int at) {
         int from = Math.max(0, at - CHARS_AROUND);
         int to = Math.min(text.length(), at + CHARS_AROUND);
-        return (from > 0 ? "..." : "") + text.substring(Math.min(from, to), to) + (to < text.length() ? "..." : "");
+        return (from > 0 ? "..." : "") + Values.escaped(text.substring(Math.min(from, to), to))
+                + (to < text.length() ? "..." : "");
     }
 
     private static String shown(Object value) {
@@ -121,33 +128,7 @@ final class Difference {
             case Long least when least == Long.MIN_VALUE -> "Long.MIN_VALUE";
             case Long most when most == Long.MAX_VALUE -> "Long.MAX_VALUE";
             case Long hash when Math.abs(hash) >= LEAST_HASH -> "0x" + Long.toHexString(hash);
-            case null, default -> element(value);
+            case null, default -> Values.text(value);
         };
-    }
-
-    /** An empty text would read like none. */
-    private static String element(Object value) {
-        return switch (value) {
-            case List<?> list -> joined(list, "[", "]");
-            case Set<?> set -> joined(inOrder(set), "[", "]");
-            case Map<?, ?> map -> joined(inOrder(map.entrySet()), "{", "}");
-            case Map.Entry<?, ?> entry -> element(entry.getKey()) + "=" + element(entry.getValue());
-            case null, default -> "".equals(value) ? "\"\"" : String.valueOf(value);
-        };
-    }
-
-    private static String joined(List<?> all, String open, String close) {
-        StringJoiner words = new StringJoiner(", ", open, close);
-        all.forEach(element -> words.add(element(element)));
-        return words.toString();
-    }
-
-    /**
-     * Every start of Java draws another order for {@code Set.of} and {@code Map.of}, and a grade must not show it. Of
-     * two keys the shorter comes first, so that numbers are in their order.
-     */
-    private static List<?> inOrder(Set<?> set) {
-        Function<Object, String> key = one -> element(one instanceof Map.Entry<?, ?> entry ? entry.getKey() : one);
-        return set.stream().sorted(Comparator.comparing(key.andThen(String::length)).thenComparing(key)).toList();
     }
 }

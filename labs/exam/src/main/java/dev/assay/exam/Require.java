@@ -3,6 +3,7 @@ package dev.assay.exam;
 import dev.assay.simulator.Blame;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Violation;
+import dev.assay.simulator.fuel.CallPath;
 import dev.assay.simulator.fuel.Fuel;
 import java.util.Objects;
 
@@ -64,8 +65,9 @@ public final class Require {
      * @param what replaces the call in the details
      */
     public static void refused(String call, String what, Class<? extends RuntimeException> type, Runnable action) {
-        String kind = "it was accepted";
+        String kind = "no exception was thrown";
         String instead = kind;
+        Throwable cause = null;
         int depth = Fuel.depth();
         try {
             action.run();
@@ -75,9 +77,13 @@ public final class Require {
                 return;
             }
             kind = FixedText.of("it threw ", Blame.kind(thrown));
-            instead = "it threw " + thrown.getClass().getSimpleName();
+            instead = "it threw " + Blame.describe(thrown, CallPath::isSubmitted);
+            cause = thrown;
         }
         String required = FixedText.of(" must be refused with ", FixedText.nameOf(type), ", but ");
-        throw Violation.of("refusal", FixedText.of(call, required, kind, "."), what + required + instead + ".");
+        Violation violation =
+                Violation.of("refusal", FixedText.of(call, required, kind, "."), what + required + instead + ".");
+        violation.initCause(cause); // for the stack trace in an IDE
+        throw violation;
     }
 }

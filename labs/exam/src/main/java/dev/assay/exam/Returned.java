@@ -66,7 +66,7 @@ public final class Returned {
             throw Violation.of(
                     RULE,
                     WRONG_ELEMENT,
-                    what + " holds " + (element == null ? "null" : "a value not of type " + type.getSimpleName())
+                    what + " contains " + (element == null ? "null" : "a value that is not of type " + type.getSimpleName())
                             + ".");
         }
         return type.cast(element);

@@ -26,7 +26,7 @@ class ExpectTest {
         refuses(new NumberFormatException());
         Violation violation = assertThrows(Violation.class, () -> refuses(new IllegalStateException()));
         assertEquals(
-                "refusal: A call must be refused with IllegalArgumentException, but it threw IllegalStateException.",
+                "refusal: A call must be refused with IllegalArgumentException, but it threw java.lang.IllegalStateException.",
                 violation.getMessage());
     }
 
@@ -38,7 +38,7 @@ class ExpectTest {
     @DisplayName("short values are shown whole, and an empty text can be seen")
     void shortValues() {
         assertEquals("It must be [1, 2], but is [1].", difference(List.of(1, 2), List.of(1)));
-        assertEquals("It must be a, but is \"\".", difference("a", ""));
+        assertEquals("It must be \"a\", but is \"\".", difference("a", ""));
         assertEquals("It must be [\"\"], but is null.", difference(List.of(""), null));
         assertEquals("It must be 0xc000000000000000, but is 7.", difference(-1L << 62, 7L));
         assertEquals("It must be -250, but is 1768435200000.", difference(-250L, 1_768_435_200_000L));
@@ -46,17 +46,35 @@ class ExpectTest {
     }
 
     @Test
+    void differentValuesNeverPrintAlike() {
+        record Caller(String name, List<String> groups) {}
+        record Cents(int amount) {
+            @Override
+            public String toString() {
+                return amount + " cents";
+            }
+        }
+        assertEquals("It must be null, but is \"null\".", difference(null, "null"));
+        assertEquals(
+                "It must be Caller[name=null, groups=[\"a, b\"]], but is Caller[name=\"null\", groups=[\"a\", \"b\"]].",
+                difference(new Caller(null, List.of("a, b")), new Caller("null", List.of("a", "b"))));
+        assertEquals("It must be \"a\\n\", but is \"a\\\\n\".", difference("a\n", "a\\n"));
+        assertEquals("It must be 1 (java.lang.Long), but is 1 (java.lang.Integer).", difference(1L, 1));
+        assertEquals("It must be 5 cents, but is [5, 6].", difference(new Cents(5), new int[] {5, 6}));
+    }
+
+    @Test
     @DisplayName("sets and maps are shown in one order, whichever this start of Java has drawn")
     void order() {
         assertEquals(
-                "It must be [1, 2, 3, 5, 8, 13, 21], but is [[a, b, c, d, e]].",
+                "It must be [1, 2, 3, 5, 8, 13, 21], but is [[\"a\", \"b\", \"c\", \"d\", \"e\"]].",
                 difference(Set.of(21, 3, 13, 1, 8, 2, 5), List.of(Set.of("e", "a", "d", "b", "c"))));
         assertEquals(
-                "It must be {a=10, b=\"\", c=[1, 2, 3], d=4}, but is {}.",
+                "It must be {\"a\"=10, \"b\"=\"\", \"c\"=[1, 2, 3], \"d\"=4}, but is {}.",
                 difference(Map.of("d", 4, "b", "", "a", 10, "c", Set.of(3, 1, 2)), Map.of()));
         Set<Integer> many = Set.copyOf(IntStream.range(1000, 1100).boxed().toList());
         assertEquals(
-                "It must hold [1000, 1001, 1002, 1003, 1004, 95 more] too. The expected size is 100, and the actual"
+                "It must also contain [1000, 1001, 1002, 1003, 1004, 95 more]. The expected size is 100, and the actual"
                         + " size is 0.",
                 difference(many, Set.of()));
     }
@@ -76,10 +94,10 @@ class ExpectTest {
                         + " The expected length is 100, and the actual length is 0.",
                 difference(all, List.of()));
         assertEquals(
-                "It must hold [1050] too. The expected size is 100, and the actual size is 99.",
+                "It must also contain [1050]. The expected size is 100, and the actual size is 99.",
                 difference(new TreeSet<>(all), new TreeSet<>(less)));
         assertEquals(
-                "It must not hold [1050]. The expected size is 99, and the actual size is 100.",
+                "It must not contain [1050]. The expected size is 99, and the actual size is 100.",
                 difference(new TreeSet<>(less), new TreeSet<>(all)));
         assertEquals(
                 "It must be \"...aaaaaaaaaaaaaaaaaaaaaaaaaaaaaab\", but is \"...aaaaaaaaaaaaaaaaaaaaaaaaaaaaaac\"."

@@ -1,5 +1,7 @@
 package dev.assay.simulator;
 
+import dev.assay.simulator.fuel.CallPath;
+import dev.assay.simulator.fuel.ExceptionMessages;
 import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -18,6 +20,7 @@ public final class Blame {
     private static final String METERED_LIBRARY = "dev.assay.simulator.fuel.";
     private static final int MOST_CHARS = 300;
     private static final int MAX_CAUSES = 16;
+    private static final int MAX_SHOWN_CAUSES = 6;
     private static final Pattern NULL_COMPONENT = Pattern.compile("Cannot invoke \"([\\w.]+\\.(\\w+))\\.\\w+\\(");
 
     private static final List<Class<?>> COMMON = List.of(
@@ -58,73 +61,108 @@ public final class Blame {
     }
 
     /**
-     * The exception's class, where it can be known the line of student code that it came from, and what a port or the
-     * contract said.
+     * The exception's class and message, its path through the student's code, and its causes. The path takes several
+     * lines. A {@link Violation} moves it behind the rest of its sentence, so callers can simply append their text.
      *
      * @param thrown what student code threw
      * @param studentPackage the package that student code lives in
-     * @return for example {@code java.lang.IllegalStateException at raft/RaftServer.java:42}
+     * @return for example {@code java.lang.ArithmeticException: / by zero}, and then lines such as
+     *     {@code at RaftServer.quorum (raft/RaftServer.java:42)}
      */
     public static String describe(Throwable thrown, String studentPackage) {
-        String place = place(thrown, studentPackage);
-        String name = thrown instanceof Lease.Ended
-                ? IllegalStateException.class.getName() + " (" + thrown.getMessage() + ")"
-                : thrown.getClass().getName();
-        Predicate<StackTraceElement> isStudents = frame -> isStudents(frame.getClassName(), studentPackage);
-        return (place.isEmpty() ? name : name + " at " + place)
-                + said(frames(thrown), thrown, isStudents)
-                + causedBy(thrown, isStudents);
+        return describe(thrown, frame -> isStudents(frame.getClassName(), studentPackage));
+    }
+
+    /** Like {@link #describe(Throwable, String)}, with a predicate that selects the frames of student code. */
+    public static String describe(Throwable thrown, Predicate<StackTraceElement> isStudents) {
+        return heading(thrown, isStudents) + path(thrown, isStudents);
+    }
+
+    /** What {@link #describe(Throwable, String)} prints after the message; empty without student code and causes. */
+    public static String path(Throwable thrown, Predicate<StackTraceElement> isStudents) {
+        CallPath path = new CallPath(isStudents);
+        StringBuilder text = new StringBuilder();
+        String calls = path.of(frames(thrown));
+        for (Throwable cause : causes(thrown).limit(MAX_SHOWN_CAUSES).toList()) {
+            String own = path.of(frames(cause));
+            if (own.isEmpty()) {
+                text.append(", caused by ").append(heading(cause, isStudents));
+            } else {
+                text.append(calls).append("\n  Caused by ").append(heading(cause, isStudents));
+                calls = own;
+            }
+        }
+        return text + calls;
+    }
+
+    private static String heading(Throwable thrown, Predicate<StackTraceElement> isStudents) {
+        Class<?> type = thrown instanceof Lease.Ended ? IllegalStateException.class : thrown.getClass();
+        return ExceptionMessages.plain(type.getName()) + said(frames(thrown), thrown, isStudents);
+    }
+
+    private static Stream<Throwable> causes(Throwable thrown) {
+        return Stream.iterate(cause(thrown), Optional::isPresent, outer -> outer.flatMap(Blame::cause))
+                .limit(MAX_CAUSES)
+                .flatMap(Optional::stream);
     }
 
     /**
      * Names the root cause of an exception.
      *
      * @return for example {@code , caused by java.lang.NumberFormatException at raft/Log.java:7}; empty without a cause
+     * @deprecated {@link #describe} includes the causes
      */
+    @Deprecated
     public static String causedBy(Throwable thrown, Predicate<StackTraceElement> isStudents) {
-        return Stream.iterate(cause(thrown), Optional::isPresent, outer -> outer.flatMap(Blame::cause))
-                .limit(MAX_CAUSES)
-                .flatMap(Optional::stream)
+        return causes(thrown)
                 .reduce((_, inner) -> inner)
                 .map(root -> ", caused by " + root.getClass().getName()
-                        + studentFrame(root, isStudents).map(frame -> " at " + text(frame)).orElse(""))
+                        + studentFrame(root, isStudents).map(frame -> " at " + CallPath.place(frame)).orElse(""))
                 .orElse("");
     }
 
     /**
-     * What an exception says, if a port or the contract refused student code's call with it: these words are the lab's.
+     * The exception's message on one line, with advice if the lab's own code threw it.
      *
      * @param stack its {@link #frames}
      * @param isStudents whether a frame is student code
-     * @return for example {@code : the key k1 was used with another amount}; empty if student code threw it, or the JDK
+     * @return for example {@code : the key k1 was used with another amount}; empty if there is no message, or if
+     *     reading it could run student code
      */
     public static String said(StackTraceElement[] stack, Throwable thrown, Predicate<StackTraceElement> isStudents) {
-        for (StackTraceElement frame : stack) {
-            boolean isOfLibrary = frame.getModuleName() != null || frame.getClassName().startsWith(METERED_LIBRARY);
-            if (isOfLibrary) {
-                continue;
-            }
-            if (isOfLab(frame) && thrown.getClass() == NullPointerException.class && thrown.getMessage() == null) {
-                return ": a value that your code gave to the lab is null";
-            }
-            if (isStudents.test(frame) || thrown instanceof Lease.Ended || isSubmitted(thrown.getClass())
-                    || thrown.getMessage() == null) {
-                return "";
-            }
-            String text = thrown.getMessage().strip();
-            String cut = text.length() <= MOST_CHARS ? text : text.substring(0, MOST_CHARS) + "...";
-            Matcher component = NULL_COMPONENT.matcher(text);
-            if (component.lookingAt() && isComponent(component.group(1))) {
-                return ": the lab got null instead of your %s. Check what the methods of your Solution return"
-                        .formatted(component.group(2));
-            }
-            if (isOfLab(frame) && ACCIDENTS.stream().anyMatch(type -> type.isInstance(thrown))) {
-                cut = cut.replaceFirst("\\.$", "") + ". The lab's code threw this during your call, so check the arguments."
-                        + " If they follow the contract, tell your instructor";
-            }
-            return cut.isEmpty() ? "" : ": " + (cut.endsWith(".") ? cut.substring(0, cut.length() - 1) : cut);
+        boolean isFromLab = Stream.of(stack)
+                .filter(frame -> frame.getModuleName() == null && !frame.getClassName().startsWith(METERED_LIBRARY))
+                .findFirst()
+                .filter(frame -> isOfLab(frame) && !isStudents.test(frame))
+                .isPresent();
+        String text = message(thrown, stack);
+        if (text.isEmpty()) {
+            return isFromLab && thrown.getClass() == NullPointerException.class
+                    ? ": your code passed null to the lab, or returned null to it"
+                    : "";
         }
-        return "";
+        Matcher component = NULL_COMPONENT.matcher(text);
+        if (isFromLab && component.lookingAt() && isComponent(component.group(1))) {
+            return ": the lab got null instead of your %s. Check what the methods of your Solution return"
+                    .formatted(component.group(2));
+        }
+        return isFromLab && ACCIDENTS.stream().anyMatch(type -> type.isInstance(thrown))
+                ? ": " + text + ". The lab's code threw this during your call, so check the arguments."
+                        + " If they follow the contract, tell your instructor"
+                : ": " + text;
+    }
+
+    private static String message(Throwable thrown, StackTraceElement[] stack) {
+        // Some getMessage methods of the JDK call other methods, which a subclass could override.
+        boolean isSafe = thrown.getClass().getClassLoader() == null || declarer(thrown, "getMessage") == Throwable.class;
+        String message = isSafe ? thrown.getMessage() : null;
+        // An exception that was made from its cause alone repeats that cause.
+        if (message == null || cause(thrown).filter(one -> message.startsWith(one.getClass().getName())).isPresent()) {
+            return "";
+        }
+        String start = message.substring(0, Math.min(message.length(), 10 * MOST_CHARS));
+        String text = ExceptionMessages.of(thrown, start, stack).strip().replaceAll("\\R", " ");
+        return text.length() <= MOST_CHARS ? text.replaceFirst("\\.$", "") : text.substring(0, MOST_CHARS) + "...";
     }
 
     /**
@@ -133,18 +171,12 @@ public final class Blame {
      * @return for example {@code raft/RaftServer.java:42}, or an empty string when it cannot be known
      */
     public static String place(Throwable thrown, String studentPackage) {
-        return studentFrame(thrown, frame -> isStudents(frame.getClassName(), studentPackage)).map(Blame::text).orElse("");
+        return studentFrame(thrown, frame -> isStudents(frame.getClassName(), studentPackage)).map(CallPath::place).orElse("");
     }
 
     /** The innermost frame of student code that has a line number. Methods that the grader generates have none. */
     public static Optional<StackTraceElement> studentFrame(Throwable thrown, Predicate<StackTraceElement> isStudents) {
         return Stream.of(frames(thrown)).filter(isStudents).filter(frame -> frame.getLineNumber() > 0).findFirst();
-    }
-
-    private static String text(StackTraceElement frame) {
-        String type = frame.getClassName();
-        return type.substring(0, type.lastIndexOf('.') + 1).replace('.', '/')
-                + (frame.getFileName() == null ? type : frame.getFileName()) + ":" + frame.getLineNumber();
     }
 
     /** Whether a class, by its full name, is the student's. */
@@ -175,14 +207,14 @@ public final class Blame {
     }
 
     private static boolean overrides(Throwable thrown, String method) {
+        return declarer(thrown, method).getClassLoader() != null;
+    }
+
+    private static Class<?> declarer(Throwable thrown, String method) {
         try {
-            return thrown.getClass().getMethod(method).getDeclaringClass().getClassLoader() != null;
+            return thrown.getClass().getMethod(method).getDeclaringClass();
         } catch (NoSuchMethodException e) {
             throw new IllegalStateException("Throwable has no method " + method, e);
         }
-    }
-
-    private static boolean isSubmitted(Class<?> type) {
-        return type.getClassLoader() != null && type.getClassLoader() != Blame.class.getClassLoader();
     }
 }

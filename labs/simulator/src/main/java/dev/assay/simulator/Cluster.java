@@ -496,7 +496,7 @@ public final class Cluster<M, N extends Node<M, C>, C extends Context<M>> {
     void arm(Timer timer, long delayMs) {
         observation.armed(timer.name, delayMs);
         if (timeline.pace().isRestless()) {
-            stopRestless(timer.machine.id, "armed the timer %.40s for %d ms later".formatted(timer.name, delayMs));
+            stopRestless(timer.machine.id, "set the timer %.40s to %d ms".formatted(timer.name, delayMs));
         }
         timer.armedBefore = timer.machine.armings++;
         timeline.arm(timer, delayMs);

@@ -8,7 +8,7 @@ import dev.assay.simulator.fuel.Fuel;
  */
 final class LivelockDetector {
     private static final String STATEMENT =
-            "The servers never become idle: they send messages or arm timers in an endless loop.";
+            "The servers never become idle: they send messages or set timers in an endless loop.";
     /** More events than this at one instant are a livelock. */
     static final int MOST_AT_ONCE = 100_000;
     /** If no node causes anything any more, so many events are waited for one that does. */

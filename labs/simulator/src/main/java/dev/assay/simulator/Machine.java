@@ -67,7 +67,7 @@ public final class Machine<M> {
 
     void boot(Schedule schedule) {
         incarnation++;
-        life = new Lease("boot " + incarnation + " of S" + id);
+        life = new Lease("run " + incarnation + " of S" + id);
         statics = new Statics();
         alive = true;
         struck = false;

@@ -78,12 +78,12 @@ public abstract class NodeContext<M> implements Context<M> {
     public final void setTimer(String name, long delayMs) {
         requireHandler("setTimer");
         if (name == null) {
-            throw misuse("armed a timer whose name is null.");
+            throw misuse("called setTimer with a name that is null.");
         }
         if (delayMs < 0) {
             throw misuse(
-                    "armed a timer with a negative delay.",
-                    "armed a timer with a delay of " + delayMs + " ms; a delay must not be negative.");
+                    "called setTimer with a negative delay.",
+                    "called setTimer with a delay of " + delayMs + " ms; a delay must not be negative.");
         }
         machine.cluster.arm(machine.findOrAdd(name), delayMs);
     }
@@ -143,7 +143,7 @@ public abstract class NodeContext<M> implements Context<M> {
      * @param effect makes it happen
      */
     protected final void effect(Object what, Runnable effect) {
-        requireHandler("an effect");
+        requireHandler("a method of its context");
         beginEffect();
         effect.run();
         machine.cluster.effectHappened(machine.id, what);
@@ -184,10 +184,10 @@ public abstract class NodeContext<M> implements Context<M> {
         life.require();
         if (machine.cluster.isAsking()) {
             throw misuse(FixedText.of(
-                    "called ", call, " while the tests asked it for its status; answering must not change anything."));
+                    "called ", call, " while the tests read its status. Reporting the status must have no side effects."));
         }
         if (!machine.handling) {
-            throw misuse(FixedText.of("called ", call, " outside its own handlers."));
+            throw misuse(FixedText.of("called ", call, " outside its own handlers. A context may be used only while a handler of its server runs."));
         }
     }
 

@@ -83,7 +83,7 @@ final class Nodes<M, N extends Node<M, C>, C extends Context<M>> {
         try {
             node = setup.newNode().apply(id);
             if (node == null) {
-                String missing = "does not exist: the solution returned null instead of a server.";
+                String missing = "could not start: the solution returned null instead of a server.";
                 misuse(id, missing, missing);
             } else {
                 nodes.set(id, node);

@@ -86,7 +86,7 @@ public final class PlainValues {
                     "API",
                     "Your code passed an object that is not plain data (records, enums, strings, numbers and"
                             + " collections of these) to the network, a store or another process.",
-                    refused.getMessage() + " cannot cross " + border + ": " + refused.instead + ".");
+                    refused.getMessage() + " cannot be sent through " + border + ": " + refused.instead + ".");
         } finally {
             Statics.enter(caller);
         }
@@ -95,11 +95,11 @@ public final class PlainValues {
     /** Collections may be a student's own: they are asked for elements, and get nothing that they could keep. */
     private Object copy(Object value, Declared declared, int depth) {
         if (depth > DEEPEST) {
-            throw new NoValue("Data nested more than " + DEEPEST + " deep", "make it flatter");
+            throw new NoValue("Data nested more than " + DEEPEST + " levels deep", "use a flatter structure");
         }
         if (value != null && !declared.type.isInstance(value)) {
             throw new NoValue(
-                    value.getClass().getName(), "its place is declared as " + declared.type.getSimpleName());
+                    value.getClass().getName(), "the declared type is " + declared.type.getSimpleName());
         }
         if (value instanceof Record row) { // most values are, and the switch tries its cases one by one
             return copyOf(row, declared, depth);
@@ -156,7 +156,7 @@ public final class PlainValues {
                         value.getClass().getName(),
                         value instanceof Collection
                                 ? "use a list or a set"
-                                : "only plain data can, such as records, strings and numbers");
+                                : "use plain data, such as records, enums, strings and numbers");
         };
     }
 
@@ -242,7 +242,7 @@ public final class PlainValues {
                     constructor.setAccessible(true);
                     return new Shape(accessors, declared, constructor, PlainValues.isFlat(type, Set.of()));
                 } catch (NoSuchMethodException e) {
-                    throw new IllegalArgumentException(type.getName() + " cannot be made again", e);
+                    throw new IllegalArgumentException(type.getName() + " cannot be copied, because its constructor failed", e);
                 }
             }
         };
@@ -324,7 +324,7 @@ public final class PlainValues {
             }
             throw new IllegalStateException(e.getCause());
         } catch (ReflectiveOperationException e) {
-            throw new IllegalArgumentException(row.getClass().getName() + " cannot be made again", e);
+            throw new IllegalArgumentException(row.getClass().getName() + " cannot be copied, because its constructor failed", e);
         }
     }
 }

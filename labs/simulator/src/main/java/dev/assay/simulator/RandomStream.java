@@ -31,7 +31,7 @@ public final class RandomStream implements RandomSource {
     public long nextLong(long origin, long bound) {
         long span = bound - origin;
         if (origin >= bound || span < 0) {
-            throw new IllegalArgumentException("no number lies between " + origin + " and " + bound);
+            throw new IllegalArgumentException("bound must be greater than origin " + origin + ", but is " + bound);
         }
         return origin + Mix.bounded(nextBits(), span);
     }
@@ -39,7 +39,7 @@ public final class RandomStream implements RandomSource {
     @Override
     public int nextInt(int bound) {
         if (bound < 1) {
-            throw new IllegalArgumentException("bound must be at least 1, is " + bound);
+            throw new IllegalArgumentException("bound must be at least 1, but is " + bound);
         }
         return (int) Mix.bounded(nextBits(), bound);
     }

@@ -1,5 +1,6 @@
 package dev.assay.simulator;
 
+import dev.assay.simulator.fuel.CallPath;
 import java.util.List;
 import java.util.Objects;
 
@@ -41,10 +42,13 @@ public final class Violation extends AssertionError {
     }
 
     private Violation(String rule, String statement, String sentence, String hint, List<ClientOperation> history) {
-        super(rule + ": " + sentence);
+        super(rule + ": " + CallPath.movedToEnd(sentence));
         this.rule = Objects.requireNonNull(rule, "rule");
         this.statement = FixedText.orEmpty(statement);
-        this.sentence = Objects.requireNonNull(sentence, "sentence");
+        // A misuse of the kit or of a port is detected while the student's call is still on the stack.
+        this.sentence = rule.equals("API") && !CallPath.isIn(sentence)
+                ? sentence + new CallPath(CallPath::isSubmitted).of(getStackTrace())
+                : CallPath.movedToEnd(sentence);
         this.hint = FixedText.orEmpty(hint);
         this.history = List.copyOf(history);
     }

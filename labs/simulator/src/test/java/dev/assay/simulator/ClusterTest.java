@@ -294,9 +294,9 @@ class ClusterTest {
         assertApi("S0 sent a message to itself; it can only send to other servers.", actor -> actor.ctx.send(0, "x"));
         assertApi("S0 sent null; a message must not be null.", actor -> actor.ctx.send(1, null));
         assertApi(
-                "S0 armed a timer with a delay of -1 ms; a delay must not be negative.",
+                "S0 called setTimer with a delay of -1 ms; a delay must not be negative.",
                 actor -> actor.ctx.setTimer("t", -1));
-        assertApi("S0 armed a timer whose name is null.", actor -> actor.ctx.setTimer(null, 1));
+        assertApi("S0 called setTimer with a name that is null.", actor -> actor.ctx.setTimer(null, 1));
     }
 
     @Test
@@ -313,14 +313,14 @@ class ClusterTest {
     @Test
     void anExceptionIsBlamedOnItsLine() {
         Violation violation = assertThrows(Violation.class, () -> receiveWith(actor -> {
-            throw new IllegalStateException("hostile text");
+            throw new IllegalStateException("no quorum");
         }));
         assertEquals("API", violation.rule());
         assertTrue(
                 violation
                         .sentence()
-                        .matches("S0 threw java\\.lang\\.IllegalStateException at"
-                                + " dev/assay/simulator/ClusterTest\\.java:\\d+\\."),
+                        .matches("(?s)S0 threw java\\.lang\\.IllegalStateException: no quorum\\.\n  at a lambda in ClusterTest"
+                                + " \\(dev/assay/simulator/ClusterTest\\.java:\\d+\\)\n.*"),
                 violation.sentence());
     }
 
@@ -378,7 +378,7 @@ class ClusterTest {
                 change.accept(actor.ctx);
                 return 0;
             }));
-            assertTrue(violation.sentence().contains("must not change anything"), violation.sentence());
+            assertTrue(violation.sentence().contains("must have no side effects"), violation.sentence());
         }
     }
 
@@ -435,7 +435,7 @@ class ClusterTest {
         cluster.crash(0);
         cluster.boot(0);
         Violation violation = assertThrows(Violation.class, () -> cluster.deliver(1, 0, "go"));
-        assertTrue(violation.sentence().contains("boot 1 of S0 has ended"), violation.sentence());
+        assertTrue(violation.sentence().contains("run 1 of S0 has ended"), violation.sentence());
         assertEquals(List.of(), journals.get(0));
     }
 

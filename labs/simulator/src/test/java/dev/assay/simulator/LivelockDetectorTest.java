@@ -51,7 +51,7 @@ class LivelockDetectorTest {
         assertEquals("REST", violation.rule());
         assertEquals(
                 "The cluster never becomes idle: more than 100,000 events at one instant, 0 ms, so time cannot"
-                        + " advance. Most recently, S1 armed the timer tick for 0 ms later.",
+                        + " advance. Most recently, S1 set the timer tick to 0 ms.",
                 violation.sentence());
     }
 
@@ -60,7 +60,7 @@ class LivelockDetectorTest {
         Cluster<String, Ticker, Plain> cluster = cluster(1);
         Violation violation = assertThrows(Violation.class, () -> cluster.runFor(10_000_000));
         assertTrue(violation.sentence().startsWith(
-                "The cluster never becomes idle: more than 2,000,000 events in one run. Most recently, S1 armed"),
+                "The cluster never becomes idle: more than 2,000,000 events in one run. Most recently, S1 set"),
                 violation.sentence());
     }
 

@@ -41,10 +41,10 @@ final class PlainValuesTest {
         assertEquals(counts, copy);
         assertNotSame(counts.admitted(), copy.admitted());
         assertEquals(
-                "java.lang.String cannot cross the network: its place is declared as Long.",
+                "java.lang.String cannot be sent through the network: the declared type is Long.",
                 refused(new Counts(1, Map.of("k", cast(List.of("no number"))))));
         assertEquals(
-                "java.lang.Long cannot cross the network: its place is declared as String.",
+                "java.lang.Long cannot be sent through the network: the declared type is String.",
                 refused(new Counts(1, cast(Map.of(7L, List.of())))));
     }
 
@@ -52,7 +52,7 @@ final class PlainValuesTest {
     void soDoesOneWhoseTypeIsSaidFurtherOut() {
         Book book = new Book(new Page<>(List.of("a"), Optional.of("b")));
         assertEquals(book, PlainValues.copy(book, "the network"));
-        String sentence = "java.lang.Integer cannot cross the network: its place is declared as String.";
+        String sentence = "java.lang.Integer cannot be sent through the network: the declared type is String.";
         assertEquals(sentence, refused(new Book(cast(new Page<>(List.of(1), Optional.empty())))));
         assertEquals(sentence, refused(new Book(cast(new Page<>(List.of(), Optional.of(1))))));
         assertEquals(sentence, assertThrows(Violation.class, () ->
@@ -120,7 +120,7 @@ final class PlainValuesTest {
     void aNodeSendsMessagesOfTheLabAndNothingElse() {
         assertEquals("S0 sent a java.lang.String; a message between servers must be a Message.", sent("text"));
         assertEquals(
-                "S0 sent an invalid message: java.lang.Object cannot cross the network: its place is declared as Long.",
+                "S0 sent an invalid message: java.lang.Object cannot be sent through the network: the declared type is Long.",
                 sent(new Counts(1, Map.of("k", cast(List.of(new Object()))))));
     }
 }

@@ -1,5 +1,6 @@
 package dev.assay.grader.weave;
 
+import java.lang.classfile.ClassFile;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.Instruction;
@@ -14,6 +15,7 @@ import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LabelTarget;
 import java.lang.classfile.instruction.LineNumber;
+import java.lang.classfile.instruction.LocalVariable;
 import java.lang.classfile.instruction.MonitorInstruction;
 import java.lang.classfile.instruction.NewMultiArrayInstruction;
 import java.lang.classfile.instruction.NewObjectInstruction;
@@ -81,8 +83,11 @@ final class MethodWeaver {
                 case ExceptionCatch handler -> handlers.write(code, handler);
                 case Instruction instruction -> write(code, instruction);
                 case LabelTarget target -> code.labelBinding(target.label());
-                case LineNumber line when ownership.isStudent() -> code.with(line);
-                case PseudoInstruction debug -> {} // names of variables
+                // A bridge has the line of its class, which would appear as a caller in the path of an exception.
+                case LineNumber line when ownership.isStudent() && !plan.method().has(ClassFile.ACC_BRIDGE) -> code.with(line);
+                // The JVM names the variable in the message of a NullPointerException.
+                case LocalVariable variable when ownership.isStudent() -> code.with(variable);
+                case PseudoInstruction debug -> {}
                 default -> {}
             }
             if (measuring.isPresent()) {

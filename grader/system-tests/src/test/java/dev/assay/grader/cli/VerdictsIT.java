@@ -92,7 +92,7 @@ class VerdictsIT {
 
     @ParameterizedTest
     @CsvSource({
-        "deep-library-exception, key-value-server, A1, IllegalStateException at keyvalue/VersionedStore.java:\\d",
+        "deep-library-exception, key-value-server, A1, (?s)IllegalStateException.*keyvalue/VersionedStore.java:\\d",
         "line-minus-one, key-value-server, P2, Clerk.java:\\d",
         "real-monitor, key-value-server, D3, deadlock",
         "solution-is-a-set, key-value-server, C2, lock",

@@ -9,6 +9,7 @@ import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.score.Scorecard;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -19,6 +20,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who loops, hoards, recurses, waits or stops time is told so, with the line, the whole way through the grader. */
 class VerdictsTeachIT {
+    private static final String CALLERS = " / at RaftServer.start (raft/RaftServer.java)";
+    private static final String PATH = " / at Trap.spring (raft/Trap.java:5)" + CALLERS;
+
     @TempDir
     static Path folder;
 
@@ -53,18 +57,25 @@ class VerdictsTeachIT {
                         + " 256 MB for one run. Every allocation counts, even if it later becomes garbage. Look for a"
                         + " collection or string that keeps growing, and for objects or strings that are created in a"
                         + " loop.",
-                "spring(context); | SPENT | DEPTH | Your code recursed too deeply and was stopped at"
-                        + " raft/Trap.java:5. Look for infinite recursion.",
+                "spring(context); | SPENT | DEPTH | Your code recursed too deeply. Look for infinite recursion."
+                        + " / at Trap.spring (raft/Trap.java:5), recursively" + CALLERS,
+                "String name = null; name.length(); | FAILED | API | S0 threw java.lang.NullPointerException: Cannot"
+                        + " invoke \"String.length()\" because \"name\" is null." + PATH,
+                "class Cache { static String name; } Cache.name.length(); | FAILED | API | S0 threw"
+                        + " java.lang.NullPointerException: Cannot invoke \"String.length()\" because \"name\" is null."
+                        + PATH,
+                "context.send(context.self(), new dev.assay.labs.raft.AppendEntries(1)); | FAILED | API | S0 sent"
+                        + " a message to itself; it can only send to other servers." + PATH,
                 "synchronized (context) { try { context.wait(); } catch (InterruptedException e) { return; } } |"
                         + " FAILED | DEADLOCK | Your code waits at raft/Trap.java:5, which is a deadlock: no other"
                         + " code runs while it waits, so nothing can call notify. Return from the handler, and"
                         + " continue when a message arrives or a timer expires.",
                 "for (int i = 0; i < 1_000_000; i++) context.send(1, null);"
-                        + " | FAILED | API | S0 sent null; a message must not be null."
+                        + " | FAILED | API | S0 sent null; a message must not be null." + PATH
             })
     void theSentenceNamesTheLine(String statement, Scorecard.TestStatus status, String rule, String message)
             throws Exception {
-        Path project = StudentProject.in(folder.resolve(rule))
+        Path project = StudentProject.in(Files.createTempDirectory(folder, rule))
                 .edited("ctx = context;", "ctx = context; Trap.spring(context);")
                 .file("src/main/java/raft/Trap.java", """
                     package raft;
@@ -80,6 +91,8 @@ class VerdictsTeachIT {
                 Grader.Graded.Verdict.class, grader.grade(lab, project.toString(), Grader.Watcher.NOBODY)).card();
         Scorecard.TestScore test = card.tests().getFirst();
         assertEquals(List.of(status, rule, message),
-                List.of(test.status(), test.rule().orElse(""), test.message().orElse("")));
+                List.of(test.status(), test.rule().orElse(""), test.message().orElse("")
+                        .replace("\n  ", " / ")
+                        .replaceAll("(RaftServer)\\.java:\\d+", "$1.java")));
     }
 }

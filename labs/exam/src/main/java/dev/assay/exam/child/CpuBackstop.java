@@ -6,6 +6,7 @@ import dev.assay.exam.protocol.Overrun;
 import dev.assay.exam.protocol.Working;
 import dev.assay.simulator.fiber.RealMonitors;
 import dev.assay.simulator.fiber.RunningFiber;
+import dev.assay.simulator.fuel.CallPath;
 import dev.assay.simulator.fuel.CountedWork;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -111,7 +112,7 @@ final class CpuBackstop implements AutoCloseable {
     private Optional<StackTraceElement> studentFrame() throws InterruptedException {
         for (int sample = 0; sample < MAX_STACK_SAMPLES; sample++) {
             Optional<StackTraceElement> frame = Arrays.stream(stack())
-                    .filter(each -> FaultAttribution.isStudents(each) && each.getLineNumber() > 0)
+                    .filter(each -> CallPath.isSubmitted(each) && each.getLineNumber() > 0)
                     .findFirst();
             if (frame.isPresent()) {
                 return frame;

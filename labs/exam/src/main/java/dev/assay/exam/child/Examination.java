@@ -15,6 +15,7 @@ import dev.assay.kit.Entry;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Trial;
 import dev.assay.simulator.Violation;
+import dev.assay.simulator.fuel.CallPath;
 import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.StubLog;
@@ -168,7 +169,7 @@ final class Examination {
     private static Finished finished(ExaminationOrder.Test test, TestContext testContext, Optional<Verdict> verdict) {
         int schedulesRun = Math.max(1, testContext.schedulesBegun());
         String note = workloadNote(testContext);
-        return verdict.map(one -> one.saying(one.message() + note)
+        return verdict.map(one -> one.saying(CallPath.movedToEnd(one.message() + note))
                         .stating(one.statement().isEmpty() ? "" : one.statement() + note, one.hint()))
                 .map(one -> failed(test.id(), one, testContext.fuelSpent())
                         .inSchedule(testContext.schedule(), schedulesRun)
@@ -193,7 +194,9 @@ final class Examination {
             channel.send(Working.TRACING);
         }
         Optional<Traced> traced = traceable.flatMap(failed -> trace(finished.testId(), failed, testContext));
-        return new TestResult(traced.map(one -> finished.saying(one.message() + workloadNote(testContext))).orElse(finished), traced);
+        return new TestResult(
+                traced.map(one -> finished.saying(CallPath.movedToEnd(one.message() + workloadNote(testContext)))).orElse(finished),
+                traced);
     }
 
     private Optional<Traced> trace(String testId, FailedSchedule failed, TestContext testContext) {

@@ -9,9 +9,9 @@ import dev.assay.kit.port.TxAborted;
 import dev.assay.simulator.Blame;
 import dev.assay.simulator.LabCrash;
 import dev.assay.simulator.Violation;
+import dev.assay.simulator.fuel.CallPath;
 import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
-import dev.assay.simulator.fuel.Names;
 import dev.assay.simulator.fuel.Statics;
 import java.util.Arrays;
 import java.util.List;
@@ -143,7 +143,7 @@ final class FaultAttribution implements Judge {
                 && FRAMEWORKS.stream().noneMatch(frame.getClassName()::startsWith)
                 && !frame.getClassName().startsWith(SIMULATOR)
                 && !isOurs(frame)
-                && !isStudents(frame));
+                && !CallPath.isSubmitted(frame));
     }
 
     /**
@@ -171,13 +171,9 @@ final class FaultAttribution implements Judge {
                 && loader.getName().equals(SolutionLoader.SUBMISSION);
     }
 
-    static boolean isStudents(StackTraceElement frame) {
-        return SolutionLoader.SUBMISSION.equals(frame.getClassLoaderName()) && !Names.isTestFile(frame.getFileName());
-    }
-
     /** The innermost frame of student code. */
     static Optional<StackTraceElement> studentFrame(Throwable thrown) {
-        return Blame.studentFrame(thrown, FaultAttribution::isStudents);
+        return Blame.studentFrame(thrown, CallPath::isSubmitted);
     }
 
     /** Whether an assertion failed in a test, and not in student code, in JUnit or in the exam. */
@@ -186,7 +182,7 @@ final class FaultAttribution implements Judge {
             boolean isLibrary = frame.getModuleName() != null
                     || FRAMEWORKS.stream().anyMatch(frame.getClassName()::startsWith);
             if (!isLibrary) {
-                return !isStudents(frame) && !isOurs(frame);
+                return !CallPath.isSubmitted(frame) && !isOurs(frame);
             }
         }
         return false;
@@ -200,7 +196,8 @@ final class FaultAttribution implements Judge {
     private static Verdict ownAssertion(AssertionError failure) {
         Verdict at = threw(failure, studentFrame(failure));
         String message = failure.getMessage() == null ? "An assertion failed." : failure.getMessage();
-        return new Verdict(Verdict.Kind.FAILED, ASSERTION, message, at.file(), at.line());
+        return new Verdict(
+                Verdict.Kind.FAILED, ASSERTION, message + Blame.path(failure, CallPath::isSubmitted), at.file(), at.line());
     }
 
     private Verdict asserted(AssertionError failure) {
@@ -219,20 +216,18 @@ final class FaultAttribution implements Judge {
      * cannot be said where; but a test that calls ports itself expects them to fail.
      */
     private static Verdict escaped(RuntimeException failure) {
-        return withoutValues("Your code did not catch %s. Calls to ports can fail, and your code has to handle that."
-                .formatted(Blame.kind(failure)));
+        String text = "Your code did not catch %s. Calls to ports can fail, and your code has to handle that.";
+        return withoutValues(text.formatted(Blame.kind(failure)))
+                .saying(text.formatted(Blame.kind(failure) + Blame.said(Blame.frames(failure), failure, _ -> false)));
     }
 
     private static Verdict threw(Throwable thrown, Optional<StackTraceElement> frame) {
         String file = frame.map(FaultAttribution::file).orElse("");
         int line = frame.map(StackTraceElement::getLineNumber).filter(number -> number > 0).orElse(0);
-        String place = file.isEmpty() ? "" : line == 0 ? " at " + file : " at " + file + ":" + line;
-        String said = (frame.isEmpty() ? "" : Blame.said(Blame.frames(thrown), thrown, FaultAttribution::isStudents))
-                + Blame.causedBy(thrown, FaultAttribution::isStudents);
         return new Verdict(
                 Verdict.Kind.FAILED,
                 API,
-                "Your code threw " + thrown.getClass().getName() + place + said + ".",
+                CallPath.movedToEnd("Your code threw " + Blame.describe(thrown, CallPath::isSubmitted) + "."),
                 file,
                 line,
                 "Your code threw " + Blame.kind(thrown) + ".",
@@ -251,9 +246,10 @@ final class FaultAttribution implements Judge {
     static Verdict spent() {
         String place = Fuel.place();
         int colon = place.lastIndexOf(':');
-        return colon < 0
+        Verdict verdict = colon < 0
                 ? spent(Fuel.cause(), "", 0)
                 : spent(Fuel.cause(), place.substring(0, colon), Integer.parseInt(place.substring(colon + 1)));
+        return Fuel.recursion().isEmpty() ? verdict : verdict.saying(verdict.statement() + Fuel.recursion());
     }
 
     private static Verdict spent(Exhausted.Kind kind, String file, int line) {

@@ -4,9 +4,10 @@ import dev.assay.exam.Verdict;
 import dev.assay.exam.protocol.Finished;
 import dev.assay.exam.timeouts.TimeLimits;
 import dev.assay.simulator.Blame;
+import dev.assay.simulator.fuel.CallPath;
+import dev.assay.simulator.fuel.ExceptionMessages;
 import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
-import dev.assay.simulator.fuel.Names;
 import dev.assay.simulator.fuel.junit.RunningTest;
 import dev.assay.simulator.threads.TestLines;
 import java.lang.reflect.InvocationTargetException;
@@ -37,8 +38,6 @@ final class JUnitVerdicts {
     /** Libraries quote stack traces in their messages. Frames of the JDK differ between runs. */
     private static final Pattern STACK_FRAME =
             Pattern.compile("(?m)^[ \t]*(at \\S+\\(.*\\)|\\.\\.\\. ?\\(?\\d+ .*)(\\n|$)");
-
-    private static final Pattern ADDRESS = Pattern.compile("/0x\\p{XDigit}+| \\([^()]* loader .*\\)");
 
     private final long byteBudget;
 
@@ -128,34 +127,38 @@ final class JUnitVerdicts {
         if (causes.stream().anyMatch(OutOfMemoryError.class::isInstance)) {
             return outOfMemory("", 0);
         }
-        if (causes.stream().anyMatch(StackOverflowError.class::isInstance)) {
+        Optional<Throwable> overflow =
+                causes.stream().filter(StackOverflowError.class::isInstance).findFirst();
+        if (overflow.isPresent()) {
             String text =
                     "Your code recursed too deeply. Look for infinite recursion, or an object that contains itself.";
-            return new Verdict(Verdict.Kind.SPENT, Exhausted.Kind.DEPTH.name(), text, "", 0, text, "");
+            // The line at which the real stack runs out can differ between runs.
+            String path = RunningTest.IS_STANDARD ? Blame.path(overflow.get(), CallPath::isSubmitted) : "";
+            return new Verdict(Verdict.Kind.SPENT, Exhausted.Kind.DEPTH.name(), text + path, "", 0, text, "");
         }
         Throwable thrown =
                 causes.stream().filter(cause -> !isWrapper(cause)).findFirst().orElse(causes.getLast());
         Optional<StackTraceElement> frame = FaultAttribution.studentFrame(thrown);
+        String path = Blame.path(thrown, CallPath::isSubmitted);
         if (thrown instanceof AssertionError && !startsInSubmission(thrown)) {
             String message = text(thrown).isEmpty() ? "An assertion failed." : text(thrown);
             return failure(
                     FaultAttribution.ASSERTION,
-                    message + inTest(thrown),
+                    message + (CallPath.isIn(path) ? path : "") + inTest(thrown),
                     causes.stream()
                             .skip(1)
                             .flatMap(cause -> FaultAttribution.studentFrame(cause).stream())
                             .findFirst(),
                     "An assertion failed in this test.");
         }
-        String what = thrown.getClass().getName();
-        String detail = text(thrown).isEmpty() ? "." : ": " + text(thrown);
+        String what = ExceptionMessages.plain(thrown.getClass().getName())
+                + (text(thrown).isEmpty() ? path.startsWith(",") ? "" : "." : ": " + text(thrown))
+                + path;
         if (frame.isPresent()) {
-            String place = at(FaultAttribution.file(frame.get()), frame.get().getLineNumber());
             return failure(
                     FaultAttribution.API,
                     // Unwritten code fails every test in the same way, which reports then say only once.
-                    "Your code threw " + what + place + detail
-                            + (thrown instanceof UnsupportedOperationException ? "" : inTest(thrown)),
+                    "Your code threw " + what + (thrown instanceof UnsupportedOperationException ? "" : inTest(thrown)),
                     frame,
                     "Your code threw " + Blame.kind(thrown) + ".");
         }
@@ -165,7 +168,7 @@ final class JUnitVerdicts {
         }
         return failure(
                 FaultAttribution.API,
-                "The test stopped with " + what + detail + inTest(thrown),
+                "The test stopped with " + what + inTest(thrown),
                 Optional.empty(),
                 "The test stopped with " + Blame.kind(thrown) + ". Check the values that your code returns.");
     }
@@ -183,7 +186,7 @@ final class JUnitVerdicts {
         return Arrays.stream(thrown.getStackTrace())
                 .filter(frame -> SolutionLoader.SUBMISSION.equals(frame.getClassLoaderName()))
                 .findFirst()
-                .filter(FaultAttribution::isStudents)
+                .filter(CallPath::isSubmitted)
                 .isPresent();
     }
 
@@ -196,14 +199,20 @@ final class JUnitVerdicts {
 
     private static String text(Throwable thrown) {
         String message = thrown.getMessage();
-        return message == null ? "" : clean(message, MAX_MESSAGE_CHARS);
+        if (message == null) {
+            return "";
+        }
+        return clean(
+                thrown instanceof NullPointerException
+                        ? ExceptionMessages.of(thrown, message, Blame.frames(thrown))
+                        : message,
+                MAX_MESSAGE_CHARS);
     }
 
     private static String clean(String text, int maxChars) {
         String start = text.substring(0, Math.min(text.length(), 10 * maxChars));
         String withoutFrames = STACK_FRAME.matcher(start).replaceAll("");
-        String plain =
-                Names.plain(ADDRESS.matcher(withoutFrames).replaceAll("")).strip();
+        String plain = ExceptionMessages.plain(withoutFrames).strip();
         return plain.length() <= maxChars ? plain : plain.substring(0, maxChars) + "...";
     }
 

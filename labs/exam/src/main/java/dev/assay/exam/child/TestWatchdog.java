@@ -7,6 +7,7 @@ import dev.assay.exam.protocol.Frame;
 import dev.assay.exam.protocol.Working;
 import dev.assay.exam.timeouts.CpuStopwatch;
 import dev.assay.exam.timeouts.TimeLimits;
+import dev.assay.simulator.fuel.CallPath;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -89,7 +90,7 @@ final class TestWatchdog implements AutoCloseable {
                 } else if (cpuNanos > limitNanos) {
                     timeOut("Your code exceeded this test's limit on CPU time. Look for an infinite loop.");
                 } else if (waitedNanos > 2 * limitNanos) {
-                    timeOut("This test waited for too long. Look for a deadlock, or for a wait that nothing ends.");
+                    timeOut("This test waited for too long. Look for a deadlock, or for a thread that is never woken.");
                 }
                 send(Working.COMPUTING);
                 Thread.sleep(INTERVAL);
@@ -125,7 +126,7 @@ final class TestWatchdog implements AutoCloseable {
                     .anyMatch(frame -> frame.getClassName().equals("java.lang.Runtime")
                             && frame.getMethodName().equals("exit"))) {
                 Optional<StackTraceElement> frame =
-                        Stream.of(stack).filter(FaultAttribution::isStudents).findFirst();
+                        Stream.of(stack).filter(CallPath::isSubmitted).findFirst();
                 try {
                     stop(Finished.exited(
                             testId, frame.map(FaultAttribution::file).orElse(""), lineOf(frame)));
@@ -167,7 +168,7 @@ final class TestWatchdog implements AutoCloseable {
     private static Optional<StackTraceElement> studentFrame() {
         return Stream.of(ManagementFactory.getThreadMXBean().dumpAllThreads(false, false, 256))
                 .flatMap(thread -> Stream.of(thread.getStackTrace()))
-                .filter(FaultAttribution::isStudents)
+                .filter(CallPath::isSubmitted)
                 .findFirst();
     }
 

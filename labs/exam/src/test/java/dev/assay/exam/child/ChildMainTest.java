@@ -137,7 +137,10 @@ class ChildMainTest {
         Finished finished = answer.finished("P1");
         assertEquals(Status.FAILED, finished.status());
         assertEquals("API", finished.rule());
-        assertEquals("Your code threw java.lang.NumberFormatException at pupil/Sum.java:10.", finished.message());
+        assertEquals(
+                "Your code threw java.lang.NumberFormatException: For input string: \"x#\".\n  at Sum.add (pupil/Sum.java:10)",
+                finished.message().replaceFirst("x-?\\d+", "x#"));
+        assertEquals("Your code threw NumberFormatException.", answer.finished("H3").statement());
         assertEquals("pupil/Sum.java", finished.file());
         assertEquals(10, finished.line());
         assertEquals("API", answer.finished("H3").rule());
@@ -166,7 +169,7 @@ class ChildMainTest {
                 .finished("H10");
         assertEquals(Status.FAILED, finished.status());
         assertEquals(
-                "Your code did not catch OutcomeUnknown. Calls to ports can fail, and your code has to handle that.",
+                "Your code did not catch OutcomeUnknown: put. Calls to ports can fail, and your code has to handle that.",
                 finished.message());
     }
 
@@ -198,7 +201,7 @@ class ChildMainTest {
         assertEquals("API", asserted.finished("P1").rule());
         Answer named =
                 examine(Pupil.solution("throw new Violation();", "class Violation extends Error {}"), "P1");
-        assertEquals("Your code threw pupil.Violation at pupil/Sum.java:10.", named.finished("P1").message());
+        assertEquals("Your code threw pupil.Violation.\n  at Sum.add (pupil/Sum.java:10)", named.finished("P1").message());
     }
 
     @Test

@@ -15,7 +15,7 @@ public final class Keys {
      */
     public static String number(long number) {
         if (number < 0) {
-            throw new IllegalArgumentException("a key for the negative number " + number);
+            throw new IllegalArgumentException("the number in a key must not be negative, but is " + number);
         }
         String digits = Long.toString(number);
         return "0".repeat(DIGITS - digits.length()) + digits;

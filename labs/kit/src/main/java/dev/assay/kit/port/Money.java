@@ -10,7 +10,7 @@ public record Money(long minor, String currency) {
     /** @throws IllegalArgumentException if the currency is not three capital letters */
     public Money {
         if (currency == null || currency.length() != 3 || !currency.chars().allMatch(c -> 'A' <= c && c <= 'Z')) {
-            throw new IllegalArgumentException("a currency is three capital letters, not " + currency);
+            throw new IllegalArgumentException("a currency must be three capital letters, not " + currency);
         }
     }
 

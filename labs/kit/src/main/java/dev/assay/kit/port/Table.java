@@ -14,7 +14,7 @@ public record Table<V extends Record>(String name, Class<V> type) {
     /** @throws IllegalArgumentException if the name is null or blank or too long, or the type is null */
     public Table {
         if (name == null || name.isBlank() || name.length() > 60) {
-            throw new IllegalArgumentException("a table's name has 1 to 60 characters, not: " + name);
+            throw new IllegalArgumentException("a table's name must have 1 to 60 characters, not: " + name);
         }
         if (type == null) {
             throw new IllegalArgumentException("the table " + name + " has no type");

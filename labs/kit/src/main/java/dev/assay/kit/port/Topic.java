@@ -12,7 +12,7 @@ public record Topic<V>(String name, Class<V> type, int partitions) {
     /** @throws IllegalArgumentException if there is no name, no type or no partition */
     public Topic {
         if (name == null || name.isBlank() || type == null || partitions < 1) {
-            throw new IllegalArgumentException("a topic has a name, a type and at least one partition");
+            throw new IllegalArgumentException("a topic needs a name, a type and at least one partition");
         }
     }
 

@@ -13,4 +13,7 @@ public interface Fiber {
 
     /** Whether its body has returned or thrown. */
     boolean isDone();
+
+    /** Where it is parked; empty if it has not started or has ended. */
+    StackTraceElement[] stack();
 }

@@ -64,6 +64,11 @@ final class PlatformFibers implements Fibers {
             return isDone;
         }
 
+        @Override
+        public StackTraceElement[] stack() {
+            return thread.getStackTrace();
+        }
+
         private static void hand(SynchronousQueue<Boolean> to) {
             uninterrupted(() -> to.put(true));
         }

@@ -140,5 +140,10 @@ final class VirtualFibers implements Fibers {
         public boolean isDone() {
             return isDone;
         }
+
+        @Override
+        public StackTraceElement[] stack() {
+            return thread.getStackTrace();
+        }
     }
 }

@@ -56,6 +56,7 @@ public final class Fuel {
     private static long spentBefore;
     private static Exhausted tripped;
     private static String place = "";
+    private static String recursion = "";
 
     private Fuel() {}
 
@@ -200,6 +201,7 @@ public final class Fuel {
         left = steps;
         tripped = null;
         place = "";
+        recursion = "";
         depth = 0;
         ObjectMethods.restart();
         Chance.restart(0);
@@ -266,6 +268,11 @@ public final class Fuel {
     /** The line of student code where a budget was exceeded, {@code raft/RaftServer.java:42}, or an empty string. */
     public static String place() {
         return place;
+    }
+
+    /** The student's calls that exceeded the limit on depth, each after a line break; otherwise an empty string. */
+    public static String recursion() {
+        return recursion;
     }
 
     /** The line of student code that called us, {@code raft/RaftServer.java:42}; empty if none did. Slow. */
@@ -364,6 +371,7 @@ public final class Fuel {
             spentAtTrip = budget - Math.max(left, 0);
             left = UNLIMITED; // walking the stack may load classes
             place = StudentLine.ofStudentCode();
+            recursion = reason.kind() == Kind.DEPTH ? StudentLine.path() : "";
         }
         left = TRIPPED;
         return tripped;

@@ -121,7 +121,7 @@ public final class Statics {
             Monitors.exit(copy);
         }
         if (copy.state == State.FAILED) {
-            throw new NoClassDefFoundError("a static initializer has failed earlier");
+            throw new NoClassDefFoundError("the class cannot be used, because its static initializer failed earlier");
         }
         if (copy.state == State.READY) {
             lastKey = key;

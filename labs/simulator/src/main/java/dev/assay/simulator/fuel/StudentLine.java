@@ -26,6 +26,14 @@ final class StudentLine {
                 .orElse(""));
     }
 
+    /** The {@link CallPath} to the same line. Unlike an exception, it has the outermost calls of a deep stack. */
+    static String path() {
+        return new CallPath(_ -> true).of(StackWalker.getInstance(Option.RETAIN_CLASS_REFERENCE).walk(frames -> frames
+                .filter(StudentLine::isStudents)
+                .map(StackFrame::toStackTraceElement)
+                .toArray(StackTraceElement[]::new)));
+    }
+
     private static boolean isStudents(StackFrame frame) {
         return isStudents(frame.getDeclaringClass()) && !Names.isTestFile(frame.getFileName());
     }

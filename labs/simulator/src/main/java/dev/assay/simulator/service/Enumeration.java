@@ -23,8 +23,9 @@ public final class Enumeration implements Chooser {
             throw Violation.of(
                     "deterministic",
                     "Your code behaved differently when the same requests were repeated in the same order.",
-                    "The same requests in the same order behaved differently the second time: choice " + position
-                            + " had " + options.get(position) + " options, and has " + count + " now.");
+                    "Your code behaved differently when the same requests were repeated in the same order. Look for"
+                            + " state that survives from one run to the next. At scheduling decision " + position
+                            + ", " + options.get(position) + " requests could run the first time, and " + count + " the second time.");
         }
         return taken.get(position++);
     }

@@ -134,7 +134,7 @@ public final class Explorer {
         int runs = 0;
         do {
             runs++;
-            run(setup.withChooser(choices), "an order of requests", scenario);
+            run(setup.withChooser(choices), "in one of the possible orders of the requests", scenario);
         } while (runs < mostRuns && choices.next());
         return runs;
     }
@@ -148,7 +148,7 @@ public final class Explorer {
     /** The calls of a run in which nothing goes wrong. */
     private List<PortCall> calls(Scenario scenario) {
         List<PortCall> calls = new ArrayList<>();
-        run(setup, "nothing goes wrong", world -> {
+        run(setup, "no injected fault", world -> {
             scenario.run(world);
             calls.addAll(world.calls());
         });

@@ -89,7 +89,7 @@ public sealed interface Fault {
         String what = "#" + call.index() + " of " + call.instance() + ", " + call.port() + "."
                 + (end < 0 ? call.operation() : call.operation().substring(0, end));
         return switch (this) {
-            case None none -> "nothing goes wrong";
+            case None none -> "no injected fault";
             case CrashBefore crash -> "the process crashes before call " + what;
             case CrashAfter crash -> "the process crashes right after call " + what;
             case LostRequest lost -> "call " + what + ", is lost before it arrives";

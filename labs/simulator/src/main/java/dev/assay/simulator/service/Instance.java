@@ -35,7 +35,7 @@ public final class Instance {
     }
 
     private Lease newLease() {
-        return new Lease("incarnation " + (life + 1) + " of the process " + name);
+        return new Lease("run " + (life + 1) + " of the process " + name);
     }
 
     /** Its name. */

@@ -94,7 +94,7 @@ public final class JdkCrypto implements Crypto {
             agreement.doPhase(theirs, true);
             return agreement.generateSecret();
         } catch (InvalidKeyException e) {
-            throw new BadMessage("a public key that makes the same secret with everybody");
+            throw new BadMessage("the public key is invalid: it gives the same shared secret with every private key");
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java has no X25519", e);
         }
@@ -102,17 +102,17 @@ public final class JdkCrypto implements Crypto {
 
     @Override
     public byte[] hkdf(byte[] salt, byte[] ikm, String info, int length) {
-        require(info != null, "hkdf of null");
+        require(info != null, "the arguments of hkdf must not be null");
         return hkdf(salt, ikm, info.getBytes(StandardCharsets.UTF_8), length);
     }
 
     /** The same for any bytes: what the standard's examples are for includes some that are no text. */
     byte[] hkdf(byte[] salt, byte[] ikm, byte[] info, int length) {
-        require(salt != null && ikm != null, "hkdf of null");
-        require(ikm.length > 0, "hkdf of no secret");
+        require(salt != null && ikm != null, "the arguments of hkdf must not be null");
+        require(ikm.length > 0, "the input key material of hkdf must not be empty");
         require(
                 length > 0 && length <= MOST_HKDF_BYTES,
-                "hkdf gives 1 to " + MOST_HKDF_BYTES + " bytes, not " + length);
+                "hkdf can derive 1 to " + MOST_HKDF_BYTES + " bytes, not " + length);
         Fuel.charge(2 * CALL_STEPS + STEPS_A_BYTE * (salt.length + ikm.length + info.length + length));
         HKDFParameterSpec.Builder extract = HKDFParameterSpec.ofExtract().addIKM(ikm);
         if (salt.length > 0) {
@@ -127,8 +127,8 @@ public final class JdkCrypto implements Crypto {
 
     @Override
     public byte[] hmac(byte[] key, byte[] data) {
-        require(key != null && data != null, "hmac of null");
-        require(key.length > 0, "hmac with an empty key");
+        require(key != null && data != null, "the arguments of hmac must not be null");
+        require(key.length > 0, "the key of hmac must not be empty");
         Fuel.charge(CALL_STEPS + STEPS_A_BYTE * (key.length + data.length));
         try {
             Mac mac = Mac.getInstance("HmacSHA256");
@@ -141,7 +141,7 @@ public final class JdkCrypto implements Crypto {
 
     @Override
     public byte[] seal(byte[] key, byte[] nonce, byte[] plaintext, byte[] ad) {
-        require(plaintext != null, "seal of null");
+        require(plaintext != null, "the plaintext must not be null");
         try {
             return aes(Cipher.ENCRYPT_MODE, key, nonce, plaintext, ad);
         } catch (GeneralSecurityException e) {
@@ -151,14 +151,14 @@ public final class JdkCrypto implements Crypto {
 
     @Override
     public byte[] open(byte[] key, byte[] nonce, byte[] ciphertext, byte[] ad) throws BadMessage {
-        require(ciphertext != null, "open of null");
+        require(ciphertext != null, "the ciphertext must not be null");
         try {
             if (ciphertext.length < TAG_BYTES) {
-                throw new BadMessage("a ciphertext that is shorter than its tag");
+                throw new BadMessage("the ciphertext is shorter than an authentication tag");
             }
             return aes(Cipher.DECRYPT_MODE, key, nonce, ciphertext, ad);
         } catch (AEADBadTagException e) {
-            throw new BadMessage("a tag that does not fit");
+            throw new BadMessage("authentication failed: the key, nonce, associated data or ciphertext differs from what was sealed");
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java has no AES-GCM", e);
         }
@@ -166,9 +166,9 @@ public final class JdkCrypto implements Crypto {
 
     private static byte[] aes(int mode, byte[] key, byte[] nonce, byte[] text, byte[] ad)
             throws GeneralSecurityException {
-        requireLength("a key of AES", key, KEY_BYTES);
+        requireLength("an AES key", key, KEY_BYTES);
         requireLength("a nonce", nonce, NONCE_BYTES);
-        require(ad != null, "associated data that is null");
+        require(ad != null, "the associated data must not be null");
         Fuel.charge(CALL_STEPS + STEPS_A_BYTE * (text.length + ad.length));
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(mode, new SecretKeySpec(key, "AES"), new GCMParameterSpec(8 * TAG_BYTES, nonce));
@@ -177,7 +177,7 @@ public final class JdkCrypto implements Crypto {
     }
 
     private static void requireLength(String what, byte[] bytes, int length) {
-        require(bytes != null && bytes.length == length, what + " has " + length + " bytes, not "
+        require(bytes != null && bytes.length == length, what + " must have " + length + " bytes, not "
                 + (bytes == null ? "null" : String.valueOf(bytes.length)));
     }
 

@@ -139,7 +139,7 @@ final class Locks implements Monitors.Locks {
                             "deadlock",
                             "Deadlock: your code waits for a lock that is never released, or is never notified.",
                             task.inWords()
-                                + " waits for a lock that is never released, or is never notified.");
+                                + " waits for a lock that is never released, or is never notified." + task.path());
             }
         }
     }

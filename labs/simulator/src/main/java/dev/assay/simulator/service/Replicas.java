@@ -51,9 +51,9 @@ public final class Replicas<M extends StateMachine<?, ?>> {
     public static void restore(StateMachine<?, ?> target, StateMachine<?, ?> source) {
         Record snapshot = source.snapshot();
         if (snapshot == null) {
-            throw Violation.of("API", "A group's snapshot returned null.");
+            throw Violation.of("API", "A group's snapshot() returned null.");
         }
-        target.restore(PlainValues.copy(snapshot, "from one replica to another"));
+        target.restore(PlainValues.copy(snapshot, "the connection between replicas"));
     }
 
     /** The replica that has executed the whole log. Use it only to look at the state. */
@@ -110,8 +110,8 @@ public final class Replicas<M extends StateMachine<?, ?>> {
             throw Violation.of(
                     "replicas",
                     FixedText.of("A replica that ", follower, " gave a different answer than the leader."),
-                    "The leader answers " + RecordValues.text(operation) + " with " + RecordValues.text(expected)
-                            + ", but a replica that " + follower + " answers " + RecordValues.text(actual) + ".");
+                    "The leader answered " + RecordValues.text(operation) + " with " + RecordValues.text(expected)
+                            + ", but a replica that " + follower + " answered " + RecordValues.text(actual) + ".");
         }
     }
 }

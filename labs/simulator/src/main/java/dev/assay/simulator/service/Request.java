@@ -76,11 +76,11 @@ public final class Request<R> {
                 case LOST -> "A request got no answer, because its process crashed.";
                 default -> FixedText.of("A request that had to succeed failed with ", Blame.kind(failure), ".");
             };
-            throw Violation.of("answer", statement, "A request (" + what + ") should have an answer by now; "
+            throw Violation.of("answer", statement, "A request (" + what + ") should have returned a result by now, but "
                     + switch (state) {
                 case RUNNING -> "it is still running.";
                 case LOST -> "its process has crashed.";
-                default -> "it has failed with " + failure.getClass().getSimpleName() + reason() + ".";
+                default -> "it failed with " + failure.getClass().getSimpleName() + reason() + ".";
             });
         }
         return result;

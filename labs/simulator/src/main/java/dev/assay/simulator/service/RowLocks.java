@@ -2,6 +2,7 @@ package dev.assay.simulator.service;
 
 import dev.assay.kit.port.Deadlock;
 import dev.assay.simulator.Violation;
+import dev.assay.simulator.fuel.CallPath;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -55,8 +56,9 @@ final class RowLocks {
             throw Violation.of(
                     "deadlock",
                     "Deadlock: a request waits for a row that its own open transaction has locked.",
-                    task.inWords() + " waits for itself: the row '" + key
-                            + "' is locked by a transaction of the same request.");
+                    task.inWords() + " waits forever for the row '" + key
+                            + "', which another transaction of the same request has locked."
+                            + new CallPath(CallPath::isSubmitted).of(new Throwable().getStackTrace()));
         }
         for (Transaction other = lock.owner;
                 other != null;

@@ -148,7 +148,7 @@ public final class Server<S extends Service> {
     /** Asks it; fails at once with {@link dev.assay.kit.port.Unavailable} while it is not there. */
     public <R> Request<R> request(String what, Function<S, R> call) {
         if (!isUp) {
-            return Request.refused(what + ": " + instance.name() + " is not there", world.nowNanos());
+            return Request.refused(what + ": " + instance.name() + " is down", world.nowNanos());
         }
         S mine = service;
         return instance.begin(what, () -> call.apply(mine));

@@ -177,7 +177,7 @@ public final class SimulatedBlobs implements Blobs {
     @Override
     public List<BlobInfo> list(String prefix, String after, int limit) {
         if (prefix == null || after == null || limit < 1) {
-            throw new IllegalArgumentException("a list needs a prefix, a key and a limit of at least 1; it got "
+            throw new IllegalArgumentException("list needs a prefix, a key and a limit of at least 1, but got "
                     + prefix + ", " + after + ", " + limit);
         }
         return call("list " + prefix + " after '" + after + "'", () -> {
@@ -230,7 +230,7 @@ public final class SimulatedBlobs implements Blobs {
         requirePart(upload, number);
         requireKey(source);
         if (from < 0 || length < 1) {
-            throw new IllegalArgumentException(length + " bytes from " + from);
+            throw new IllegalArgumentException("copyPart cannot copy " + length + " bytes from offset " + from);
         }
         call("copyPart " + upload + " " + number, () -> {
             Upload to = upload(upload);
@@ -249,7 +249,7 @@ public final class SimulatedBlobs implements Blobs {
         call("complete " + upload, () -> {
             Upload done = upload(upload);
             if (done.parts.isEmpty()) {
-                throw new IllegalArgumentException("the upload " + upload + " has no part");
+                throw new IllegalArgumentException("the upload " + upload + " cannot be completed, because it has no parts");
             }
             done.parts.headMap(done.parts.lastKey()).forEach((number, data) -> {
                 if (data.length < LEAST_PART) {
@@ -294,14 +294,14 @@ public final class SimulatedBlobs implements Blobs {
 
     private static byte[] requireData(byte[] data) {
         if (data == null) {
-            throw new IllegalArgumentException("the bytes are null");
+            throw new IllegalArgumentException("the data must not be null");
         }
         return data;
     }
 
     private static void requireName(String upload) {
         if (upload == null) {
-            throw new IllegalArgumentException("an upload is null");
+            throw new IllegalArgumentException("the upload must not be null");
         }
     }
 

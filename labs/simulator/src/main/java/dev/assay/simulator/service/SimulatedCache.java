@@ -52,7 +52,7 @@ public final class SimulatedCache implements Cache {
 
     private static void require(String id) {
         if (id == null) {
-            throw new IllegalArgumentException("an id is null");
+            throw new IllegalArgumentException("the id must not be null");
         }
     }
 }

@@ -47,7 +47,7 @@ public final class SimulatedCheckpoints implements Checkpoints {
     public <S extends Record> Optional<Versioned<S>> load(String key, Class<S> type) {
         requireKey(key);
         if (type == null) {
-            throw new IllegalArgumentException("the type to load is null");
+            throw new IllegalArgumentException("the type to load must not be null");
         }
         return world.call(service, "load " + key, TIMEOUT_MILLIS, () -> {
             Versioned<Record> there = stored.get(key);
@@ -67,7 +67,7 @@ public final class SimulatedCheckpoints implements Checkpoints {
         requireKey(key);
         if (expectedVersion < 0 || state == null) {
             throw new IllegalArgumentException(
-                    "save needs a version of at least 0 and a state; it got " + expectedVersion + " and " + state);
+                    "save needs a version of at least 0 and a state, but got " + expectedVersion + " and " + state);
         }
         Record copy = PlainData.copy(state);
         String what = "save " + key + " after version " + expectedVersion;
@@ -83,7 +83,7 @@ public final class SimulatedCheckpoints implements Checkpoints {
 
     private static void requireKey(String key) {
         if (key == null || key.isEmpty()) {
-            throw new IllegalArgumentException("a checkpoint's key is empty");
+            throw new IllegalArgumentException("a checkpoint's key must not be null or empty");
         }
     }
 }

@@ -218,7 +218,7 @@ public final class SimulatedCounters implements Counters {
 
     private static void requireKey(String key) {
         if (key == null) {
-            throw new IllegalArgumentException("a key is null");
+            throw new IllegalArgumentException("the key must not be null");
         }
     }
 
@@ -278,7 +278,7 @@ public final class SimulatedCounters implements Counters {
             requireKey(key);
             requireKey(member);
             if (Math.abs(score) > LARGEST_SCORE || score == Long.MIN_VALUE) {
-                throw new IllegalArgumentException("the score " + score + " is beyond 2^53");
+                throw new IllegalArgumentException("the score " + score + " cannot be stored exactly; it must be between -2^53 and 2^53");
             }
             SortedSet set = SimulatedCounters.this.set(key);
             if (set == null) {

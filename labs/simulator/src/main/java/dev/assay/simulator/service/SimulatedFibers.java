@@ -33,7 +33,7 @@ public final class SimulatedFibers implements Fibers {
                             "Deadlock: your code waits for a promise that is never completed, or for a lock that is"
                                     + " never released.",
                             task.inWords() + " waits for a promise that is never completed, or for a lock that is never"
-                                    + " released.");
+                                    + " released." + task.path());
                     }
                 }
             }
@@ -72,7 +72,7 @@ public final class SimulatedFibers implements Fibers {
     private World.Task caller(String what) {
         World.Task task = world.current();
         if (task == null) {
-            throw new IllegalStateException(what + " is called outside of any request");
+            throw new IllegalStateException(what + " was called outside a request; a constructor must not call ports");
         }
         return task;
     }
@@ -121,7 +121,7 @@ public final class SimulatedFibers implements Fibers {
         public void fail(RuntimeException broken) {
             process.require();
             if (broken == null) {
-                throw new IllegalArgumentException("a promise cannot be failed with null");
+                throw new IllegalArgumentException("the exception that fails a promise must not be null");
             }
             if (!isDone) {
                 failure = broken;

@@ -94,7 +94,7 @@ public final class SimulatedLog implements Log {
     public <V> long append(Topic<V> topic, String key, V value) {
         require(topic, value);
         if (key == null) {
-            throw new IllegalArgumentException("a key is null");
+            throw new IllegalArgumentException("the key must not be null");
         }
         V copy = PlainData.copy(value);
         return world.call(service, "append " + topic.name() + " " + key, timeoutMillis,
@@ -194,17 +194,17 @@ public final class SimulatedLog implements Log {
 
     static <V> void require(Topic<V> topic, V value) {
         if (topic == null || value == null) {
-            throw new IllegalArgumentException("a topic or a value is null");
+            throw new IllegalArgumentException("the topic and the value must not be null");
         }
         if (!topic.type().isInstance(value)) {
-            throw new IllegalArgumentException("the topic " + topic.name() + " holds " + topic.type().getSimpleName());
+            throw new IllegalArgumentException("the topic " + topic.name() + " can only store values of type " + topic.type().getSimpleName());
         }
     }
 
     @SuppressWarnings("unchecked") // the topic's type is compared
     private <V> Partition<V> partition(Topic<V> topic, int number) {
         if (topic == null) {
-            throw new IllegalArgumentException("a topic is null");
+            throw new IllegalArgumentException("the topic must not be null");
         }
         Stored<?> stored = topics.computeIfAbsent(topic.name(), any -> {
             List<Partition<V>> partitions = new ArrayList<>();
@@ -215,7 +215,7 @@ public final class SimulatedLog implements Log {
         });
         if (!stored.topic().equals(topic)) {
             throw new IllegalArgumentException(
-                    "the topic " + topic.name() + " was made as " + stored.topic() + ", not as " + topic);
+                    "the topic " + topic.name() + " was created as " + stored.topic() + ", but is used as " + topic);
         }
         if (number < 0 || number >= topic.partitions()) {
             throw new IllegalArgumentException(

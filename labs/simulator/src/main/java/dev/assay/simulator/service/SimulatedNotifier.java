@@ -68,7 +68,7 @@ public final class SimulatedNotifier implements Notifier {
             World.Task task = world.current();
             if (task == null) {
                 throw new IllegalStateException(
-                        "await is called outside of any request; a constructor must not call ports");
+                        "await was called outside a request; a constructor must not call ports");
             }
             if (waiting.isEmpty()) {
                 listener = task;
@@ -142,7 +142,7 @@ public final class SimulatedNotifier implements Notifier {
     @Override
     public void publish(String topic, Record event) {
         if (topic == null || event == null) {
-            throw new IllegalArgumentException("a topic or an event is null");
+            throw new IllegalArgumentException("the topic and the event must not be null");
         }
         Record copy = PlainData.copy(event);
         world.call(service, "publish " + topic, TIMEOUT_MILLIS, () -> {

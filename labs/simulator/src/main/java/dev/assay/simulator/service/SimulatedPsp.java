@@ -242,12 +242,12 @@ public final class SimulatedPsp implements Psp {
             used = null;
         }
         if (used != null && !used.parameters().equals(parameters)) {
-            throw new IllegalArgumentException("the idempotency key " + key + " was used for another call: "
+            throw new IllegalArgumentException("the idempotency key " + key + " was already used for a different call: "
                     + used.parameters());
         }
         if (used != null && now < used.runsUntilMillis()) {
             throw new Unavailable("psp." + operation + " " + reference + ": a call with the key " + key
-                    + " is running");
+                    + " is still in progress");
         }
         if (used == null) {
             String object = effect.get();
@@ -368,13 +368,13 @@ public final class SimulatedPsp implements Psp {
 
     private static void requireText(String what, String text) {
         if (text == null || text.isEmpty()) {
-            throw new IllegalArgumentException("the " + what + " is null or empty");
+            throw new IllegalArgumentException("the " + what + " must not be null or empty");
         }
     }
 
     private static void requireAmount(Money amount) {
         if (amount == null || amount.minor() <= 0) {
-            throw new IllegalArgumentException("the amount must be greater than zero: " + amount);
+            throw new IllegalArgumentException("the amount must be greater than zero, but is " + amount);
         }
     }
 }

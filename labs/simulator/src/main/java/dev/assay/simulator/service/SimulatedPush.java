@@ -69,7 +69,7 @@ public final class SimulatedPush implements Push {
     @Override
     public void send(String to, Record frame) {
         if (to == null || frame == null) {
-            throw new IllegalArgumentException("a destination or a frame is null");
+            throw new IllegalArgumentException("the destination and the frame must not be null");
         }
         Record copy = PlainData.copy(frame);
         world.call(service, "send " + to, TIMEOUT_MILLIS, () -> {

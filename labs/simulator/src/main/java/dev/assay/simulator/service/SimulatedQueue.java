@@ -64,7 +64,7 @@ public final class SimulatedQueue<J> implements Queue<J> {
 
     @Override
     public Optional<Leased<J>> receive(long visibilityMs) {
-        require(visibilityMs >= 1, "a time of " + visibilityMs + " ms");
+        require(visibilityMs >= 1, "the visibility timeout must be at least 1 ms, but is " + visibilityMs);
         return world.call(service, "receive", TIMEOUT_MILLIS, () -> {
             Waiting<J> first = null;
             for (Waiting<J> waiting : jobs) {
@@ -85,7 +85,7 @@ public final class SimulatedQueue<J> implements Queue<J> {
 
     @Override
     public void ack(Leased<J> leased) {
-        require(leased != null, "no lease");
+        require(leased != null, "the lease must not be null");
         world.call(
                 service,
                 "ack " + leased.receipt(),
@@ -95,7 +95,8 @@ public final class SimulatedQueue<J> implements Queue<J> {
 
     @Override
     public void extend(Leased<J> leased, long visibilityMs) {
-        require(leased != null && visibilityMs >= 1, "no lease, or a time of " + visibilityMs + " ms");
+        require(leased != null, "the lease must not be null");
+        require(visibilityMs >= 1, "the visibility timeout must be at least 1 ms, but is " + visibilityMs);
         world.call(service, "extend " + leased.receipt(), TIMEOUT_MILLIS, () -> {
             jobs.stream().filter(waiting -> waiting.receipt.equals(leased.receipt()))
                     .forEach(waiting -> waiting.visibleNanos = world.nowNanos() + world.limitedMillis(visibilityMs) * NANOS_PER_MILLI);
@@ -105,7 +106,7 @@ public final class SimulatedQueue<J> implements Queue<J> {
 
     private static void require(boolean holds, String what) {
         if (!holds) {
-            throw new IllegalArgumentException("a queue is given " + what);
+            throw new IllegalArgumentException(what);
         }
     }
 }

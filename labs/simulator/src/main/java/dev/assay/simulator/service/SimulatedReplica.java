@@ -84,7 +84,7 @@ public final class SimulatedReplica implements Replica {
                 || id.isEmpty()
                 || id.length() > SimulatedStore.LONGEST_ID
                 || id.indexOf('\0') >= 0) {
-            throw new IllegalArgumentException("a replica is asked for the row " + id + " of " + table);
+            throw new IllegalArgumentException("get needs a table and an id, but got " + table + " and " + id);
         }
         return world.call(service, "get " + table.name() + " " + id, SimulatedStore.TIMEOUT_MILLIS, () -> {
             follow();

@@ -30,7 +30,7 @@ public final class SimulatedSigner implements Signer {
     @Override
     public String hmacSha256Hex(String text) {
         if (text == null) {
-            throw new IllegalArgumentException("a text is null");
+            throw new IllegalArgumentException("the text must not be null");
         }
         return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
     }

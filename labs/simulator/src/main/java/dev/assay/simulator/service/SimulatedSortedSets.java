@@ -218,13 +218,13 @@ public final class SimulatedSortedSets implements SortedSets {
 
     private static void requireText(String key, String member) {
         if (key == null || member == null) {
-            throw new IllegalArgumentException(key == null ? "a key is null" : "a member of " + key + " is null");
+            throw new IllegalArgumentException(key == null ? "the key must not be null" : "a member of " + key + " must not be null");
         }
     }
 
     private static void requireNumber(double score) {
         if (Double.isNaN(score)) {
-            throw new IllegalArgumentException("a score or a sum of scores is not a number");
+            throw new IllegalArgumentException("a score, or a sum of scores, must not be NaN");
         }
     }
 }

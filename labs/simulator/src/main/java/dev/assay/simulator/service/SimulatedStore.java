@@ -70,13 +70,15 @@ public final class SimulatedStore implements Store {
 
             @Override
             public void ended(World.Task task) {
-                if (!open.isEmpty() && open.stream().anyMatch(transaction -> transaction.task() == task)) {
-                    throw Violation.of(
-                            "API",
-                            "A request ended with a transaction still open and holding its locks. Close every"
-                                    + " transaction, preferably with try-with-resources.",
-                            task.inWords() + " has ended, and a transaction that it began is still open and holds its"
-                                    + " locks. Close it, preferably with try-with-resources.");
+                for (Transaction transaction : open) {
+                    if (transaction.task() == task) {
+                        throw Violation.of(
+                                "API",
+                                "A request ended with a transaction still open and holding its locks. Close every"
+                                        + " transaction, preferably with try-with-resources.",
+                                task.inWords() + " ended without closing a transaction, which still holds its locks."
+                                        + " Close it, preferably with try-with-resources." + transaction.pathToBegin());
+                    }
                 }
             }
 
@@ -88,7 +90,7 @@ public final class SimulatedStore implements Store {
                             "deadlock",
                             "Deadlock: a transaction waits for a row lock that is never released.",
                             transaction.task().inWords() + " waits for the row '" + transaction.waitsFor()
-                                        + "', whose lock is never released.");
+                                        + "', whose lock is never released." + transaction.task().path());
                     }
                 }
             }
@@ -151,7 +153,7 @@ public final class SimulatedStore implements Store {
             relation = new Relation(table.type());
             relations.put(table.name(), relation);
         } else if (relation.type() != table.type()) {
-            throw new IllegalArgumentException("the table " + table.name() + " holds "
+            throw new IllegalArgumentException("the table " + table.name() + " stores rows of type "
                     + relation.type().getSimpleName() + ", not " + table.type().getSimpleName());
         }
         return relation;
@@ -263,7 +265,7 @@ public final class SimulatedStore implements Store {
     @Override
     public boolean transact(List<Check> checks, List<Write> writes) {
         if (checks == null || writes == null) {
-            throw new IllegalArgumentException("a list of checks or writes is null");
+            throw new IllegalArgumentException("the checks and writes of transact must not be null");
         }
         List<Check> conditions = List.copyOf(checks);
         conditions.forEach(check -> check(check.table(), check.id()));
@@ -273,7 +275,7 @@ public final class SimulatedStore implements Store {
             check(write.table(), write.id());
             if (!written.add(new RowLocks.Key(write.table().name(), write.id()))) {
                 throw new IllegalArgumentException(
-                        "the row " + write.id() + " of " + write.table().name() + " is written twice");
+                        "the row " + write.id() + " of " + write.table().name() + " is written twice in one call of transact");
             }
             requireType(write.table(), write.value());
             copies.add(new Write(write.table(), write.id(), PlainData.copy(write.value())));
@@ -290,9 +292,10 @@ public final class SimulatedStore implements Store {
         }
         World.Task task = world.current();
         if (task == null) {
-            throw new IllegalStateException("a transaction is begun outside of any request");
+            throw new IllegalStateException("begin was called outside a request; a constructor must not call ports");
         }
         Transaction transaction = new Transaction(this, isolation, task);
+        transaction.rememberCaller();
         open.add(transaction);
         return new Connection(transaction);
     }
@@ -301,7 +304,7 @@ public final class SimulatedStore implements Store {
 
     private void check(Table<?> table, String id) {
         if (table == null) {
-            throw new IllegalArgumentException("a table is null");
+            throw new IllegalArgumentException("the table must not be null");
         }
         requireId(id);
         relation(table);
@@ -310,14 +313,15 @@ public final class SimulatedStore implements Store {
     private static String requireId(String id) {
         if (id == null || id.isEmpty() || id.length() > LONGEST_ID || id.indexOf('\0') >= 0) {
             throw new IllegalArgumentException(
-                    "an id must have 1 to " + LONGEST_ID + " characters and no U+0000, not: " + id);
+                    "a row id must have 1 to " + LONGEST_ID + " characters and no U+0000, but is "
+                            + (id == null ? "null" : '"' + id + '"'));
         }
         return id;
     }
 
     private void checkRange(Table<?> table, String from, String to, int limit) {
         if (table == null || from == null || to == null || limit < 1) {
-            throw new IllegalArgumentException("a scan needs a table, two ids and a limit of at least 1; it got "
+            throw new IllegalArgumentException("scan needs a table, two ids and a limit of at least 1, but got "
                     + table + ", " + from + ", " + to + ", " + limit);
         }
         relation(table);
@@ -335,7 +339,7 @@ public final class SimulatedStore implements Store {
     private static void requireType(Table<?> table, Record value) {
         if (value != null && !table.type().isInstance(value)) {
             throw new IllegalArgumentException(
-                    "the table " + table.name() + " holds " + table.type().getSimpleName());
+                    "the table " + table.name() + " can only store rows of type " + table.type().getSimpleName());
         }
     }
 
@@ -355,7 +359,7 @@ public final class SimulatedStore implements Store {
             running.require();
             transaction.task().lease().require();
             if (transaction.state() == Transaction.State.DEAD) {
-                throw new Unavailable("the transaction is dead: something in it has failed before");
+                throw new Unavailable("the transaction was rolled back, because an earlier call in it failed");
             }
             try {
                 return world.call(service, "tx " + operation, TIMEOUT_MILLIS, () -> atTheDatabase(effect));
@@ -420,7 +424,7 @@ public final class SimulatedStore implements Store {
             running.require();
             transaction.task().lease().require();
             if (transaction.state() == Transaction.State.DEAD) {
-                throw new Unavailable("the transaction is dead: something in it has failed before");
+                throw new Unavailable("the transaction was rolled back, because an earlier call in it failed");
             }
             try {
                 world.call(service, "tx commit", TIMEOUT_MILLIS, () -> atTheDatabase(transaction::commit));

@@ -12,6 +12,7 @@ import dev.assay.simulator.Trial;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.fiber.Fiber;
 import dev.assay.simulator.fiber.Fibers;
+import dev.assay.simulator.fuel.CallPath;
 import dev.assay.simulator.fuel.Chance;
 import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
@@ -263,7 +264,7 @@ public final class World {
 
     private void run(BooleanSupplier holds, long untilNanos) {
         if (current != null) {
-            throw new IllegalStateException("a request lets time pass; only a test may");
+            throw new IllegalStateException("only the test may advance the time, not a request");
         }
         Monitors.use(locks);
         try {
@@ -276,7 +277,8 @@ public final class World {
                     throw Violation.of(
                             "livelock",
                             "The service keeps making calls and never becomes idle.",
-                            "After " + MOST_STEPS + " steps the service has still not become idle.");
+                            "The service was still making calls after " + MOST_STEPS + " steps. Look for a loop that retries"
+                                    + " or polls without end.");
                 }
             }
         } finally {
@@ -406,11 +408,11 @@ public final class World {
     private Task caller(String what) {
         if (current == null) {
             throw new IllegalStateException(
-                    what + " is called outside of any request; a constructor must not call ports");
+                    what + " was called outside a request; a constructor must not call ports");
         }
         if (isInScript) {
             throw new IllegalStateException(
-                    what + " is called inside a script; a script runs at the store and cannot use other ports");
+                    what + " was called inside a script; a script runs in the store and cannot use other ports");
         }
         return current;
     }
@@ -713,6 +715,11 @@ public final class World {
 
         String inWords() {
             return instance.name() + " (" + request.what() + ")";
+        }
+
+        /** The student's calls that led to where it waits. */
+        String path() {
+            return new CallPath(CallPath::isSubmitted).of(fiber.stack());
         }
     }
 }

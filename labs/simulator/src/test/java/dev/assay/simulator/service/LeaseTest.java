@@ -102,7 +102,7 @@ final class LeaseTest {
         Time clock = instance.clock();
         assertEquals(0, clock.now());
         instance.crash();
-        String ended = "incarnation 1 of the process i has ended";
+        String ended = "run 1 of the process i has ended";
         assertRefuses(Promise.class, promise, ended);
         assertRefuses(Mutex.class, mutex, ended);
         assertRefuses(Time.class, clock, ended);
@@ -145,7 +145,7 @@ final class LeaseTest {
         cluster.bootAll();
         cluster.crash(0);
         cluster.boot(0);
-        String ended = "boot 1 of S0 has ended";
+        String ended = "run 1 of S0 has ended";
         assertRefuses(Context.class, keepers.getFirst().context, ended);
         assertRefuses(RandomSource.class, keepers.getFirst().random, ended);
         assertEquals(0, keepers.getLast().context.self());

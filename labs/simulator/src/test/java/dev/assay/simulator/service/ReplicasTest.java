@@ -82,8 +82,8 @@ final class ReplicasTest {
     @Test
     void aRestoreThatLosesStateIsFound() {
         assertEquals(
-                "The leader answers Add(amount=1) with Total(value=3), but a replica that restarted from its own"
-                        + " snapshot answers Total(value=1).",
+                "The leader answered Add(amount=1) with Total(value=3), but a replica that restarted from its own"
+                        + " snapshot answered Total(value=1).",
                 assertThrows(Violation.class, () -> count((own, saved) -> 0)).sentence());
     }
 

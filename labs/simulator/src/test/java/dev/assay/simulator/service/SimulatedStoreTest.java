@@ -137,7 +137,7 @@ final class SimulatedStoreTest extends StoreContract {
         Violation violation =
                 assertThrows(Violation.class, () -> ask(() -> store.begin().put(NUMBERS, "k", new Number(1))));
         assertEquals(
-                "a (r) has ended, and a transaction that it began is still open and holds its locks. Close it,"
+                "a (r) ended without closing a transaction, which still holds its locks. Close it,"
                         + " preferably with try-with-resources.",
                 violation.sentence());
     }
@@ -151,7 +151,7 @@ final class SimulatedStoreTest extends StoreContract {
             }
         }));
         assertEquals(
-                "a (r) waits for itself: the row 'numbers k' is locked by a transaction of the same request.",
+                "a (r) waits forever for the row 'numbers k', which another transaction of the same request has locked.",
                 violation.sentence());
     }
 

@@ -70,14 +70,14 @@ final class WorldTest {
         Callable<Long> increment = increment(new SimulatedCounters(world));
         Instance instance = world.instance("a");
         Violation refused = assertThrows(Violation.class, () -> world.await(instance.begin("one", increment), 100));
-        assertTrue(refused.sentence().contains("it has failed with Unavailable: "), refused.sentence());
+        assertTrue(refused.sentence().contains("it failed with Unavailable: "), refused.sentence());
 
         faults.switchOff();
         long began = world.nowMillis();
         assertEquals(1, world.await(instance.begin("two", increment), 100));
         assertEquals(began + 12, world.nowMillis());
         Violation slow = assertThrows(Violation.class, () -> world.await(instance.begin("three", increment), 5));
-        assertEquals("A request (three) should have an answer by now; it is still running.", slow.sentence());
+        assertEquals("A request (three) should have returned a result by now, but it is still running.", slow.sentence());
 
         faults.switchOn();
         assertThrows(Violation.class, () -> world.await(instance.begin("four", increment), 100));
@@ -399,7 +399,7 @@ final class WorldTest {
         assertEquals(7, copy.bytes()[0]);
         assertEquals(Map.of("k", List.of(1L)), PlainData.copy(Map.of("k", List.of(1L))));
         assertEquals(
-                "java.lang.Object cannot cross a port: only plain data can, such as records, strings and numbers.",
+                "java.lang.Object cannot be sent through a port: use plain data, such as records, enums, strings and numbers.",
                 refused(List.of(new Object())));
     }
 
@@ -415,12 +415,12 @@ final class WorldTest {
         record Sorted(TreeMap<Long, String> windows) {}
         assertEquals(
                 Sorted.class.getName()
-                        + " cannot cross a port: declare its component windows with Map instead of TreeMap.",
+                        + " cannot be sent through a port: declare its component windows with Map instead of TreeMap.",
                 refused(new Sorted(new TreeMap<>())));
         record Within(Optional<List<SortedSet<Long>>> times) {}
         assertEquals(
                 Within.class.getName()
-                        + " cannot cross a port: declare its component times with Set instead of SortedSet.",
+                        + " cannot be sent through a port: declare its component times with Set instead of SortedSet.",
                 refused(new Within(Optional.empty())));
         record Waiting(ArrayDeque<Long> jobs) {}
         assertTrue(refused(List.of(new Waiting(null))).endsWith("component jobs with List instead of ArrayDeque."));

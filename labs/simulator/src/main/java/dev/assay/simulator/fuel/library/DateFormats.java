@@ -33,7 +33,7 @@ public final class DateFormats {
 
     private static String requirePattern(String pattern) {
         if (pattern.length() > LONGEST_PATTERN) {
-            throw new IllegalArgumentException("a pattern of more than %d characters".formatted(LONGEST_PATTERN));
+            throw new IllegalArgumentException("the pattern must not have more than %d characters".formatted(LONGEST_PATTERN));
         }
         Fuel.charge(STEPS + 100 * pattern.length(), BYTES + 100 * pattern.length());
         return pattern;
