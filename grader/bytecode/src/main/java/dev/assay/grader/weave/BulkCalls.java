@@ -31,6 +31,7 @@ record BulkCalls(MethodPlan plan) {
             payInPlace(code, call, price);
             return;
         }
+        NullReceivers.check(code, call, plan);
         callWrapper(code, call, body -> {
             ActualCostCall.find(plan.ownership(), call, true)
                     .or(() -> ActualCostCall.find(plan.ownership(), call, false))
@@ -41,6 +42,7 @@ record BulkCalls(MethodPlan plan) {
 
     /** Writes a call of a substitute. Inside an efficiency assertion, a search calls the JDK, which copies no builder. */
     void writeSubstitute(CodeBuilder code, InvokeInstruction call, Consumer<CodeBuilder> substitute) {
+        NullReceivers.check(code, call, plan);
         Optional<ActualCostCall> actual = CallPrices.TEXTS.contains(call.owner().asInternalName()) && plan.ownership().isMeasured()
                 ? ActualCostCall.find(plan.ownership(), call, true) : Optional.empty();
         actual.ifPresentOrElse(search -> callWrapper(code, call, body -> {

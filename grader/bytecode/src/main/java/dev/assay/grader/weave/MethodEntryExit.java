@@ -42,7 +42,7 @@ record MethodEntryExit(MethodPlan plan) {
 
     /** A budget that is spent at the entry names the line where the method begins. */
     private void firstLine(CodeBuilder code) {
-        if (plan.ownership().isStudent()) {
+        if (plan.keepsLines()) {
             plan.elements().stream().filter(LineNumber.class::isInstance).findFirst().ifPresent(code::with);
         }
     }

@@ -50,6 +50,11 @@ record MethodPlan(
         return type.ownership();
     }
 
+    /** A bridge has the line of its class, which would appear as a caller in the path of an exception. */
+    boolean keepsLines() {
+        return ownership().isStudent() && !method.has(ClassFile.ACC_BRIDGE);
+    }
+
     boolean isSynchronized() {
         return hasMonitors() && method.has(ClassFile.ACC_SYNCHRONIZED);
     }

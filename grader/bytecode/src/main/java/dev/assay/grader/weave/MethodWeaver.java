@@ -1,6 +1,5 @@
 package dev.assay.grader.weave;
 
-import java.lang.classfile.ClassFile;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.Instruction;
@@ -83,8 +82,7 @@ final class MethodWeaver {
                 case ExceptionCatch handler -> handlers.write(code, handler);
                 case Instruction instruction -> write(code, instruction);
                 case LabelTarget target -> code.labelBinding(target.label());
-                // A bridge has the line of its class, which would appear as a caller in the path of an exception.
-                case LineNumber line when ownership.isStudent() && !plan.method().has(ClassFile.ACC_BRIDGE) -> code.with(line);
+                case LineNumber line when plan.keepsLines() -> code.with(line);
                 // The JVM names the variable in the message of a NullPointerException.
                 case LocalVariable variable when ownership.isStudent() -> code.with(variable);
                 case PseudoInstruction debug -> {}

@@ -41,7 +41,7 @@ class ExceptionPathsIT {
                 static void hot() {
                     for (int i = 0; i < 20_000; i++) { try { after(null); } catch (NullPointerException e) {} }
                     after(null); }
-                static void substitute() { String secret = null; secret.indexOf("a"); }
+                static void substitute() { String secret = null; secret.indexOf("a", 1); }
                 static void endless() { endless(); }
             }
             """;
@@ -69,7 +69,8 @@ class ExceptionPathsIT {
             "hot",
             NULL_NODE + "  at Cases.hot (Cases.java:18)",
             "substitute",
-            "Your code threw java.lang.NullPointerException: ",
+            "Your code threw java.lang.NullPointerException: Cannot invoke \"String.indexOf(String, int)\" because"
+                    + " \"secret\" is null\n",
             "endless",
             "Your code recursed too deeply. Look for infinite recursion");
 
