@@ -47,7 +47,7 @@ class HandoutTest {
         assertEquals(List.of("handouts/sample.md"), handout.write());
         assertTrue(text().startsWith("# Story\n" + CHECK + "\n```console\n$ ./assay check\nSample lab "), text());
         assertTrue(text().endsWith("\n```\n\nMore.\n"), text());
-        assertTrue(text().contains("M1    Two votes."), text());
+        assertTrue(text().contains("why   Two votes."), text());
         assertEquals(List.of(), handout.check());
         assertEquals(List.of(), handout.write());
     }
@@ -56,12 +56,12 @@ class HandoutTest {
     void a_handout_that_no_longer_tells_the_truth_is_told_with_file_line_and_difference() throws Exception {
         Handout handout = handout("# Story", CHECK);
         handout.write();
-        int line = text().lines().toList().indexOf("    M1    Two votes.") + 1;
+        int line = text().lines().toList().indexOf("    why   Two votes.") + 1;
         message = "Three votes.";
         List<String> differences = handout.check();
         assertEquals(
-                ("handouts/sample.md:%d: the transcript is out of date. The page has\n      M1    Two votes.\n"
-                        + "but the command now prints\n      M1    Three votes.").formatted(line),
+                ("handouts/sample.md:%d: the transcript is out of date. The page has\n      why   Two votes.\n"
+                        + "but the command now prints\n      why   Three votes.").formatted(line),
                 differences.getFirst());
         assertEquals("run `assay handouts sample` to regenerate the transcripts and figures", differences.getLast());
         assertEquals(2, differences.size());

@@ -113,11 +113,6 @@ public record Scorecard(
             return capability.isOf(runtime.map(word -> JUnitRuntime.valueOf(word.toUpperCase(Locale.ROOT))));
         }
 
-        /** The label of a broken rule in reports. JUnit labs have no API of Assay's that code could misuse. */
-        public String label(String rule) {
-            return !has(Capability.CONTRACT) && rule.equals("API") ? "error" : rule;
-        }
-
         /** A lab that is not a JUnit lab, and therefore names no runtime. */
         public LabName(String id, String title, String version, String digest, Optional<String> overrides) {
             this(id, title, version, digest, overrides, Optional.empty());

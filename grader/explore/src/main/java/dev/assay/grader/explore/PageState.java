@@ -58,7 +58,7 @@ record PageState(
         Side(String name, List<String> moves, PlayView view, PlayView end) {
             this(name, moves, view, end.run().rule().isEmpty()
                     ? "No rule was violated."
-                    : "%s at step %d: %s".formatted(end.run().rule(), end.lastStep(), end.run().message()));
+                    : "Fails at step %d: %s".formatted(end.lastStep(), end.run().message()));
         }
     }
 }

@@ -44,7 +44,7 @@ function allRows(state) {
   }
   rows.sort((one, other) => one.step - other.step);
   if (view.run.rule) {
-    const subject = `✗ The rule “${view.run.rule}” is checked here, and fails.`;
+    const subject = '✗ The result is checked here, and violates a rule.';
     return view.run.failedAt < 0 ? [...rows, pageRow(now, 'VERDICT', {subject})] : rows;
   }
   const lane = name => view.run.lanes.findIndex(one => one.name === name);
@@ -71,7 +71,7 @@ function item(view, row, {limits, isSuspect}) {
     html('span', {class: 'when'}, html('b', {class: 'step'}), row.event >= 0 && row.kind !== 'FOLD'
       && html('span', {class: 'time'}, millis(row.timeNanos))),
     html('div', {class: 'words'},
-      isFailing && row.kind !== 'VERDICT' && html('strong', {class: 'failed'}, `✗ ${view.run.rule} `),
+      isFailing && row.kind !== 'VERDICT' && html('strong', {class: 'failed'}, '✗ '),
       isSuspect && [html('span', {class: 'badge bad'}, 'last write to what the failure names'), ' '],
       rowInWords(view, row, limits)));
 }

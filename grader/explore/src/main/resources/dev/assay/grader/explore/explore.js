@@ -125,7 +125,7 @@ function show(isStepForward) {
   $('forward').ariaDisabled = stepNumber() === turns.length || Boolean(view.run.rule);
   for (const id of ['next', 'run', 'play', 'search']) $(id).ariaDisabled = Boolean(view.run.rule);
   $('rules').className = view.run.rule ? 'failed' : 'passed';
-  fill($('rules'), view.run.rule ? `✗ ${view.run.rule} violated` : '✓ No rule violated');
+  fill($('rules'), view.run.rule ? '✗ Rule violated' : '✓ No rule violated');
   $('unfold').checked = state.rows.showsAll;
   if (document.activeElement !== $('filter')) $('filter').value = state.rows.filter;
   $('show-scenarios').hidden = !state.lab.hasPlayground;

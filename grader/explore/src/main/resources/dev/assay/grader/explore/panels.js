@@ -165,7 +165,7 @@ export function verdict({view, turns, codeProblems}) {
       'The code that you saved cannot run. The session still uses the last version that could.',
       html('pre', {}, codeProblems)),
     view.run.rule
-      ? html('p', {class: 'banner broken'}, html('strong', {}, `✗ ${view.run.rule} `), view.run.message)
+      ? html('p', {class: 'banner broken'}, html('strong', {}, '✗ '), view.run.message)
       : passed && html('p', {class: 'banner passed'}, html('strong', {}, passed[0]), `${passed[1]}.`),
   ];
 }

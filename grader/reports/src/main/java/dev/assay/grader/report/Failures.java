@@ -18,7 +18,7 @@ public final class Failures {
     private Failures() {}
 
     /** A line of a submitted file, counted from 1; 0 if only the file is known. */
-    record Place(String file, int line) {
+    public record Place(String file, int line) {
         static Place of(Scorecard.UnwrittenMethod method) {
             return new Place(method.file(), method.line());
         }
@@ -61,7 +61,7 @@ public final class Failures {
     }
 
     /** Where a test failed. Monitors and testbeds name the line only in their messages. */
-    static Optional<Place> place(Scorecard card, TestScore test) {
+    public static Optional<Place> place(Scorecard card, TestScore test) {
         return test.file()
                 .map(file -> new Place(file, test.line().orElse(0)))
                 .or(() -> SOURCE_LINE
@@ -71,6 +71,13 @@ public final class Failures {
                         .filter(place -> card.submission().files().stream()
                                 .anyMatch(file -> file.path().equals(place.file())))
                         .findFirst());
+    }
+
+    /** The file and line of a failure, unless the path in the message that is shown already has them. */
+    static Optional<String> placeBesides(String message, TestScore test) {
+        return test.file()
+                .map(file -> test.line().isPresent() ? file + ":" + test.line().getAsInt() : file)
+                .filter(place -> !message.contains("(" + place + ")"));
     }
 
     /**

@@ -94,13 +94,16 @@ public final class FeedbackText {
         line("");
         paragraph("Start with %s: %s".formatted(Sentences.line(first.id()), Sentences.line(first.title())));
         indented(Sentences.verdict(first));
-        first.file().ifPresent(file -> indented(
-                "at " + Sentences.line(file) + (first.line().isPresent() ? ":" + first.line().getAsInt() : "")));
+        Failures.placeBesides(first.message().orElse(""), first)
+                .ifPresent(place -> indented("at " + Sentences.line(place)));
         Failures.todo(first).ifPresent(this::indented);
         first.hint().ifPresent(hint -> indented("Hint: " + Sentences.lines(hint)));
         if (failed.size() > 1) {
-            paragraph("%d more %s.".formatted(
-                    failed.size() - 1, failed.size() == 2 ? "test failed" : "tests failed"));
+            int alike = Failures.byCause(card).getFirst().size() - 1;
+            paragraph("%d more %s%s.".formatted(
+                    failed.size() - 1,
+                    failed.size() == 2 ? "test failed" : "tests failed",
+                    alike == 0 ? "" : alike == failed.size() - 1 ? " in the same way" : ", %d of them in the same way".formatted(alike)));
         }
         line("");
         Optional<TestScore> open = failed.stream().filter(test -> !test.isHidden()).findFirst();

@@ -5,8 +5,10 @@ import dev.assay.grader.score.Scorecard.PartScore;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -75,19 +77,33 @@ final class Markdown {
     }
 
     private void failures() {
-        List<TestScore> failed = Failures.of(card);
-        if (failed.isEmpty()) {
+        if (Failures.of(card).isEmpty()) {
             return;
         }
         line("");
         line("## Failed tests");
-        for (TestScore test : failed) {
-            String points = test.max() == 0 ? "" : " (%s)".formatted(Sentences.points(test.score(), test.max()));
+        for (List<TestScore> sameCause : Failures.byCause(card)) {
+            TestScore first = sameCause.getFirst();
             line("");
-            line("### %s: %s%s".formatted(plain(test.id()), plain(test.title()), points));
+            line("### " + heading(first));
             line("");
-            fenced(Sentences.whole(test));
+            fenced(Sentences.whole(first));
+            if (sameCause.size() > 1) {
+                line("");
+                line("The same failure in:");
+                line("");
+            }
+            Set<String> shownHints = new HashSet<>(first.hint().stream().toList());
+            for (TestScore test : sameCause.subList(1, sameCause.size())) {
+                line("- " + heading(test));
+                test.hint().filter(shownHints::add).ifPresent(hint -> fenced("Hint: " + Sentences.lines(hint)));
+            }
         }
+    }
+
+    private static String heading(TestScore test) {
+        String points = test.max() == 0 ? "" : " (%s)".formatted(Sentences.points(test.score(), test.max()));
+        return "%s: %s%s".formatted(plain(test.id()), plain(test.title()), points);
     }
 
     private void skipped() {

@@ -96,7 +96,7 @@ final class Sentences {
                 .toList();
     }
 
-    /** The rule that a test has found broken and a sentence about it, or why it has not been run. */
+    /** Why a test has failed, or why it has not been run. */
     static String verdict(TestScore test) {
         return switch (test.status()) {
             case PASSED -> test.schedules() == 1 ? "Passed." : "Passed, %d schedules.".formatted(test.schedules());
@@ -105,8 +105,7 @@ final class Sentences {
                     yield "Not started: this test needs %s, which is not written yet."
                             .formatted(test.stub().map(stub -> line(stub.name())).orElse("a method"));
                 }
-                String rule = test.rule().map(one -> line(one) + ": ").orElse("");
-                yield test.message().map(message -> rule + lines(message)).orElse(NO_MORE);
+                yield test.message().map(Sentences::lines).orElse(NO_MORE);
             }
             case SKIPPED -> (test.isNotCounted() ? "Not counted: " : "Not run: ") + test.message().map(Sentences::lines)
                     .orElse("it depends on a test that did not pass.");
@@ -120,8 +119,7 @@ final class Sentences {
             return test.stub().map(stub -> "at " + Failures.Place.of(stub)).stream().toList();
         }
         List<String> details = new ArrayList<>();
-        test.file().ifPresent(file -> details.add(
-                "at " + line(file) + (test.line().isPresent() ? ":" + test.line().getAsInt() : "")));
+        Failures.placeBesides(test.message().orElse(""), test).ifPresent(place -> details.add("at " + line(place)));
         if (test.schedule().orElse(0) > 0) {
             details.add("schedule %d of %d was the first to fail".formatted(
                     test.schedule().getAsInt() + 1, test.schedules()));

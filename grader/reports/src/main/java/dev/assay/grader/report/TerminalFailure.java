@@ -84,10 +84,8 @@ final class TerminalFailure {
         if (message.isEmpty()) {
             page.indented("", Sentences.NO_MORE, Colour.DIM);
         }
-        message.ifPresent(text -> page.indented(card.lab().label(test.rule().orElse("")), text, Colour.RED));
-        test.file()
-                .ifPresent(file -> page.indented(
-                        "at", test.line().isPresent() ? file + ":" + test.line().getAsInt() : file, Colour.CYAN));
+        message.ifPresent(text -> page.indented("why", text, Colour.RED));
+        Failures.placeBesides(message.orElse(""), test).ifPresent(place -> page.indented("at", place, Colour.CYAN));
         if (test.schedule().orElse(0) > 0) {
             int number = test.schedule().getAsInt() + 1;
             page.indented(

@@ -2,11 +2,9 @@ package dev.assay.grader.report;
 
 import static dev.assay.grader.report.TerminalPage.safe;
 
-import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.report.TerminalPage.Colour;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
-import dev.assay.grader.score.Scorecard.TestStatus;
 import dev.assay.grader.score.StepProgress;
 import dev.assay.grader.score.StepProgress.State;
 import java.util.ArrayList;
@@ -37,7 +35,7 @@ final class TerminalProgress {
                     .filter(test -> test.part().equals(part.id()))
                     .toList();
             if (!tests.isEmpty()) {
-                rows.add(new Row(" ", "", safe(part.title()), "", passed(tests), Colour.DIM));
+                rows.add(new Row(" ", "", safe(part.title()), "", StepText.passed(tests), Colour.DIM));
             }
         }
         int ids = Cells.widest(rows.stream().map(Row::id).toList());
@@ -89,33 +87,16 @@ final class TerminalProgress {
     }
 
     private Row row(StepProgress step) {
-        List<TestScore> tests = card.tests().stream()
-                .filter(test -> step.tests().contains(test.id()))
-                .toList();
         boolean isNext = card.nextStep().equals(Optional.of(step));
         boolean isPlain = page.style().isPlain();
         boolean hasPassed = step.state() == State.PASSED;
-        boolean isStress = tests.getFirst().part().equals(Guidance.STRESS.id());
-        String result = switch (step.state()) {
-            case PASSED -> isStress ? "no bug found" : "passed";
-            case STARTED -> passed(tests);
-            case NOT_STARTED -> "not started";
-            case WAITING -> "later";
-        };
         return new Row(
                 hasPassed ? (isPlain ? "+" : "✓") : isNext ? (isPlain ? ">" : "→") : " ",
                 safe(step.id()),
                 safe(step.title()),
                 safe(TestIds.inRanges(step.tests())),
-                result,
+                StepText.result(card, step),
                 hasPassed ? Colour.GREEN : isNext ? Colour.YELLOW : Colour.DIM);
-    }
-
-    private static String passed(List<TestScore> tests) {
-        long passed = tests.stream()
-                .filter(test -> test.status() == TestStatus.PASSED)
-                .count();
-        return "%d of %d passed".formatted(passed, tests.size());
     }
 
     private String column(String text, int width) {

@@ -63,12 +63,11 @@ public final class TraceText {
         return head(trace) + "\n" + render(trace.run(), style);
     }
 
-    /** Two lines: which test failed, and which rule was broken. */
+    /** The test that failed, and its message. */
     public static String head(TraceFile trace) {
-        return "%s  %s\n%s: %s\n".formatted(
+        return "%s  %s\n%s\n".formatted(
                 trace.test().id(),
                 PrintableText.line(trace.test().title(), MOST_HEAD_CHARS),
-                PrintableText.line(trace.run().verdict().rule(), MOST_HEAD_CHARS),
                 PrintableText.lines(trace.run().verdict().message(), MOST_HEAD_CHARS));
     }
 

@@ -87,12 +87,13 @@ class FeedbackPolicyTest {
                 whole(true),
                 Audience.STUDENT.of(whole(false), manifest(Feedback.SCORE, Visibility.PUBLIC)))) {
             outputs(card, Audience.INSTRUCTOR).forEach((output, text) -> {
-                for (String piece : List.of("RULEWORD", "MESSAGEWORD", "HINTWORD", "TRACEWORD")) {
+                for (String piece : List.of("MESSAGEWORD", "HINTWORD", "TRACEWORD")) {
                     // The page does not name a recording but draws it.
                     boolean isDrawn = output.equals("html") && piece.equals("TRACEWORD");
                     assertTrue(isDrawn || text.contains(piece), () -> "%s keeps %s to itself".formatted(output, piece));
                 }
             });
+            assertTrue(outputs(card, Audience.INSTRUCTOR).get("json").contains("RULEWORD"));
         }
     }
 

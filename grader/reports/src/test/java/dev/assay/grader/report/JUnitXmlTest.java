@@ -55,8 +55,8 @@ class JUnitXmlTest {
         assertTrue(xml.contains("""
                     <testcase classname="sample.A" name="[A1] Title of A1" \
                 file="src/main/java/S0 voted for S1 &amp; S2." line="12" time="0.000">
-                      <failure message="S0 voted for S1 &amp; S2.: S0 voted for S1 &amp; S2." \
-                type="S0 voted for S1 &amp; S2.">S0 voted for S1 &amp; S2.: S0 voted for S1 &amp; S2.
+                      <failure message="S0 voted for S1 &amp; S2." \
+                type="S0 voted for S1 &amp; S2.">S0 voted for S1 &amp; S2.
                 at S0 voted for S1 &amp; S2.:12
                 """), xml);
         assertTrue(xml.contains("""
@@ -77,7 +77,7 @@ class JUnitXmlTest {
         ReportTestCase failed = suites.get("A").getTestCases().getFirst();
         assertEquals("[A1] Title of A1", failed.getName());
         assertTrue(failed.hasFailure());
-        assertEquals("<b>]]>\\u{0}: <b>]]>\\u{0}", failed.getFailureMessage());
+        assertEquals("<b>]]>\\u{0}", failed.getFailureMessage());
     }
 
     @Test

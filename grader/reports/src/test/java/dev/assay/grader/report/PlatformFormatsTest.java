@@ -58,7 +58,7 @@ class PlatformFormatsTest {
         assertEquals("2.1", failed.get("number").getAsString());
         assertEquals("failed", failed.get("status").getAsString());
         assertEquals(new BigDecimal("60.00"), failed.get("max_score").getAsBigDecimal());
-        assertTrue(failed.get("output").getAsString().startsWith("Wrong.: Wrong.\nat Wrong.:12\n"), failed.toString());
+        assertTrue(failed.get("output").getAsString().startsWith("Wrong.\nat Wrong.:12\n"), failed.toString());
     }
 
     @Test
@@ -152,7 +152,7 @@ class PlatformFormatsTest {
     void gitHubGetsAnAnnotationForEveryFindingAtItsPlace() {
         assertTrue(
                 text(ReportFormat.GITHUB, GRADED).startsWith("::error file=src/main/java/Wrong.,line=12,"
-                        + "title=P2%3A Title of P2::Wrong.: Wrong.%0Aat Wrong.:12%0Aschedule 3 of 10"));
+                        + "title=P2%3A Title of P2::Wrong.%0Aat Wrong.:12%0Aschedule 3 of 10"));
         assertTrue(
                 text(ReportFormat.GITHUB, UNGRADABLE).startsWith("::error file=src/main/java/Not so.,line=3,col=9,"
                         + "title=javac%3A The submission cannot be graded::Not so.\n"));
@@ -252,12 +252,17 @@ class PlatformFormatsTest {
             ### P2: Title of P2
 
             ```text
-            Wrong.: Wrong.
+            Wrong.
             at Wrong.:12
             schedule 3 of 10 was the first to fail
             Hint: Wrong.
             Trace: Wrong.
             ```
+
+            The same failure in:
+
+            - A1: Title of A1 (0 / 60)
+            - B1: Title of B1 (0 / 10)
             """), text);
         assertTrue(text.contains("\n- reached: S2: Title of S2\n"), text);
     }

@@ -10,6 +10,7 @@ import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.Step;
+import dev.assay.grader.report.html.HtmlReport;
 import dev.assay.grader.score.Audience;
 import dev.assay.grader.score.SampleOutcomes;
 import dev.assay.grader.score.Scorecard;
@@ -18,7 +19,9 @@ import dev.assay.grader.score.StepProgress;
 import dev.assay.grader.score.StepProgress.State;
 import dev.assay.grader.score.UnwrittenCode;
 import dev.assay.grader.stub.Stub;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -256,5 +259,23 @@ class StepsTest {
     @DisplayName("three or more consecutive test ids are shown as a range")
     void ranges() {
         assertEquals("P1-P3 P8 P9 P11 own.a", TestIds.inRanges(List.of("P1", "P2", "P3", "P8", "P9", "P11", "own.a")));
+    }
+
+    @Test
+    void thePageShowsTheStepsAndOneCauseOnce() {
+        Scorecard card = check(List.of(FILL), failed("P1", "API", FILL), threw("P2"), threw("P3"), passed("P4"));
+
+        String page = new String(HtmlReport.ofCheck(card, List.of(), Map.of()), StandardCharsets.UTF_8);
+
+        assertEquals(2, page.split("It threw", -1).length, page);
+        assertTrue(page.contains("<li id=\"P3\">"), page);
+        assertTrue(
+                page.replaceAll("<[^>]*>", "")
+                        .contains("→A Add nodes (next)0 of 2 passed\n✓B Weightspassed\nC Tablenot started"),
+                page);
+    }
+
+    private static Outcome threw(String id) {
+        return new Outcome(id, Outcome.Status.FAILED, "API", "It threw.", "s/Ring.java", 8, 0, 1, 5, "");
     }
 }

@@ -42,18 +42,18 @@ class TerminalCardTest {
             B  A longer way  ░░░░░░░░░░░░░░░░░░░░░░░░░░░░░░  0 / 40
 
             ✗ A1  Takes a step                            hidden  0 / 35
-                M1    S0 voted for S1 in term 4, and then for S2 in the
+                why   S0 voted for S1 in term 4, and then for S2 in the
                       same term 4.
                 at    sample/Solution.java:12
                 when  schedule 3 of 10 was the first to fail
                 hint  Hint of A1.
 
             ◌ B1  Walks far                               hidden  0 / 37
-                FUEL  Spent.
+                why   Spent.
                 when  schedule 42 of 100 was the first to fail
 
             ✗ B2  Walks farther                            hidden  0 / 3
-                M9    A secret value: 4711.
+                why   A secret value: 4711.
                 hint  Hint of B2.
 
             ○ A2  Takes two steps
@@ -69,6 +69,12 @@ class TerminalCardTest {
     }
 
     @Test
+    void aLineInThePathIsNotRepeated() {
+        String card = TerminalCard.render(mixed("It threw.\n  at Solution.step (sample/Solution.java:12)"), NARROW);
+        assertTrue(card.contains("It threw.\n            at Solution.step (sample/Solution.java:12)\n    when"), card);
+    }
+
+    @Test
     @DisplayName("says the same thing about several tests only once")
     void sameMessage() {
         String card = TerminalCard.render(
@@ -79,7 +85,7 @@ class TerminalCardTest {
                                 new Outcome("A1", Outcome.Status.SPENT, "FUEL", "Spent.", "A.java", 3, 0, 1, 5, ""),
                                 new Outcome("B1", Outcome.Status.SPENT, "FUEL", "Spent.", "A.java", 3, 0, 1, 5, ""))),
                 NARROW);
-        assertTrue(card.contains("    FUEL  Same failure as A1.\n"), card);
+        assertTrue(card.contains("    why   Same failure as A1.\n"), card);
     }
 
     @Test

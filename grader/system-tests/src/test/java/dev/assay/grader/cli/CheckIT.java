@@ -58,7 +58,7 @@ class CheckIT {
         Files.createDirectories(folder.resolve("scratch/assay-out/traces/P8.json/in the way"));
         Program.Result result = assay.run("check", "raft-election", path());
         assertEquals(1, result.exitCode(), result.out() + result.err());
-        assertTrue(result.out().contains("✗ P4  A crashed leader is replaced\n    M9    The servers that can reach"), result.out());
+        assertTrue(result.out().contains("✗ P4  A crashed leader is replaced\n    why   The servers that can reach"), result.out());
         assertTrue(result.out().contains("hint  A follower that hears nothing from a leader starts a"
                 + " campaign"), result.out());
         assertFalse(result.out().contains("A1"), result.out());

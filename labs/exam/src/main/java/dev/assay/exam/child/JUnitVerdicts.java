@@ -163,7 +163,7 @@ final class JUnitVerdicts {
                     "Your code threw " + Blame.kind(thrown) + ".");
         }
         if (thrown instanceof VerifyError) {
-            return fixed("Your classes do not extend the classes that the tests expect. Compare their `extends` clauses"
+            return fixed("Your classes do not extend the classes that the tests expect. Compare their extends clauses"
                     + " with the assignment.");
         }
         return failure(

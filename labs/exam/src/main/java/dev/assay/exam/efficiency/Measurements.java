@@ -73,7 +73,7 @@ public final class Measurements {
         }
         if (RunningTest.IS_STANDARD) {
             String text =
-                    "The test asserts efficiency, but the standard runtime counts no instructions. Set `runtime` in"
+                    "The test asserts efficiency, but the standard runtime counts no instructions. Set the runtime in"
                             + " lab.json to deterministic or threads, or remove the test.";
             throw fail(new Failure(Verdict.of(Verdict.Kind.TROUBLE, "", text), Optional.empty()));
         }

@@ -4,9 +4,11 @@ import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.cli.support.TraceFiles;
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.report.Failures;
 import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.report.html.HtmlReport;
 import dev.assay.grader.score.Scorecard;
+import dev.assay.grader.score.StepProgress;
 import dev.assay.grader.trace.TraceFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,14 +28,20 @@ record FailurePage(Terminal terminal, OutputFolder folder, Path shown, String na
     void write(
             Scorecard card, List<SourceFile> sources, SortedMap<String, TraceFile> traces, TerminalCard.Style origin) {
         List<String> ids = card.tests().stream().map(Scorecard.TestScore::id).toList();
-        if (traces.isEmpty()) {
-            clear(ids);
-            return;
-        }
+        // A test that needs unwritten code has a trace too, but no failure to read.
+        boolean hasDiagram = card.tests().stream()
+                .filter(test -> traces.containsKey(test.id()) && !test.notStarted())
+                .anyMatch(test -> card.stepOf(test).filter(step -> step.state() == StepProgress.State.WAITING).isEmpty());
         SortedMap<String, IOException> stuck = TraceFiles.renew(folder, ids, traces);
         try {
-            folder.write(name, HtmlReport.ofCheck(card, sources, traces, origin));
-            terminal.say("open %s to see a diagram of each failure".formatted(shown.resolve(name)));
+            if (hasDiagram || !Failures.of(card).isEmpty()) {
+                folder.write(name, HtmlReport.ofCheck(card, sources, traces, origin));
+            } else {
+                folder.forget(name);
+            }
+            if (hasDiagram) {
+                terminal.say("open %s to see a diagram of each failure".formatted(shown.resolve(name)));
+            }
         } catch (IOException e) {
             stuck.put(name, e);
         }

@@ -219,7 +219,7 @@ public final class ReplayCommand extends LabCommand {
                 head(trace);
                 terminal.out().println(inWords(answer.answer()));
                 if (!answer.answer().message().isEmpty() && answer.answer().kind() == ReplayAnswer.Kind.DIVERGED) {
-                    terminal.out().println("%s  %s".formatted(answer.answer().rule(), answer.answer().message()));
+                    terminal.out().println(answer.answer().message());
                 }
                 if (steps) {
                     terminal.out().println();

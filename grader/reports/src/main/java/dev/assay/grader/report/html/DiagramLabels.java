@@ -54,7 +54,7 @@ final class DiagramLabels {
     List<String> at(Event event) {
         List<String> lines = new ArrayList<>();
         if (words.isFailing(event)) {
-            lines.add(cut("✗ " + run.verdict().rule()));
+            lines.add("✗ fails here");
         }
         if (!words.brief(event).isEmpty() && event.lane().isPresent()) {
             lines.add(cut(words.brief(event)));

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,6 +33,7 @@ public final class Element {
             "section", "svg", "table", "tr", "ul");
 
     private static final int MOST_CHARS = 2_000;
+    private static final Pattern CODE = Pattern.compile("`([^`\\n]+)`");
 
     private final String name;
     private final StringBuilder attributes = new StringBuilder();
@@ -85,6 +88,20 @@ public final class Element {
     /** Adds a text that may have several lines; at most 2,000 characters of it are kept. */
     public Element lines(String content) {
         children.add(PrintableText.lines(content, MOST_CHARS));
+        return this;
+    }
+
+    /** Like {@link #lines}, for text of Assay or of the lab's author, in which backticks mark code. */
+    Element prose(String content) {
+        String legible = PrintableText.lines(content, MOST_CHARS);
+        Matcher code = CODE.matcher(legible);
+        int end = 0;
+        while (code.find()) {
+            children.add(legible.substring(end, code.start()));
+            text("code", "", code.group(1));
+            end = code.end();
+        }
+        children.add(legible.substring(end));
         return this;
     }
 

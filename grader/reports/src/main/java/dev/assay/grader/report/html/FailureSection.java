@@ -168,7 +168,7 @@ final class FailureSection {
     }
 
     private Element verdict(String where) {
-        return Element.of("p", "verdict").text("✗ ").text("strong", "", run.verdict().rule()).text(" " + where);
+        return Element.of("p", "verdict").text("✗ ").text("strong", "", "The test " + where);
     }
 
     private void journal(Element step, Event event) {

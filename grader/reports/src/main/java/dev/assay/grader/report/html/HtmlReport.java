@@ -60,6 +60,7 @@ public final class HtmlReport {
             Scorecard card, List<SourceFile> sources, Map<String, TraceFile> traces, TerminalCard.Style origin) {
         Tests tests = new Tests(card, new Excerpt(sources), new FailureSections(traces, Optional.of(origin), new Excerpt(sources), card)::of);
         Element main = Element.of("main");
+        StepsSection.of(card).ifPresent(main::add);
         tests.toMend().ifPresent(main::add);
         tests.notRun().ifPresent(main::add);
         tests.notStarted().ifPresent(main::add);
@@ -80,6 +81,7 @@ public final class HtmlReport {
         } else {
             Tests tests = new Tests(card, excerpt, new FailureSections(traces, Optional.empty(), excerpt, card)::of);
             main.add(masthead.parts());
+            StepsSection.of(card).ifPresent(main::add);
             tests.toMend().ifPresent(main::add);
             tests.notRun().ifPresent(main::add);
             tests.notStarted().ifPresent(main::add);

@@ -29,7 +29,7 @@ final class ReportHeader {
         Element words = Element.of("div")
                 .text("p", "kicker", "Assay report")
                 .add(Element.of("h1").text(card.lab().title()))
-                .text("p", "summary", summary());
+                .add(Element.of("p", "summary").prose(summary()));
         card.lab().overrides().ifPresent(otherwise -> words.text("p", "summary", "In this course: " + otherwise + "."));
         remarks.forEach(remark -> words.add(Element.of("p", "summary").lines(remark)));
         return Element.of("header", "masthead").add(words).add(score);
@@ -40,7 +40,7 @@ final class ReportHeader {
         return Element.of("header", "masthead").add(Element.of("div")
                 .text("p", "kicker", "Assay practice run")
                 .add(Element.of("h1").text(card.lab().title()))
-                .text("p", "summary", summary()));
+                .add(Element.of("p", "summary").prose(summary())));
     }
 
     /** The score alone. */

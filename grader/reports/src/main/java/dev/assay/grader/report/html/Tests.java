@@ -7,9 +7,11 @@ import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.PartScore;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -36,7 +38,7 @@ final class Tests {
 
     /** What there is to mend. */
     Optional<Element> toMend() {
-        List<Element> cards = Failures.of(card).stream().map(this::failure).toList();
+        List<Element> cards = Failures.byCause(card).stream().map(this::failure).toList();
         return section("to_mend", "Failed tests", cards);
     }
 
@@ -44,15 +46,19 @@ final class Tests {
         return test.hasFailed() && !test.isStretchGoal() && !test.notStarted();
     }
 
-    private Element failure(TestScore test) {
+    private Element failure(List<TestScore> sameCause) {
+        TestScore test = sameCause.getFirst();
         Status status = Status.of(test);
         Element body = Element.of("dl", "facts");
         test.message().ifPresentOrElse(
-                message -> fact(body, card.lab().label(test.rule().orElse("Failure")), Element.of("bdi", "said").lines(message)),
-                () -> fact(body, card.lab().label(test.rule().orElse("Failure")),
+                message -> fact(body, "Why", Element.of("bdi", "said").lines(message)),
+                () -> fact(body, "Why",
                         Element.of("span", "quiet").text(
                                 "This hidden test failed. Its title and hint describe what it checks.")));
-        test.file().ifPresent(file -> fact(body, "Where", excerpt.of(file, test.line().orElse(0), 0)));
+        Failures.place(card, test).ifPresent(place -> fact(body, "Where", excerpt.of(place.file(), place.line(), 0)));
+        if (sameCause.size() > 1) {
+            fact(body, "Also in", others(sameCause));
+        }
         test.measurement().ifPresent(counts -> fact(body, "Growth", new GrowthPlot(counts).figure()));
         test.schedule().ifPresent(schedule -> {
             if (test.schedules() > 1) {
@@ -61,7 +67,7 @@ final class Tests {
             }
         });
         Failures.todo(test).ifPresent(todo -> fact(body, "To do", Element.of("bdi", "said").text(todo)));
-        test.hint().ifPresent(hint -> fact(body, "Hint", Element.of("span", "hint").lines(hint)));
+        test.hint().ifPresent(hint -> fact(body, "Hint", Element.of("span", "hint").prose(hint)));
         if (test.isHidden()) {
             fact(body, "Test", Element.of("span", "quiet").text("Hidden: this test is not in the student project."));
         }
@@ -71,6 +77,24 @@ final class Tests {
                 .add(head(test, status), body);
         story.apply(test).ifPresent(article::add);
         return article;
+    }
+
+    /** The later tests with the first one's failure, and the hints that it does not have. */
+    private static Element others(List<TestScore> sameCause) {
+        Set<String> shownHints = new HashSet<>(sameCause.getFirst().hint().stream().toList());
+        Element list = Element.of("ul", "others");
+        for (TestScore test : sameCause.subList(1, sameCause.size())) {
+            Element item = Element.of("li")
+                    .with("id", Anchor.ofTest(test.id()))
+                    .text("span", "id", test.id())
+                    .text(" " + test.title());
+            if (test.max() > 0) {
+                item.text(" ").text("span", "points quiet", "%s / %s".formatted(Points.words(test.score()), Points.words(test.max())));
+            }
+            test.hint().filter(shownHints::add).ifPresent(hint -> item.add(Element.of("span", "hint").prose(hint)));
+            list.add(item);
+        }
+        return list;
     }
 
     private static Element head(TestScore test, Status status) {
@@ -173,7 +197,7 @@ final class Tests {
         Element cell = Element.of("th", "test").with("scope", "row").add(name);
         boolean isGoalAhead = test.isStretchGoal() && test.status() != TestStatus.PASSED;
         if (isGoalAhead) {
-            test.hint().ifPresent(hint -> cell.add(Element.of("p", "hint quiet").lines(hint)));
+            test.hint().ifPresent(hint -> cell.add(Element.of("p", "hint quiet").prose(hint)));
         }
         return Element.of("tr")
                 .add(cell)

@@ -110,7 +110,7 @@ class DiagramTest {
         FailedRun run = SampleRuns.doubleVote();
         String drawn = new Diagram(run, new EventWords(run)).drawn("d", "t").toString();
         for (String said : List.of(
-                "class=\"band\"", "failing", "✗ M2", "role=\"img\"", "<title id=\"d_title\">t</title>")) {
+                "class=\"band\"", "failing", "✗ fails here", "role=\"img\"", "<title id=\"d_title\">t</title>")) {
             assertTrue(drawn.contains(said), said);
         }
     }

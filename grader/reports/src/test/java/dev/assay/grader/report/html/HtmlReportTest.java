@@ -49,11 +49,11 @@ class HtmlReportTest {
     }
 
     @Test
-    @DisplayName("tells of a failed test its rule, sentence, place with the marked line, schedule and hint")
+    @DisplayName("tells of a failed test its sentence, place with the marked line, schedule and hint")
     void failure() {
         String page = SamplePages.page(MESSAGE, List.of(SampleRuns.doubleVote()));
         for (String said : List.of(
-                "<strong class=\"total\">5</strong>", "<dt>M2</dt>", MESSAGE, "sample/Solution.java, line 10",
+                "<strong class=\"total\">5</strong>", "<dt>Why</dt>", MESSAGE, "sample/Solution.java, line 10",
                 "<mark><span class=\"no\">&gt; 10  </span>            save(from);</mark>",
                 "Schedule 17 of 60 was the first to fail.", "What is on disk then, and who knows what?",
                 "assay replay traces/T1.json")) {
@@ -67,12 +67,19 @@ class HtmlReportTest {
         String page = SamplePages.page(MESSAGE, List.of(SampleRuns.everything(), SampleRuns.everything()));
         for (String said : List.of(
                 "passed</span>", "failed</span>", "over budget</span>", "not run</span>", ", cut off<", ", lost<",
-                ", node down<", ", in flight<", " (duplicate)<", "(duplicated)<", ">restarts<", "crashes", "✗ M7",
+                ", node down<", ", in flight<", " (duplicate)<", "(duplicated)<", ">restarts<", "crashes", "✗ fails here",
                 "S2 is cut off",
                 "<strong class=\"who\">S1</strong> receives <code>RequestVote</code>", "your trace: ",
                 "I try to lead")) {
             assertTrue(page.contains(said), said);
         }
+    }
+
+    @Test
+    void showsCommandsAsCodeAndNoRuleIds() {
+        String page = page(mixed());
+        assertTrue(page.contains("so <code>./assay check</code> does not run it"), page);
+        assertFalse(page.contains("`") || page.contains("FUEL") || page.contains(">M1<"), page);
     }
 
     @Test

@@ -42,7 +42,9 @@ final class SamplePages {
     static Scorecard card(String message, List<FailedRun> runs) {
         List<TestScore> tests = new ArrayList<>(List.of(test("T0", TestStatus.PASSED, "", false)));
         for (int i = 1; i <= runs.size(); i++) {
-            tests.add(test("T" + i, i == 2 ? TestStatus.SPENT : TestStatus.FAILED, message, true));
+            // A page explains equal failures only once.
+            String own = i == 1 ? message : "T" + i + ": " + message;
+            tests.add(test("T" + i, i == 2 ? TestStatus.SPENT : TestStatus.FAILED, own, true));
         }
         tests.add(test("U1", TestStatus.SKIPPED, "This test needs T1, which did not pass.", false));
         return new Scorecard(

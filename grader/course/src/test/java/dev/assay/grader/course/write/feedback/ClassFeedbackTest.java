@@ -158,7 +158,7 @@ class ClassFeedbackTest {
                 0 of 2 tests passed.
 
                 Start with P1: Title of P1
-                    M2: No vote.
+                    No vote.
                     Hint: Hint of P1
                 1 more test failed.
 

@@ -1,0 +1,33 @@
+package dev.assay.grader.report;
+
+import dev.assay.grader.lab.Guidance;
+import dev.assay.grader.score.Scorecard;
+import dev.assay.grader.score.Scorecard.TestScore;
+import dev.assay.grader.score.Scorecard.TestStatus;
+import dev.assay.grader.score.StepProgress;
+import java.util.List;
+
+/** The words for the state of a step, which are the same in the terminal and on a page. */
+public final class StepText {
+    private StepText() {}
+
+    /** For example {@code passed}, {@code 2 of 3 passed} or {@code not started}. */
+    public static String result(Scorecard card, StepProgress step) {
+        List<TestScore> tests = card.tests().stream()
+                .filter(test -> step.tests().contains(test.id()))
+                .toList();
+        return switch (step.state()) {
+            case PASSED -> tests.getFirst().part().equals(Guidance.STRESS.id()) ? "no bug found" : "passed";
+            case STARTED -> passed(tests);
+            case NOT_STARTED -> "not started";
+            case WAITING -> "later";
+        };
+    }
+
+    static String passed(List<TestScore> tests) {
+        long passed = tests.stream()
+                .filter(test -> test.status() == TestStatus.PASSED)
+                .count();
+        return "%d of %d passed".formatted(passed, tests.size());
+    }
+}
