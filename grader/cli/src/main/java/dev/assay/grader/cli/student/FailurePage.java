@@ -31,7 +31,9 @@ record FailurePage(Terminal terminal, OutputFolder folder, Path shown, String na
         // A test that needs unwritten code has a trace too, but no failure to read.
         boolean hasDiagram = card.tests().stream()
                 .filter(test -> traces.containsKey(test.id()) && !test.notStarted())
-                .anyMatch(test -> card.stepOf(test).filter(step -> step.state() == StepProgress.State.WAITING).isEmpty());
+                .anyMatch(test -> card.stepOf(test)
+                        .filter(step -> step.state() == StepProgress.State.WAITING)
+                        .isEmpty());
         SortedMap<String, IOException> stuck = TraceFiles.renew(folder, ids, traces);
         try {
             if (hasDiagram || !Failures.of(card).isEmpty()) {

@@ -162,7 +162,7 @@ final class FailureSection {
             step.add(Element.of("p", "now").text("now ").text("strong", "", EventWords.fields(event.changes())));
         }
         if (words.isFailing(event)) {
-            step.add(verdict("fails here")).text("p", "body", run.verdict().message());
+            step.add(verdict("fails here")).text("p", "body", run.verdict().message().lines().findFirst().orElse(""));
         }
         return Element.of("li", words.isFailing(event) ? "failing" : "").add(step);
     }
