@@ -10,7 +10,10 @@ import java.util.stream.Collectors;
 public final class CausalHistory {
     private CausalHistory() {}
 
-    /** The events that a trace depends on but does not show, oldest first. A network fault can affect any node. */
+    /**
+     * The events that a trace depends on but does not show, oldest first. A network fault can affect any node. An event
+     * that printed something is treated like one that the trace depends on.
+     */
     public static List<Recording.Event> behind(Trace trace, Recording recording) {
         Set<Integer> shown = trace.events().stream().map(Recording.Event::id).collect(Collectors.toSet());
         List<Recording.Message> messages = recording.messages();
@@ -19,7 +22,11 @@ public final class CausalHistory {
         List<Recording.Event> causes = new ArrayList<>();
         for (Recording.Event event : recording.events().reversed()) {
             boolean isShown = shown.contains(event.id());
-            if (isShown || event.node() < 0 || nodes.contains(event.node()) || senders.contains(event.id())) {
+            if (isShown
+                    || !event.remarks().isEmpty()
+                    || event.node() < 0
+                    || nodes.contains(event.node())
+                    || senders.contains(event.id())) {
                 nodes.add(event.node());
                 if (event.message() >= 0) {
                     senders.add(messages.get(event.message()).sentBy());

@@ -1,13 +1,19 @@
 package dev.assay.simulator;
 
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.text.DifferingText;
+import dev.assay.simulator.text.EventOutput;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Everything that happened in one run of a cluster, as plain data. No student code is called to print a
@@ -17,7 +23,7 @@ public final class Recording {
     private static final int NOBODY = -1;
     private static final int NOTHING = -1;
     private static final int MOST_REMARK_CHARS = 200;
-    private static final int MOST_REMARKS = 10;
+    private static final int MAX_DETAILS = 24;
     private static final int MOST_JOURNAL_LINES = 100;
     private static final int MOST_ROWS = 1_000;
     /** A run with more events or messages is not recorded to its end: nobody would read it, and memory is finite. */
@@ -166,15 +172,18 @@ public final class Recording {
         private final List<String> journal = new ArrayList<>();
         private final List<String> shown = new ArrayList<>();
         private final List<Action> actions = new ArrayList<>();
-        private final List<String> remarks = new ArrayList<>();
         private final List<Field> written = new ArrayList<>();
         private final List<Field> writtenAsCompared = new ArrayList<>();
         private final Set<String> rowsRead = new LinkedHashSet<>();
         private final Set<String> rowsWritten = new LinkedHashSet<>();
+        /** Null until something is printed. */
+        private EventOutput output;
+
         private int continued = NOTHING;
         private boolean unanswered;
         private List<Field> changes = List.of();
         private List<Field> shownChanges = List.of();
+        private List<Field> stateBefore = List.of();
         private boolean hasState;
         private boolean struck;
 
@@ -267,14 +276,28 @@ public final class Recording {
             return unanswered;
         }
 
-        /** The student's remarks during it, shortened. */
+        /** The last lines that student code printed or traced during it. Runs are not compared by them. */
         public List<String> remarks() {
-            return List.copyOf(remarks);
+            return output == null ? List.of() : output.lines();
         }
 
         /** What is different in the node's state afterwards; only what has changed. */
         public List<Field> changes() {
             return changes;
+        }
+
+        /**
+         * The {@link #changes}, with each long value shortened around the place at which it has changed.
+         *
+         * @param maxChars how many characters of a value are kept, at least 4
+         */
+        public List<Field> changesWithin(int maxChars) {
+            Map<String, String> before = new HashMap<>();
+            stateBefore.forEach(field -> before.put(field.name(), field.value()));
+            return changes.stream()
+                    .map(field -> new Field(
+                            field.name(), DifferingText.of(field.value(), before.getOrDefault(field.name(), ""), maxChars)))
+                    .toList();
         }
 
         /** The {@link #changes}; in explore, also those of a handler that a failure has interrupted. */
@@ -304,8 +327,18 @@ public final class Recording {
     private final List<List<Field>> states = new ArrayList<>();
     private final Set<Integer> puppets = new TreeSet<>();
     private final Set<String> rowsAskedFor = new LinkedHashSet<>();
+    /** The rows of all services, in the order of their last change. Only those that are reported are put into words. */
+    private final Map<String, Supplier<String>> rows = new LinkedHashMap<>();
+    /** Services that do not report single rows. */
+    private final List<Supplier<List<Field>>> tables = new ArrayList<>();
+    /** By the name of the instance whose calls the test has counted; the empty name stands for all. */
+    private final Map<String, Counted> counts = new HashMap<>();
+
     private Event current;
     private boolean complete = true;
+
+    /** How many messages had been sent at the last two counts of calls, and how many events there were at the last. */
+    private record Counted(int messagesBefore, int messages, int events) {}
 
     /** Of a cluster: so many nodes. */
     Recording(int size) {
@@ -335,6 +368,10 @@ public final class Recording {
     /** What a node is called. */
     public String name(int node) {
         return names.get(node);
+    }
+
+    boolean hasLane(String name) {
+        return names.contains(name);
     }
 
     /** Whether it stands for something outside that nodes call: no code of the student's runs there. */
@@ -380,6 +417,33 @@ public final class Recording {
     /** The names of what the test itself has read in services since the last event, in order. */
     Set<String> rowsAskedFor() {
         return rowsAskedFor;
+    }
+
+    /** For each event of a run of services, the event in which its request began. */
+    int[] requestStarts() {
+        int[] starts = new int[events.size()];
+        for (Event event : events) {
+            int before = event.message >= 0 ? messages.get(event.message).sentBy : event.continued;
+            starts[event.id] = before < 0 ? event.id : starts[before];
+        }
+        return starts;
+    }
+
+    /** Whether the test has counted calls after the last event, and this call was made since its previous count. */
+    boolean wasJustCounted(Message call) {
+        return isInLastCount(counts.get(""), call) || isInLastCount(counts.get(name(call.from)), call);
+    }
+
+    private boolean isInLastCount(Counted count, Message call) {
+        return count != null && count.events() == events.size() && call.id >= count.messagesBefore();
+    }
+
+    /** What the services hold now. */
+    List<Field> rows() {
+        List<Field> all = new ArrayList<>();
+        tables.forEach(table -> all.addAll(table.get()));
+        rows.forEach((name, text) -> all.add(new Field(name, text.get())));
+        return all;
     }
 
     // ------------------------------------------------------------------------------------------------ written by the
@@ -434,9 +498,38 @@ public final class Recording {
      * @param event in which; -1: the test looked at it
      */
     void read(int event, String row) {
-        Set<String> rows = event == NOTHING ? rowsAskedFor : events.get(event).rowsRead;
-        if (rows.size() < MOST_ROWS) {
-            rows.add(row);
+        Set<String> read = event == NOTHING ? rowsAskedFor : events.get(event).rowsRead;
+        if (read.size() < MOST_ROWS) {
+            read.add(row);
+        }
+    }
+
+    /** A row has a new value, or is gone if {@code text} is null. */
+    void holds(String row, Supplier<String> text) {
+        rows.remove(row);
+        if (text != null) {
+            rows.put(row, text);
+        }
+    }
+
+    void holds(Supplier<List<Field>> table) {
+        tables.add(table);
+    }
+
+    /** The test has counted the calls of an instance, or of all if the name is empty. */
+    void counted(String instance) {
+        Counted last = counts.getOrDefault(instance, new Counted(0, 0, 0));
+        if (last.events() != events.size()) {
+            counts.put(instance, new Counted(last.messages(), messages.size(), events.size()));
+        }
+    }
+
+    /** Student code does something within the current event by which runs are not compared. */
+    void detailed(String text) {
+        if (current != null && current.actions.size() < MAX_DETAILS) {
+            current.actions.add(new Action(text, Fuel.hereInSubmission()));
+        } else if (current != null && current.actions.size() == MAX_DETAILS) {
+            current.actions.add(new Action("and more", ""));
         }
     }
 
@@ -540,8 +633,19 @@ public final class Recording {
     }
 
     void remarked(String text) {
-        if (current != null && text != null && current.remarks.size() < MOST_REMARKS) {
-            current.remarks.add(shortened(text));
+        if (text != null) {
+            printed(text);
+            printed("\n");
+        }
+    }
+
+    /** Output between two events belongs to no process, so only the run's own output has it. */
+    void printed(String text) {
+        if (current != null) {
+            if (current.output == null) {
+                current.output = new EventOutput();
+            }
+            current.output.append(text);
         }
     }
 
@@ -551,6 +655,7 @@ public final class Recording {
         if (current != null && current.node == node) {
             current.changes = after.stream().filter(field -> !before.contains(field)).toList();
             current.shownChanges = current.changes;
+            current.stateBefore = before;
             current.hasState = true;
         }
     }

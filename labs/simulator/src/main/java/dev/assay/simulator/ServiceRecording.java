@@ -3,6 +3,7 @@ package dev.assay.simulator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * What a world of services writes into a {@link Recording}: instances and the services that they call take part, a call
@@ -171,6 +172,30 @@ public final class ServiceRecording {
         return values.entrySet().stream()
                 .map(value -> new Recording.Field(value.getKey(), value.getValue()))
                 .toList();
+    }
+
+    /**
+     * Sets what a row holds from now on, for the {@link FinalState}.
+     *
+     * @param text null if the row is gone
+     */
+    public void holds(String row, Supplier<String> text) {
+        recording.holds(row, text);
+    }
+
+    /** Adds a service whose rows, by name, are asked for only when the run has ended. */
+    public void holds(Supplier<Map<String, String>> table) {
+        recording.holds(() -> fields(table.get()));
+    }
+
+    /** Notes that the test has counted the port calls of an instance, or of all instances if the name is empty. */
+    public void counted(String instance) {
+        recording.counted(instance);
+    }
+
+    /** Adds a line about what student code does within the current event. Runs are not compared by it. */
+    public void detailed(String line) {
+        recording.detailed(line);
     }
 
     /** The event that goes on, or -1. */

@@ -1,6 +1,5 @@
 package dev.assay.simulator;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,10 +10,7 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * A backward slice of a run in which instances share services: from what the broken rule has looked at, and what its
@@ -32,10 +28,6 @@ final class ServiceSlice {
     private static final int OVERWRITTEN = 1;
     private static final int READ = 2;
     private static final int MOST_OF_A_PARTICIPANT = 3;
-
-    /** What a sentence calls by name: a word with a digit in it that is no number, or a quoted one. */
-    private static final Pattern NAME =
-            Pattern.compile("\"([^\"]{2,})\"|'([^']{2,})'|\\b(?=\\w*[A-Za-z])(?=\\w*\\d)\\w+");
 
     private final Recording recording;
     private final List<Recording.Event> events;
@@ -56,10 +48,8 @@ final class ServiceSlice {
         this.events = recording.events();
         this.messages = recording.messages();
         this.repeated = repeated;
-        this.begins = new int[events.size()];
+        this.begins = recording.requestStarts();
         for (Recording.Event event : events) {
-            int before = before(event);
-            begins[event.id()] = before < 0 ? event.id() : begins[before];
             event.rowsWritten()
                     .forEach(row -> writers.computeIfAbsent(row, any -> new TreeSet<>()).add(event.id()));
         }
@@ -74,20 +64,11 @@ final class ServiceSlice {
      */
     static Set<Integer> of(Recording recording, Violation violation, Set<Integer> repeated, int most) {
         ServiceSlice slice = new ServiceSlice(recording, repeated);
-        slice.begin(names(violation.sentence()));
+        slice.begin(Subjects.of(violation));
         return slice.hasCause ? slice.picked(most) : Set.of();
     }
 
-    private static List<String> names(String sentence) {
-        List<String> names = new ArrayList<>();
-        Matcher matcher = NAME.matcher(sentence);
-        while (matcher.find()) {
-            names.add(matcher.group().replaceAll("[\"']", ""));
-        }
-        return names;
-    }
-
-    private void begin(List<String> names) {
+    private void begin(Subjects subjects) {
         if (events.isEmpty()) {
             return;
         }
@@ -95,15 +76,15 @@ final class ServiceSlice {
         recording.unfinished().ifPresent(event -> reach(FAILURE, event));
         Set<String> lookedAt = lookedAt();
         writers.forEach((row, by) -> {
-            boolean isNamed = names.stream().anyMatch(row::contains);
+            boolean isNamed = subjects.occurIn(row);
             boolean isLookedAt = lookedAt.contains(row);
             if (isNamed || isLookedAt) {
                 reach(isNamed && isLookedAt ? FAILURE : isLookedAt ? LOOKED_AT : NAMED, by.last());
                 hasCause = true;
             }
         });
-        mentions(names.stream().filter(name -> !isParticipant(name)).distinct().toList());
-        names.stream().filter(this::isParticipant).distinct().forEach(this::takesPart);
+        mentions(subjects.withoutParticipants(recording).names());
+        subjects.names().stream().filter(recording::hasLane).forEach(this::takesPart);
         for (Recording.Event event : events) {
             if (event.isUnanswered()
                     || event.kind() == Recording.Kind.CRASH
@@ -123,10 +104,6 @@ final class ServiceSlice {
                 .filter(event -> begins[event.id()] == last)
                 .flatMap(event -> event.rowsRead().stream())
                 .collect(Collectors.toSet());
-    }
-
-    private boolean isParticipant(String name) {
-        return IntStream.range(0, recording.size()).anyMatch(id -> recording.name(id).equals(name));
     }
 
     /** What a participant that the sentence names has done at last, and who has sent it what it never got. */
@@ -150,7 +127,7 @@ final class ServiceSlice {
         for (Recording.Event event : events) {
             for (String line : event.journal()) {
                 for (String name : names) {
-                    if (line.contains(name) && last.put(name, event.id()) == null) {
+                    if (Subjects.occursIn(name, line) && last.put(name, event.id()) == null) {
                         reach(NAMED, event.id());
                     }
                 }

@@ -43,10 +43,11 @@ public record Trace(int size, List<Recording.Event> events, List<Recording.Messa
         // Where that is not known either every call counts, but for those that are made again and again.
         boolean isOfServices = IntStream.range(0, recording.size()).anyMatch(recording::isOutside);
         Set<Integer> repeated = isOfServices ? Repetition.in(recording) : Set.of();
-        Set<Integer> slice = isOfServices ? ServiceSlice.of(recording, violation, repeated, mostEvents) : Set.of();
-        return slice.isEmpty()
-                ? of(recording, walkedBack(recording, violation, isOfServices, repeated, mostEvents))
-                : of(recording, new TreeSet<>(slice));
+        Set<Integer> picked = new TreeSet<>(isOfServices ? CallEvidence.of(recording, violation, mostEvents / 2) : Set.of());
+        int room = mostEvents - picked.size();
+        Set<Integer> slice = isOfServices ? ServiceSlice.of(recording, violation, repeated, room) : Set.of();
+        picked.addAll(slice.isEmpty() ? walkedBack(recording, violation, isOfServices, repeated, room) : slice);
+        return of(recording, picked);
     }
 
     /** All events from one number up to, but without, another. */

@@ -2,6 +2,7 @@ package dev.assay.simulator;
 
 import dev.assay.simulator.fuel.CountedWork;
 import dev.assay.simulator.play.Controls;
+import dev.assay.simulator.text.PrintLog;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -132,6 +133,21 @@ public final class Trial {
         return happened == null ? List.of() : List.copyOf(happened.keySet());
     }
 
+    /**
+     * The acts with which {@link #recorded(Set)} repeats this {@linkplain #noted noted} execution. If there are too
+     * many, the run is only similar: first all delays are left out, and then the latest acts.
+     *
+     * @param maxActs at least 1
+     */
+    public List<Long> actsToRepeat(int maxActs) {
+        List<Long> acts = new ArrayList<>(happened.size() < maxActs ? happened.keySet() : happenedBut(Kind.DELAY));
+        acts.subList(Math.min(acts.size(), maxActs - 1), acts.size()).clear();
+        if (hasWorlds()) {
+            acts.add(SCENE);
+        }
+        return acts;
+    }
+
     /** The acts that have happened, in order, but those of one kind. */
     Set<Long> happenedBut(Kind kind) {
         Set<Long> others = new LinkedHashSet<>(happened.keySet());
@@ -167,18 +183,20 @@ public final class Trial {
 
     /** A new cluster begins: its recording, or null if nobody wants one. */
     Recording newRecording(int size) {
-        if (records) {
-            recording = new Recording(size);
-        }
-        return records ? recording : null;
+        return begin(records ? new Recording(size) : null);
     }
 
     /** A new world of services begins: its recording, or null if nobody wants one. */
     Recording newRecording() {
-        if (records) {
-            recording = new Recording();
+        return begin(records ? new Recording() : null);
+    }
+
+    private Recording begin(Recording next) {
+        if (next != null) {
+            recording = next;
         }
-        return records ? recording : null;
+        PrintLog.beginSystem(next == null ? PrintLog.NO_LISTENER : next::printed);
+        return next;
     }
 
     /** Whether acts are left out, so that choices are not drawn but looked up. */

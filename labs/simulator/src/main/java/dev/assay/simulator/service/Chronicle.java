@@ -3,8 +3,9 @@ package dev.assay.simulator.service;
 import dev.assay.simulator.ServiceRecording;
 import dev.assay.simulator.ServiceRecording.Words;
 import dev.assay.simulator.Trial;
-import java.util.Optional;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -107,7 +108,11 @@ final class Chronicle {
     void writes(World.Task task, String place, String id, Object before, Object after) {
         if (!isOff()) {
             String name = place + "/" + id;
-            recording.wrote(eventAtService(task), name, ValueText.changes(name, before, after));
+            recording.wrote(
+                    eventAtService(task),
+                    name,
+                    ValueText.changes(name, before, after),
+                    ValueText.comparedChanges(name, before, after));
         }
     }
 
@@ -115,12 +120,48 @@ final class Chronicle {
      * A row is created. Saved explore sessions have the fingerprint of a change from {@code draft}, which never existed.
      *
      * @param task for whom; null if no request runs
+     * @param draft null for a row that is not part of those fingerprints
      */
     void creates(World.Task task, String place, String id, Object draft, Object row) {
         if (!isOff()) {
             String name = place + "/" + id;
             recording.wrote(
-                    eventAtService(task), name, ValueText.changes(name, null, row), ValueText.changes(name, draft, row));
+                    eventAtService(task),
+                    name,
+                    ValueText.changes(name, null, row),
+                    draft == null ? Map.of() : ValueText.comparedChanges(name, draft, row));
+        }
+    }
+
+    /** A row has this value from now on; null if it is gone. */
+    void holds(String place, String id, Object value) {
+        if (!isOff()) {
+            recording.holds(place + "/" + id, value == null ? null : () -> ValueText.shown(value));
+        }
+    }
+
+    /** A service has these rows, whenever it is asked. */
+    void holds(String place, Supplier<Map<String, ?>> rows) {
+        if (!isOff()) {
+            recording.holds(() -> {
+                Map<String, String> texts = new TreeMap<>();
+                rows.get().forEach((id, value) -> texts.put(place + "/" + id, ValueText.shown(value)));
+                return texts;
+            });
+        }
+    }
+
+    /** The test counts the calls of an instance, or of all if the name is empty. */
+    void counts(String instance) {
+        if (!isOff()) {
+            recording.counted(instance);
+        }
+    }
+
+    /** A script does something at its service. */
+    void details(String line) {
+        if (!isOff()) {
+            recording.detailed(line);
         }
     }
 

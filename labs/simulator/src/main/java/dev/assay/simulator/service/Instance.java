@@ -116,6 +116,7 @@ public final class Instance {
 
     /** How many port calls it has made, over all its lives. */
     public int calls() {
+        world.counted(name);
         return calls;
     }
 

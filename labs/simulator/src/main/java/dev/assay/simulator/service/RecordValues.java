@@ -26,7 +26,7 @@ public final class RecordValues {
     }
 
     static String text(Object value) {
-        return ValueText.words(value).full();
+        return ValueText.compared(value);
     }
 
     /** Whether two values of {@link PlainData} have the same contents. Order matters in lists, not in sets or maps. */

@@ -2,6 +2,7 @@ package dev.assay.simulator.service;
 
 import dev.assay.kit.port.Counters;
 import dev.assay.simulator.Lease;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -11,7 +12,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.nio.charset.StandardCharsets;
+import java.util.stream.Collectors;
 
 /**
  * Redis, as far as {@link Counters} shows it: strings that hold numbers, sorted sets, expiry to the millisecond by the
@@ -69,10 +70,13 @@ public final class SimulatedCounters implements Counters {
     public SimulatedCounters(World world, long skewMillis) {
         this.world = world;
         this.skewMillis = skewMillis;
-        world.show(service.name(), () -> {
+        world.showTable(service.name(), () -> {
             Map<String, Object> shown = new TreeMap<>();
-            entries.forEach(
-                    (key, entry) -> shown.put(key, entry.set == null ? entry.number : entry.set.members.keySet()));
+            entries.forEach((key, entry) -> {
+                if (entry.expiresAtMillis > nowMillis()) {
+                    shown.put(key, entry.set == null ? entry.number : entry.set.members.keySet());
+                }
+            });
             return shown;
         });
     }
@@ -237,31 +241,44 @@ public final class SimulatedCounters implements Counters {
             this.startedMillis = startedMillis;
         }
 
+        /** Shows an operation of the script in the trace, with its result unless that is null. */
+        private <R> R traced(R result, String operation, Object... arguments) {
+            if (world.isRecorded()) {
+                world.chronicle().details("script: %s(%s)%s".formatted(
+                        operation,
+                        Arrays.stream(arguments)
+                                .map(one -> one instanceof String ? '"' + ValueText.shown(one) + '"' : one.toString())
+                                .collect(Collectors.joining(", ")),
+                        result == null ? "" : " returns " + ValueText.shown(result)));
+            }
+            return result;
+        }
+
         @Override
         public long nowMs() {
             running.require();
-            return startedMillis;
+            return traced(startedMillis, "nowMs");
         }
 
         @Override
         public OptionalLong get(String key) {
             running.require();
             requireKey(key);
-            return number(key);
+            return traced(number(key), "get", key);
         }
 
         @Override
         public void set(String key, long value) {
             running.require();
             requireKey(key);
-            put(key, value, FOREVER);
+            traced(put(key, value, FOREVER), "set", key, value);
         }
 
         @Override
         public long increment(String key, long by) {
             running.require();
             requireKey(key);
-            return add(key, by);
+            return traced(add(key, by), "increment", key, by);
         }
 
         @Override
@@ -269,7 +286,7 @@ public final class SimulatedCounters implements Counters {
             running.require();
             requireKey(key);
             requireTtl(ttlMs);
-            live(key, ttlMs);
+            traced(live(key, ttlMs), "expire", key, ttlMs);
         }
 
         @Override
@@ -291,6 +308,7 @@ public final class SimulatedCounters implements Counters {
                 set.members.remove(before);
             }
             set.members.put(placed, placed);
+            traced(null, "zadd", key, score, member);
         }
 
         @Override
@@ -304,6 +322,7 @@ public final class SimulatedCounters implements Counters {
             if (set != null && set.members.isEmpty()) {
                 entries.remove(key);
             }
+            traced(null, "zremoveUpTo", key, maxScore);
         }
 
         @Override
@@ -311,7 +330,7 @@ public final class SimulatedCounters implements Counters {
             running.require();
             requireKey(key);
             SortedSet set = SimulatedCounters.this.set(key);
-            return set == null ? 0 : set.members.size();
+            return traced(set == null ? 0 : set.members.size(), "zcard", key);
         }
 
         @Override
@@ -321,10 +340,10 @@ public final class SimulatedCounters implements Counters {
             SortedSet set = SimulatedCounters.this.set(key);
             int size = set == null ? 0 : set.members.size();
             long index = rank < 0 ? (long) size + rank : rank;
-            if (index < 0 || index >= size) {
-                return OptionalLong.empty();
-            }
-            return OptionalLong.of(set.members.keySet().stream().skip(index).findFirst().orElseThrow().score());
+            OptionalLong score = index < 0 || index >= size
+                    ? OptionalLong.empty()
+                    : OptionalLong.of(set.members.keySet().stream().skip(index).findFirst().orElseThrow().score());
+            return traced(score, "zscore", key, rank);
         }
     }
 }

@@ -31,6 +31,8 @@ public final class SimulatedPsp implements Psp {
     /** Older keys are forgotten: 24 hours. */
     public static final long KEY_MILLIS = 86_400_000;
 
+    private static final String TRANSFERS = "transfers";
+
     private final World world;
     private final Bank bank;
     private final Service service = new Service("psp");
@@ -119,6 +121,9 @@ public final class SimulatedPsp implements Psp {
 
     /** All transfers, oldest first. */
     public List<PspTransfer> transfers() {
+        if (world.isRecorded()) {
+            transfers.values().forEach(transfer -> world.reads(TRANSFERS, rowOf(transfer.now)));
+        }
         return transfers.values().stream().map(transfer -> transfer.now).toList();
     }
 
@@ -348,12 +353,18 @@ public final class SimulatedPsp implements Psp {
 
     // --------------------------------------------------------------------------------------------------- transfers
 
+    /** The name has the reference, so that a failure message about a payout leads to each of its transfers. */
+    private static String rowOf(PspTransfer transfer) {
+        return transfer.reference() + "/" + transfer.id();
+    }
+
     private String transferred(String reference, String bankAccount, Money amount) {
         String id = "tr_" + transfers.size();
         Bank.TransferCourse course = bank.course(reference, bankAccount, amount);
         Transfer transfer = new Transfer();
         transfer.now = new PspTransfer(id, reference, course.first(), amount);
         transfers.put(id, transfer);
+        world.chronicle().creates(world.current(), TRANSFERS, rowOf(transfer.now), null, transfer.now);
         world.showRow(service.name(), id, transfer.now);
         if (course.lastAfterMillis() > 0 && course.first() == TransferStatus.PROCESSING) {
             world.after(course.lastAfterMillis(), () -> {

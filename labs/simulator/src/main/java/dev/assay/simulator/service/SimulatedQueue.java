@@ -44,7 +44,7 @@ public final class SimulatedQueue<J> implements Queue<J> {
     public SimulatedQueue(World world, String name) {
         this.world = world;
         this.service = new Service(name);
-        world.show(name, () -> Map.of("jobs", jobs.stream().map(waiting -> waiting.job).toList()));
+        world.showTable(name, () -> Map.of("jobs", jobs.stream().map(waiting -> waiting.job).toList()));
     }
 
     /** It cannot be reached in this time, in virtual milliseconds. */

@@ -1,6 +1,7 @@
 package dev.assay.simulator.service;
 
 import dev.assay.simulator.ServiceRecording.Words;
+import dev.assay.simulator.text.DifferingText;
 import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
@@ -9,7 +10,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.StringJoiner;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -17,14 +21,15 @@ import java.util.stream.Stream;
  * Values in words, for recordings. No method of a student's is called: of a record the fields are read, and any other
  * class is named. So a recording is the same whatever a student's {@code toString} does.
  *
- * <p>In brief, only Assay's own records are looked into. That is what runs are compared by, those of traces that were
- * written long ago too; people read the full text.
+ * <p>Saved traces and explore sessions are compared by the forms {@code BRIEF} and {@code COMPARED}, so their wording
+ * must never change. People read the other forms.
  */
 final class ValueText {
-    private static final int MOST_ELEMENTS = 4;
     private static final int MOST_CHARS = 200;
     private static final int MOST_CHARS_OF_CHANGE = 120;
-    private static final int DEEPEST = 4;
+    private static final int MAX_SHOWN_CHARS = 500;
+    private static final int MAX_SHOWN_CHARS_OF_CHANGE = 240;
+    private static final int ANY = Integer.MAX_VALUE;
     private static final Pattern DIGEST = Pattern.compile("([0-9a-f]{12})[0-9a-f]{20,}");
 
     /** The fields of a record's components, in order; not its accessors, which can be a student's own. */
@@ -45,18 +50,55 @@ final class ValueText {
         }
     };
 
-    private final boolean isFull;
+    /**
+     * How much of a value is put into words.
+     *
+     * @param isFull whether a student's records and the values of maps are looked into
+     * @param maxValues bounds the work for a collection that contains itself
+     */
+    private record Form(boolean isFull, boolean isFrozen, int maxElements, int maxDepth, int maxStringChars, int maxValues) {}
 
-    private ValueText(boolean isFull) {
-        this.isFull = isFull;
+    private static final Form BRIEF = new Form(false, true, 4, 4, ANY, ANY);
+    private static final Form COMPARED = new Form(true, true, 4, 4, ANY, ANY);
+    private static final Form EXACT = new Form(true, false, 1_000, 12, ANY, 5_000);
+    /** The first that fits is used. Lists and strings get shorter, so that a row keeps all its fields. */
+    private static final List<Form> SHOWN = List.of(
+            new Form(true, false, 12, 8, 200, 500),
+            new Form(true, false, 4, 8, 60, 500),
+            new Form(true, false, 2, 6, 30, 500),
+            new Form(true, false, 0, 3, 20, 500));
+
+    private final Form form;
+    private final boolean isFull;
+    private int values;
+
+    private ValueText(Form form) {
+        this.form = form;
+        this.isFull = form.isFull();
     }
 
     static Words words(Object value) {
-        return new Words(new ValueText(false).cut(value, MOST_CHARS), full(value, MOST_CHARS));
+        return new Words(new ValueText(BRIEF).cut(value, MOST_CHARS), shown(value));
     }
 
-    private static String full(Object value, int mostChars) {
-        return new ValueText(true).cut(value, mostChars);
+    /** The text that people read. */
+    static String shown(Object value) {
+        for (Form form : SHOWN) {
+            String text = new ValueText(form).of(value, 0);
+            if (text.length() <= MAX_SHOWN_CHARS) {
+                return text;
+            }
+        }
+        return new ValueText(SHOWN.getLast()).cut(value, MAX_SHOWN_CHARS);
+    }
+
+    /** The text of a value that is part of a call's name. */
+    static String compared(Object value) {
+        return compared(value, MOST_CHARS);
+    }
+
+    private static String compared(Object value, int mostChars) {
+        return new ValueText(COMPARED).cut(value, mostChars);
     }
 
     /**
@@ -68,28 +110,43 @@ final class ValueText {
      * @param after null if it is not there any more
      */
     static Map<String, String> changes(String name, Object before, Object after) {
+        Function<Object, String> exact = value -> new ValueText(EXACT).of(value, 0);
+        return changes(name, before, after, ValueText::shown, exact, (was, is) -> {
+            String old = exact.apply(was);
+            String now = exact.apply(is);
+            return DifferingText.of(now, old, MAX_SHOWN_CHARS_OF_CHANGE)
+                    + " (was " + DifferingText.of(old, now, MAX_SHOWN_CHARS_OF_CHANGE) + ")";
+        });
+    }
+
+    /** The {@link #changes} in the words that explore sessions are compared by. */
+    static Map<String, String> comparedChanges(String name, Object before, Object after) {
+        return changes(
+                name, before, after, row -> compared(row, MOST_CHARS_OF_CHANGE), value -> compared(value, ANY),
+                (was, is) -> compared(is, MOST_CHARS_OF_CHANGE) + " (was " + compared(was, MOST_CHARS_OF_CHANGE / 2) + ")");
+    }
+
+    private static Map<String, String> changes(
+            String name, Object before, Object after, Function<Object, String> created,
+            Function<Object, String> identity, BiFunction<Object, Object, String> changed) {
         if (after instanceof byte[]) {
             return Map.of();
         }
         if (before == null || after == null) {
-            return Map.of(name, after == null ? "deleted" : full(after, MOST_CHARS_OF_CHANGE));
+            return Map.of(name, after == null ? "deleted" : created.apply(after));
         }
         if (before.getClass() != after.getClass() || !(after instanceof Record)) {
-            return Map.of(name, changed(before, after));
+            return Map.of(name, changed.apply(before, after));
         }
         Map<String, String> changes = new LinkedHashMap<>();
         for (Field field : FIELDS.get(after.getClass())) {
             Object was = read(field, before);
             Object is = read(field, after);
-            if (!full(was, Integer.MAX_VALUE).equals(full(is, Integer.MAX_VALUE))) {
-                changes.put(name + "." + field.getName(), changed(was, is));
+            if (!identity.apply(was).equals(identity.apply(is))) {
+                changes.put(name + "." + field.getName(), changed.apply(was, is));
             }
         }
         return changes;
-    }
-
-    private static String changed(Object was, Object is) {
-        return full(is, MOST_CHARS_OF_CHANGE) + " (was " + full(was, MOST_CHARS_OF_CHANGE / 2) + ")";
     }
 
     /** Whether what an object of this class says about itself is no student's word. */
@@ -106,7 +163,7 @@ final class ValueText {
         if (value == null) {
             return "nothing";
         }
-        if (depth > DEEPEST) {
+        if (depth > form.maxDepth() || values++ >= form.maxValues()) {
             return "...";
         }
         return switch (value) {
@@ -114,6 +171,7 @@ final class ValueText {
             case Enum<?> constant -> constant.name();
             case byte[] bytes -> bytes.length + " bytes";
             case Optional<?> some -> some.map(inner -> of(inner, depth + 1)).orElse("nothing");
+            case OptionalLong some when !form.isFrozen() -> some.isPresent() ? Long.toString(some.getAsLong()) : "nothing";
             case Record row when isOurs(row.getClass()) || isFull && !isOfTheJdk(row.getClass()) -> record(row, depth);
             case Record row -> row.getClass().getSimpleName();
             case Collection<?> all when isOfTheJdk(all.getClass()) ->
@@ -125,8 +183,9 @@ final class ValueText {
     }
 
     /** An empty text would read like none, and of a long digest the beginning is enough. */
-    private static String legible(String text) {
-        return text.isEmpty() ? "\"\"" : DIGEST.matcher(text).replaceAll("$1...");
+    private String legible(String text) {
+        String kept = text.length() <= form.maxStringChars() ? text : text.substring(0, form.maxStringChars()) + "...";
+        return text.isEmpty() ? "\"\"" : DIGEST.matcher(kept).replaceAll("$1...");
     }
 
     private static boolean isOurs(Class<?> type) {
@@ -147,11 +206,11 @@ final class ValueText {
         return of(entry.getKey(), depth + 1) + (isFull ? "=" + of(entry.getValue(), depth + 1) : "");
     }
 
-    private static String list(Stream<String> elements, int size, boolean isShuffled) {
+    private String list(Stream<String> elements, int size, boolean isShuffled) {
         StringJoiner words = new StringJoiner(", ", "[", "]");
-        (isShuffled ? elements.sorted() : elements).limit(MOST_ELEMENTS).forEach(words::add);
-        if (size > MOST_ELEMENTS) {
-            words.add(size - MOST_ELEMENTS + " more");
+        (isShuffled ? elements.sorted() : elements).limit(form.maxElements()).forEach(words::add);
+        if (size > form.maxElements()) {
+            words.add(size - form.maxElements() + (form.maxElements() == 0 ? " entries" : " more"));
         }
         return words.toString();
     }

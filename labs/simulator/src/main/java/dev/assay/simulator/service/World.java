@@ -20,6 +20,7 @@ import dev.assay.simulator.fuel.Monitors;
 import dev.assay.simulator.fuel.Statics;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.concurrent.Callable;
@@ -168,8 +169,15 @@ public final class World {
         }
     }
 
-    /** Tells a player, if there is one, what a row is now; null if it is gone. */
+    /** Like {@link #show}, for a service's data, which a trace also shows at its end. */
+    void showTable(String name, Supplier<Map<String, ?>> rows) {
+        chronicle.holds(name, rows);
+        show(name, rows);
+    }
+
+    /** Tells a player and the recording what a row is now; null if it is gone. */
     void showRow(String place, String id, Object value) {
+        chronicle.holds(place, id, value);
         if (controls != null) {
             controls.showRow(place, id, value);
         }
@@ -182,9 +190,17 @@ public final class World {
         }
     }
 
-    /** All port calls so far. */
+    /** All port calls so far. If a check fails right after asking, its trace shows calls made since it last asked. */
     public List<PortCall> calls() {
+        counted("");
         return List.copyOf(calls);
+    }
+
+    /** Notes that the calls of an instance, or of all if the name is empty, were counted. */
+    void counted(String instance) {
+        if (current == null) {
+            chronicle.counts(instance);
+        }
     }
 
     /** The faults that have struck so far, in their order; see {@link Fault#kinds}. */

@@ -237,6 +237,11 @@ public final class Scheduler {
                 .count();
     }
 
+    /** The number of the thread that is running, as in a {@link ThreadStep}. */
+    public int runningThread() {
+        return current.number;
+    }
+
     boolean isRecording() {
         return recorder.isPresent() && isConcurrent();
     }

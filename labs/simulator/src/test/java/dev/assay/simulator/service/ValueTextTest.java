@@ -13,7 +13,7 @@ class ValueTextTest {
     @Test
     void whatJavaShufflesIsToldInOneOrder() {
         assertEquals(
-                new Words("[a, b, c, d, 3 more]", "[a, b, c, d, 3 more]"),
+                new Words("[a, b, c, d, 3 more]", "[a, b, c, d, e, f, g]"),
                 ValueText.words(Set.of("g", "a", "f", "b", "e", "c", "d")));
         assertEquals(
                 new Words("[a, m, q, z]", "[a=2, m=1, q=4, z=3]"),

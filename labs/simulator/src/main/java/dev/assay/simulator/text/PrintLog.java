@@ -1,0 +1,84 @@
+package dev.assay.simulator.text;
+
+import java.util.function.Consumer;
+
+/**
+ * What the current run of the current test has printed. A test can consist of many runs, such as schedules or the tries
+ * of a property, and a report shows the output of one. The state is static because {@code System.out} is.
+ */
+public final class PrintLog {
+    /** How much of a run's output is kept, in UTF-16 code units. */
+    public static final int MAX_CHARS = 8_000;
+
+    /** A listener for runs that are not recorded. */
+    public static final Consumer<String> NO_LISTENER = _ -> {};
+
+    private static final TextTail TAIL = new TextTail(MAX_CHARS);
+
+    /** What the test printed before its first run; null until that run begins. */
+    private static TextTail.Snapshot setUp;
+
+    private static Consumer<String> listener = NO_LISTENER;
+    private static boolean hasSystem;
+    private static boolean isPaused;
+
+    private PrintLog() {}
+
+    /** Forgets everything. */
+    public static synchronized void beginTest() {
+        TAIL.reset(TextTail.Snapshot.EMPTY);
+        setUp = null;
+        listener = NO_LISTENER;
+        hasSystem = false;
+        isPaused = false;
+    }
+
+    /** Forgets the output of the previous run, but not what the test printed before its first run. */
+    public static synchronized void beginRun() {
+        if (setUp == null) {
+            setUp = TAIL.snapshot();
+        }
+        TAIL.reset(setUp);
+        listener = NO_LISTENER;
+        hasSystem = false;
+    }
+
+    /**
+     * Starts a simulated system. If a run builds several, its trace shows the last, so earlier output counts as cut.
+     *
+     * @param recorder receives what is printed from now on, in the pieces in which it is printed
+     */
+    public static synchronized void beginSystem(Consumer<String> recorder) {
+        if (hasSystem) {
+            TAIL.skip(0);
+        }
+        hasSystem = true;
+        listener = recorder;
+    }
+
+    /** Sets whether output is ignored, because it belongs to another test or comes after the verdict. */
+    public static synchronized void setPaused(boolean paused) {
+        isPaused = paused;
+    }
+
+    /**
+     * Adds printed text.
+     *
+     * @param skippedChars how many characters directly before it were printed, but are too many to pass here
+     */
+    public static synchronized void print(int skippedChars, String text) {
+        if (isPaused) {
+            return;
+        }
+        if (skippedChars > 0) {
+            TAIL.skip(skippedChars);
+        }
+        TAIL.append(text);
+        listener.accept(text);
+    }
+
+    /** The end of the current run's output. */
+    public static synchronized TextTail.Snapshot current() {
+        return TAIL.snapshot();
+    }
+}

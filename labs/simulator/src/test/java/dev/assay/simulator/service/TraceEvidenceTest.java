@@ -1,0 +1,175 @@
+package dev.assay.simulator.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.kit.port.Money;
+import dev.assay.kit.port.PspCreate;
+import dev.assay.kit.port.Table;
+import dev.assay.kit.port.TransferStatus;
+import dev.assay.simulator.FinalState;
+import dev.assay.simulator.Recording;
+import dev.assay.simulator.Schedule;
+import dev.assay.simulator.Trace;
+import dev.assay.simulator.Trial;
+import dev.assay.simulator.Violation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Within its size limit, a trace first keeps what its failure is about. */
+class TraceEvidenceTest {
+    record Count(long n) {}
+
+    record Order(List<String> items, String note, String status) {}
+
+    private static final Table<Count> COUNTS = new Table<>("counts", Count.class);
+
+    private final Trial trial = Trial.recorded();
+    private final World world = new World(World.Setup.quiet(Schedule.of(1, trial), "student"));
+    private final SimulatedStore store = new SimulatedStore(world, "store");
+    private final Instance instance = world.instance("a");
+
+    private void request(String what, Callable<Object> body) {
+        instance.begin(what, body);
+        world.runToRest();
+    }
+
+    /** Enough writes of rows with this name in them to fill any trace. */
+    private void writeRows(String name) {
+        for (int i = 0; i < 60; i++) {
+            String id = name + "-" + i;
+            request("write", () -> store.insert(COUNTS, id, new Count(1)));
+        }
+    }
+
+    /** How many of the calls in the trace of this failure contain a text. */
+    private long shownCalls(String message, String call) {
+        return Trace.of(trial.recording(), new Violation("rule", message), 40).events().stream()
+                .flatMap(event -> event.journal().stream())
+                .filter(line -> line.startsWith("calls #") && line.contains(call))
+                .count();
+    }
+
+    @Test
+    void bothTransfersOfADoubledPayoutAreShown() {
+        SimulatedPsp psp = new SimulatedPsp(world, new Bank() {
+            @Override
+            public Course course(PspCreate request) {
+                return Course.captured();
+            }
+
+            @Override
+            public TransferCourse course(String reference, String bankAccount, Money amount) {
+                return new TransferCourse(TransferStatus.PAID, 0, TransferStatus.PAID);
+            }
+        });
+        for (String key : List.of("one", "two")) {
+            request("payout", () -> psp.transfer(key, "p1", "account", new Money(100, "USD")));
+            writeRows("p1-" + key);
+        }
+        assertEquals(2, psp.transfers().size());
+        assertEquals(2, shownCalls("The payout p1 was transferred 2 times.", "psp.transfer p1"));
+    }
+
+    @Test
+    void aCheckThatCountsCallsShowsTheMostExpensiveRequestThatItCounted() {
+        writeRows("old");
+        int before = world.calls().size();
+        for (int tick = 0; tick < 24; tick++) {
+            int reads = tick == 7 ? 9 : 4;
+            request("tick", () -> {
+                IntStream.range(0, reads).forEach(i -> store.get(COUNTS, "due" + i));
+                return null;
+            });
+        }
+        String message = "24 ticks made " + (world.calls().size() - before) + " calls.";
+        assertEquals(60, store.rows(COUNTS).size());
+        assertEquals(1, shownCalls(message, "counts due8"));
+    }
+
+    @Test
+    void callsThatNameTheSubjectAreShownForAServiceWithoutRows() {
+        SimulatedCache cache = new SimulatedCache(world, "cache");
+        request("early", () -> store.insert(COUNTS, "c1", new Count(1)));
+        for (String id : List.of("c1", "c12", "c1")) {
+            request("click", () -> {
+                cache.add(id, 1_000);
+                return null;
+            });
+        }
+        writeRows("c1");
+        String message = "The click c1 was added twice.";
+        assertEquals(2, shownCalls(message, "cache.add c1"));
+        assertEquals(0, shownCalls(message, "cache.add c12"));
+    }
+
+    @Test
+    void aScriptShowsItsOperationsButRunsAreNotComparedByThem() {
+        SimulatedCounters counters = new SimulatedCounters(world);
+        request(
+                "check",
+                () -> counters.atomically(script -> {
+                    script.set("k", script.get("k").orElse(4));
+                    return script.increment("k", 1);
+                }));
+        Recording.Event atStore = trial.recording().events().get(1);
+        assertEquals(
+                List.of(
+                        "script: get(\"k\") returns nothing",
+                        "script: set(\"k\", 4)",
+                        "script: increment(\"k\", 1) returns 5",
+                        "answers 5"),
+                atStore.actions().stream().map(Recording.Action::text).toList());
+        assertEquals(List.of("answers 5"), atStore.journal());
+        assertEquals(
+                List.of(new Recording.Field("counters/k", "5")),
+                FinalState.of(trial.recording(), new Violation("rule", "Wrong."), 5)
+                        .rows());
+    }
+
+    @Test
+    void theFinalStateKeepsTheNamedRowAndCountsTheOthers() {
+        request("early", () -> store.insert(COUNTS, "r1", new Count(7)));
+        writeRows("other");
+        assertEquals(
+                new FinalState(
+                        List.of(
+                                new Recording.Field("counts/other-59", "Count(n=1)"),
+                                new Recording.Field("counts/r1", "Count(n=7)")),
+                        59),
+                FinalState.of(trial.recording(), new Violation("rule", "The row r1 is wrong."), 2));
+    }
+
+    @Test
+    void aLongRowKeepsItsLastField() {
+        Order order = new Order(items(), "n".repeat(900), "CANCELED");
+        String text = ValueText.changes("row", null, order).get("row");
+        assertTrue(text.endsWith("status=CANCELED)") && text.length() <= 500, text);
+    }
+
+    @Test
+    void aChangeDeepInAListIsShownAndLeavesSavedSessionsValid() {
+        List<String> changed = new ArrayList<>(items());
+        changed.set(70, "different");
+        Order before = new Order(items(), "", "HELD");
+        Order after = new Order(changed, "", "HELD");
+        String text = ValueText.changes("row", before, after).get("row.items");
+        assertTrue(text.matches(".*item 69, different, .*\\(was .*item 69, item 70, .*"), text);
+        assertEquals(Map.of(), ValueText.comparedChanges("row", before, after));
+    }
+
+    @Test
+    void aListThatContainsItselfHasAShortText() {
+        List<Object> list = new ArrayList<>();
+        IntStream.range(0, 20).forEach(_ -> list.add(list));
+        assertTrue(ValueText.shown(list).length() <= 503);
+    }
+
+    private static List<String> items() {
+        return IntStream.range(0, 100).mapToObj(i -> "item " + i).toList();
+    }
+}
