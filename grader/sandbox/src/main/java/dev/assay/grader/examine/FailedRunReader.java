@@ -26,7 +26,8 @@ final class FailedRunReader {
 
     /** The run of a play, which has its verdict in it. */
     static FailedRun of(Traced traced) throws MalformedTrace {
-        return of(traced, name(traced.rule()), line(traced.message()), 0, traced.rule().isEmpty());
+        String message = cut(PrintableText.lines(traced.message(), TraceRules.MOST_MESSAGE_CHARS), TraceRules.MOST_MESSAGE_CHARS);
+        return of(traced, name(traced.rule()), message, 0, traced.rule().isEmpty());
     }
 
     private static FailedRun of(Traced traced, String rule, String message, int schedule, boolean hasPassed)
@@ -125,7 +126,10 @@ final class FailedRunReader {
 
     /** What is invisible gets longer when it is spelled out. */
     private static String legible(String text, int mostChars) {
-        String legible = PrintableText.line(text, mostChars);
+        return cut(PrintableText.line(text, mostChars), mostChars);
+    }
+
+    private static String cut(String legible, int mostChars) {
         if (legible.length() <= mostChars) {
             return legible;
         }

@@ -82,7 +82,7 @@ record PlayReplay(Terminal terminal, PlaySource.Saved saved) {
 
     private void verdict(PlayOutcome outcome) {
         if (!outcome.rule().isEmpty()) {
-            print(outcome.sentence());
+            outcome.sentence().lines().forEach(this::print);
         }
     }
 

@@ -8,6 +8,7 @@ import dev.assay.grader.course.model.Similarity;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.intake.Wording;
 import dev.assay.grader.lab.KillMatrix;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.report.html.HtmlReport;
@@ -237,7 +238,7 @@ public final class ClassReport {
                         rule -> -rule.getValue().stream().mapToInt(Breach::lost).sum()))
                 .map(rule -> Map.<String, Object>of(
                         "rule", PrintableText.line(rule.getKey(), MOST_CHARS),
-                        "message", PrintableText.line(rule.getValue().getFirst().message(), MOST_CHARS),
+                        "message", PrintableText.line(Wording.firstLine(rule.getValue().getFirst().message()), MOST_CHARS),
                         "count", rule.getValue().size(),
                         "lost", decimal((double) rule.getValue().stream().mapToInt(Breach::lost).sum() / graded),
                         "ways", ways(rule.getValue())))
@@ -319,7 +320,7 @@ public final class ClassReport {
                                         .filter(test -> test.max() > 0 && test.hasFailed())
                                         .flatMap(test -> test.message().stream())
                                         .findFirst()
-                                        .map(message -> PrintableText.line(message, MOST_CHARS))
+                                        .map(message -> PrintableText.line(Wording.firstLine(message), MOST_CHARS))
                                         .orElse(""),
                         "like", resemblance(group.getValue().getFirst())))
                 .toList();
