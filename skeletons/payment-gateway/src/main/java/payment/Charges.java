@@ -34,27 +34,27 @@ final class Charges {
         this.money = money;
     }
 
-    /** Charges what is due. */
+    /** Charges the orders that are due. Called by every tick. */
     void driveDue() {
-        // TODO Charge the orders that are due, earliest first. You can write this last, but tick already calls
-        // it.
+        // TODO Scan Tables.DUE for a few orders whose time has come, earliest first, and call drive for each.
     }
 
     /**
      * Charges an order, unless another request is working on it.
      *
-     * @param isMine whether this request has stored it
+     * @param isMine true if the calling request has just stored the order, so that it need not wait until it is due
      */
     void drive(String orderId, boolean isMine) {
-        // TODO Claim the order, so that other instances keep away and know when to take over. Then call the
-        // provider, and record its response.
+        // TODO Step B: if the order is due or isMine, claim it in a transaction: make it EXECUTING, and due
+        // again when its lease ends. Then call ports.psp().create, and pass the response to finish. Step D:
+        // add backoff, the limit on attempts, and the call of find before a late retry.
         throw new UnsupportedOperationException("Charges.drive");
     }
 
     /** Records a payment's status from a response or event of the provider. An unknown order is ignored. */
     void finish(String orderId, PspPayment payment) {
-        // TODO Other requests do this concurrently. A final status never changes, and a SUCCESS must reach the
-        // ledger.
+        // TODO Lock the order and, unless it is final, store the status that the payment implies. For a
+        // SUCCESS, add the sale's journal entry to Tables.OUTBOX in the same transaction.
         throw new UnsupportedOperationException("Charges.finish");
     }
 }

@@ -24,7 +24,9 @@ final class Outbox {
     void relay() {
         List<Row<Outgoing>> rows = ports.payments().scan(Tables.OUTBOX, "!", "~", AT_ONCE);
         Steps.each(rows, row -> {
-            // TODO The process can crash after any of these calls, and then start again.
+            // TODO Step B: post the row's entry to Schema.JOURNAL and update the seller's wallet in one ledger
+            // transaction, then delete the row. After a crash you may see the same row again. Step D: append
+            // dead letters to Schema.DLQ.
             throw new UnsupportedOperationException("Outbox.relay");
         });
     }

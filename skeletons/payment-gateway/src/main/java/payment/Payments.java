@@ -21,7 +21,10 @@ import dev.assay.labs.payment.Signatures;
 import dev.assay.labs.payment.WalletRow;
 import dev.assay.labs.payment.WebhookEvent;
 import dev.assay.labs.payment.WebhookReply;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import payment.Tables.Checkout;
 import payment.Tables.Due;
 import payment.Tables.Order;
@@ -42,22 +45,59 @@ final class Payments implements PaymentService {
         this.payouts = new Payouts(ports);
     }
 
+    private static final int MOST_ORDERS = 20;
+
     @Override
     public PayReply pay(PaymentRequest request) {
-        // TODO Store the checkout and its orders together, then charge them, then return what is stored. What
-        // if a second request uses the same name?
+        List<Money> amounts = amounts(request);
+        if (amounts.isEmpty()) {
+            return new PayReply.Rejected(PayReply.Code.INVALID);
+        }
+        // TODO Store the checkout, its orders and their Tables.DUE rows in one transaction. Call charges.drive
+        // for each order, and reply with the orders as they are then stored. If the checkout id exists
+        // already, compare the two requests.
         throw new UnsupportedOperationException("Payments.pay");
+    }
+
+    /** The orders' amounts; empty if something in the request is invalid. */
+    private List<Money> amounts(PaymentRequest request) {
+        List<Money> amounts = new ArrayList<>();
+        if (request == null || !PaymentRequest.isName(request.checkoutId()) || !PaymentRequest.isName(request.buyer())
+                || request.cardToken() == null || request.orders() == null || request.orders().size() > MOST_ORDERS) {
+            return amounts;
+        }
+        Set<String> names = new HashSet<>();
+        for (OrderSpec spec : request.orders()) {
+            if (spec == null || !PaymentRequest.isName(spec.orderId()) || !PaymentRequest.isName(spec.seller())
+                    || !names.add(spec.orderId())) {
+                return List.of();
+            }
+            try {
+                amounts.add(money.parse(spec.amount(), spec.currency()));
+            } catch (IllegalArgumentException invalid) {
+                return List.of();
+            }
+            if (amounts.getLast().minor() == 0) {
+                return List.of();
+            }
+        }
+        return amounts;
     }
 
     @Override
     public OrderView status(String orderId) {
+        if (!PaymentRequest.isName(orderId)) {
+            return null;
+        }
+        // TODO Read the order from ports.payments() and return its view, or null if there is no such order.
         throw new UnsupportedOperationException("Payments.status");
     }
 
     @Override
     public WebhookReply webhook(long timestampMillis, String signatureHex, String body) {
-        // TODO Check the signature and the time. Then: what may an event change, whatever came before it?
-        throw new UnsupportedOperationException("Payments.webhook");
+        // TODO Check the signature and the timestamp, parse the body, and record the event with
+        // charges.finish. Until then this method returns null, so that the tests of step B can run without it.
+        return null;
     }
 
     @Override
@@ -67,6 +107,11 @@ final class Payments implements PaymentService {
 
     @Override
     public Money balance(String seller, String currency) {
+        if (!PaymentRequest.isName(seller) || currency == null || !Currencies.DECIMALS.containsKey(currency)) {
+            throw new IllegalArgumentException("no wallet: " + seller + ", " + currency);
+        }
+        // TODO Return the amount in the seller's row of Schema.WALLET in ports.ledger(), or 0 if there is
+        // none.
         throw new UnsupportedOperationException("Payments.balance");
     }
 

@@ -30,12 +30,21 @@ final class Payouts {
 
     /** See {@link dev.assay.labs.payment.PaymentService#payout}. */
     PayoutStatus payout(String payoutId, String seller, String bankAccount, Money amount) {
-        // TODO Debit the wallet first. Return the money only if the bank has definitely rejected the transfer.
+        if (!PaymentRequest.isName(payoutId)
+                || !PaymentRequest.isName(seller)
+                || !PaymentRequest.isName(bankAccount)
+                || amount == null
+                || amount.minor() <= 0) {
+            return PayoutStatus.REJECTED;
+        }
+        // TODO Debit the wallet and store the payout in one transaction. Then call ports.psp().transfer, and
+        // settle the payout. Return the money to the wallet only if the bank has rejected the transfer.
         throw new UnsupportedOperationException("Payouts.payout");
     }
 
     /** Retries the transfers that are due. */
     void driveDue() {
-        // TODO Retry the payouts that are due.
+        // TODO Scan Tables.PAYOUTS_DUE for payouts whose time has come, and retry their transfers. Call
+        // findTransfer first if the provider may have forgotten the key.
     }
 }

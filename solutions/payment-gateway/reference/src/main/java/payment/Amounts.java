@@ -8,15 +8,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Amounts in minor units: whole numbers all the way. */
+/** Parses, formats and divides amounts, using only integer arithmetic. */
 final class Amounts implements MoneyCodec {
-    // BEGIN SOLUTION
     private static final int MOST_DIGITS = 12;
     private static final long MOST = 1_000_000_000_000_000L;
     private static final int WHOLE_BPS = 10_000;
     private static final int HEAVIEST = 1_000_000;
     private static final int MOST_PARTS = 1_000;
 
+    /** The number of decimals of a currency. Throws IllegalArgumentException for an unknown one. */
     private static int decimals(String currency) {
         Integer decimals = currency == null ? null : Currencies.DECIMALS.get(currency);
         if (decimals == null) {
@@ -31,6 +31,7 @@ final class Amounts implements MoneyCodec {
         }
     }
 
+    // BEGIN SOLUTION
     private static boolean isDigits(String text) {
         return text.chars().allMatch(c -> '0' <= c && c <= '9');
     }
@@ -38,10 +39,13 @@ final class Amounts implements MoneyCodec {
 
     @Override
     public Money parse(String amount, String currency) {
-        // BEGIN SOLUTION
-        // STUB: throw new UnsupportedOperationException("Amounts.parse");
         int decimals = decimals(currency);
         require(amount != null, "an amount that is null");
+        // BEGIN SOLUTION
+        // STUB: // TODO Convert the text to minor units without using a double: "1.2" USD is 120. Throw
+        // STUB: // IllegalArgumentException unless it is 1 to 12 digits, optionally followed by a point and 1 to
+        // STUB: // `decimals` digits.
+        // STUB: throw new UnsupportedOperationException("Amounts.parse");
         int point = amount.indexOf('.');
         String whole = point < 0 ? amount : amount.substring(0, point);
         String fraction = point < 0 ? "" : amount.substring(point + 1);
@@ -54,10 +58,12 @@ final class Amounts implements MoneyCodec {
 
     @Override
     public String format(Money money) {
-        // BEGIN SOLUTION
-        // STUB: throw new UnsupportedOperationException("Amounts.format");
         require(money != null, "an amount that is null");
         int decimals = decimals(money.currency());
+        // BEGIN SOLUTION
+        // STUB: // TODO Write the amount with exactly `decimals` decimals: 5 minor units of USD are "0.05". It may be
+        // STUB: // negative.
+        // STUB: throw new UnsupportedOperationException("Amounts.format");
         String digits = Long.toString(money.minor());
         String sign = digits.startsWith("-") ? "-" : "";
         digits = digits.substring(sign.length());
@@ -69,11 +75,11 @@ final class Amounts implements MoneyCodec {
 
     @Override
     public Money fee(Money amount, int bps) {
-        // BEGIN SOLUTION
-        // STUB: // TODO 10^15 times 10,000 does not fit a long.
-        // STUB: throw new UnsupportedOperationException("Amounts.fee");
         require(amount != null && amount.minor() >= 0 && amount.minor() <= MOST, "no amount for a fee: " + amount);
         require(bps >= 0 && bps <= WHOLE_BPS, "no fee: " + bps);
+        // BEGIN SOLUTION
+        // STUB: // TODO Return amount * bps / 10,000, rounded down. Take care: the product may not fit in a long.
+        // STUB: throw new UnsupportedOperationException("Amounts.fee");
         return new Money(
                 amount.minor() / WHOLE_BPS * bps + amount.minor() % WHOLE_BPS * bps / WHOLE_BPS, amount.currency());
         // END SOLUTION
@@ -81,8 +87,6 @@ final class Amounts implements MoneyCodec {
 
     @Override
     public List<Money> split(Money total, List<Integer> weights) {
-        // BEGIN SOLUTION
-        // STUB: throw new UnsupportedOperationException("Amounts.split");
         require(total != null && total.minor() >= 0 && total.minor() <= MOST, "no amount to split: " + total);
         require(weights != null && weights.size() <= MOST_PARTS, "no weights, or too many");
         long sum = 0;
@@ -91,6 +95,10 @@ final class Amounts implements MoneyCodec {
             sum += weight;
         }
         require(sum > 0, "weights that sum to 0");
+        // BEGIN SOLUTION
+        // STUB: // TODO Give each weight total * weight / sum, rounded down. Then give one leftover unit each to the
+        // STUB: // parts with the largest fractions. The product may not fit in a long.
+        // STUB: throw new UnsupportedOperationException("Amounts.split");
         long each = total.minor() / sum;
         long rest = total.minor() % sum;
         long[] parts = new long[weights.size()];

@@ -41,11 +41,10 @@ final class Charges {
         this.money = money;
     }
 
-    /** Charges what is due. */
+    /** Charges the orders that are due. Called by every tick. */
     void driveDue() {
         // BEGIN SOLUTION
-        // STUB: // TODO Charge the orders that are due, earliest first. You can write this last, but tick already calls
-        // STUB: // it.
+        // STUB: // TODO Scan Tables.DUE for a few orders whose time has come, earliest first, and call drive for each.
         List<Row<Due>> due = ports.payments().scan(Tables.DUE, "0", Keys.number(ports.time().now() + 1), AT_ONCE);
         Steps.each(due, row -> drive(row.value().name(), false));
         // END SOLUTION
@@ -68,12 +67,13 @@ final class Charges {
     /**
      * Charges an order, unless another request is working on it.
      *
-     * @param isMine whether this request has stored it
+     * @param isMine true if the calling request has just stored the order, so that it need not wait until it is due
      */
     void drive(String orderId, boolean isMine) {
         // BEGIN SOLUTION
-        // STUB: // TODO Claim the order, so that other instances keep away and know when to take over. Then call the
-        // STUB: // provider, and record its response.
+        // STUB: // TODO Step B: if the order is due or isMine, claim it in a transaction: make it EXECUTING, and due
+        // STUB: // again when its lease ends. Then call ports.psp().create, and pass the response to finish. Step D:
+        // STUB: // add backoff, the limit on attempts, and the call of find before a late retry.
         // STUB: throw new UnsupportedOperationException("Charges.drive");
         Order claimed = claim(orderId, isMine);
         if (claimed == null) {
@@ -183,8 +183,8 @@ final class Charges {
     /** Records a payment's status from a response or event of the provider. An unknown order is ignored. */
     void finish(String orderId, PspPayment payment) {
         // BEGIN SOLUTION
-        // STUB: // TODO Other requests do this concurrently. A final status never changes, and a SUCCESS must reach the
-        // STUB: // ledger.
+        // STUB: // TODO Lock the order and, unless it is final, store the status that the payment implies. For a
+        // STUB: // SUCCESS, add the sale's journal entry to Tables.OUTBOX in the same transaction.
         // STUB: throw new UnsupportedOperationException("Charges.finish");
         try (Tx tx = ports.payments().begin()) {
             Row<Order> row = tx.lock(Tables.ORDERS, orderId);

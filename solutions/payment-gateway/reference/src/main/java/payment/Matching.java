@@ -19,10 +19,13 @@ import java.util.TreeMap;
 final class Matching implements Reconciler {
     @Override
     public Reconciliation reconcile(List<OurCharge> ours, List<SettlementLine> theirs, long cutoff) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Which lines are good? Which payments are charged? Then compare each reference.
-        // STUB: throw new UnsupportedOperationException("Matching.reconcile");
         Map<String, OurCharge> orders = byName(ours);
+        require(theirs != null && theirs.stream().allMatch(line -> line != null), "a null list or line");
+        // BEGIN SOLUTION
+        // STUB: // TODO Follow the four numbered rules of Reconciler.reconcile: set aside the bad lines, find the
+        // STUB: // charged payments, group them by reference, and compare them with the orders. Sort the items as
+        // STUB: // Reconciliation says.
+        // STUB: throw new UnsupportedOperationException("Matching.reconcile");
         List<Item> items = new ArrayList<>();
         List<SettlementLine> good = goodLines(theirs, items);
         Map<String, List<SettlementLine>> charges = charges(good);
@@ -56,7 +59,7 @@ final class Matching implements Reconciler {
         // END SOLUTION
     }
 
-    // BEGIN SOLUTION
+    /** Our orders by id. Throws IllegalArgumentException for a null or a duplicate. */
     private static Map<String, OurCharge> byName(List<OurCharge> ours) {
         Map<String, OurCharge> orders = new TreeMap<>();
         require(ours != null, "no orders");
@@ -74,11 +77,10 @@ final class Matching implements Reconciler {
         }
     }
 
+    // BEGIN SOLUTION
     private static List<SettlementLine> goodLines(List<SettlementLine> theirs, List<Item> items) {
-        require(theirs != null, "no lines");
         Map<String, Set<SettlementLine>> byName = new TreeMap<>();
         for (SettlementLine line : theirs) {
-            require(line != null, "a line that is null");
             byName.computeIfAbsent(line.lineId(), any -> new LinkedHashSet<>()).add(line);
         }
         List<SettlementLine> good = new ArrayList<>();

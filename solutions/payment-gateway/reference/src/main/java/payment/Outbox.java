@@ -25,7 +25,9 @@ final class Outbox {
         List<Row<Outgoing>> rows = ports.payments().scan(Tables.OUTBOX, "!", "~", AT_ONCE);
         Steps.each(rows, row -> {
             // BEGIN SOLUTION
-            // STUB: // TODO The process can crash after any of these calls, and then start again.
+            // STUB: // TODO Step B: post the row's entry to Schema.JOURNAL and update the seller's wallet in one ledger
+            // STUB: // transaction, then delete the row. After a crash you may see the same row again. Step D: append
+            // STUB: // dead letters to Schema.DLQ.
             // STUB: throw new UnsupportedOperationException("Outbox.relay");
             if (row.value().letter() != null) {
                 ports.log().append(Schema.DLQ, row.value().letter().orderId(), row.value().letter());

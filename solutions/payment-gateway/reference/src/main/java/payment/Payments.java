@@ -46,9 +46,9 @@ final class Payments implements PaymentService {
         this.payouts = new Payouts(ports);
     }
 
-    // BEGIN SOLUTION
     private static final int MOST_ORDERS = 20;
 
+    // BEGIN SOLUTION
     /** What came of storing a checkout. */
     private enum Stored {
         NEW,
@@ -59,14 +59,15 @@ final class Payments implements PaymentService {
 
     @Override
     public PayReply pay(PaymentRequest request) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Store the checkout and its orders together, then charge them, then return what is stored. What
-        // STUB: // if a second request uses the same name?
-        // STUB: throw new UnsupportedOperationException("Payments.pay");
         List<Money> amounts = amounts(request);
         if (amounts.isEmpty()) {
             return new PayReply.Rejected(PayReply.Code.INVALID);
         }
+        // BEGIN SOLUTION
+        // STUB: // TODO Store the checkout, its orders and their Tables.DUE rows in one transaction. Call charges.drive
+        // STUB: // for each order, and reply with the orders as they are then stored. If the checkout id exists
+        // STUB: // already, compare the two requests.
+        // STUB: throw new UnsupportedOperationException("Payments.pay");
         Stored stored = store(request, amounts);
         if (stored == Stored.ORDER_EXISTS) {
             return new PayReply.Rejected(PayReply.Code.ORDER_EXISTS);
@@ -94,7 +95,6 @@ final class Payments implements PaymentService {
         // END SOLUTION
     }
 
-    // BEGIN SOLUTION
     /** The orders' amounts; empty if something in the request is invalid. */
     private List<Money> amounts(PaymentRequest request) {
         List<Money> amounts = new ArrayList<>();
@@ -120,6 +120,7 @@ final class Payments implements PaymentService {
         return amounts;
     }
 
+    // BEGIN SOLUTION
     /** Together, and due after a lease: whoever stores it charges it, unless he dies. */
     private Stored store(PaymentRequest request, List<Money> amounts) {
         List<Order> orders = new ArrayList<>();
@@ -152,9 +153,13 @@ final class Payments implements PaymentService {
 
     @Override
     public OrderView status(String orderId) {
+        if (!PaymentRequest.isName(orderId)) {
+            return null;
+        }
         // BEGIN SOLUTION
+        // STUB: // TODO Read the order from ports.payments() and return its view, or null if there is no such order.
         // STUB: throw new UnsupportedOperationException("Payments.status");
-        Row<Order> row = PaymentRequest.isName(orderId) ? ports.payments().get(Tables.ORDERS, orderId) : null;
+        Row<Order> row = ports.payments().get(Tables.ORDERS, orderId);
         return row == null ? null : view(row.value());
         // END SOLUTION
     }
@@ -162,8 +167,9 @@ final class Payments implements PaymentService {
     @Override
     public WebhookReply webhook(long timestampMillis, String signatureHex, String body) {
         // BEGIN SOLUTION
-        // STUB: // TODO Check the signature and the time. Then: what may an event change, whatever came before it?
-        // STUB: throw new UnsupportedOperationException("Payments.webhook");
+        // STUB: // TODO Check the signature and the timestamp, parse the body, and record the event with
+        // STUB: // charges.finish. Until then this method returns null, so that the tests of step B can run without it.
+        // STUB: return null;
         if (signatureHex == null || body == null) {
             return WebhookReply.BAD_SIGNATURE;
         }
@@ -206,11 +212,13 @@ final class Payments implements PaymentService {
 
     @Override
     public Money balance(String seller, String currency) {
-        // BEGIN SOLUTION
-        // STUB: throw new UnsupportedOperationException("Payments.balance");
         if (!PaymentRequest.isName(seller) || currency == null || !Currencies.DECIMALS.containsKey(currency)) {
             throw new IllegalArgumentException("no wallet: " + seller + ", " + currency);
         }
+        // BEGIN SOLUTION
+        // STUB: // TODO Return the amount in the seller's row of Schema.WALLET in ports.ledger(), or 0 if there is
+        // STUB: // none.
+        // STUB: throw new UnsupportedOperationException("Payments.balance");
         Row<WalletRow> wallet = ports.ledger().get(Schema.WALLET, Schema.wallet(seller, currency));
         return new Money(wallet == null ? 0 : wallet.value().minor(), currency);
         // END SOLUTION

@@ -37,9 +37,6 @@ final class Payouts {
 
     /** See {@link dev.assay.labs.payment.PaymentService#payout}. */
     PayoutStatus payout(String payoutId, String seller, String bankAccount, Money amount) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Debit the wallet first. Return the money only if the bank has definitely rejected the transfer.
-        // STUB: throw new UnsupportedOperationException("Payouts.payout");
         if (!PaymentRequest.isName(payoutId)
                 || !PaymentRequest.isName(seller)
                 || !PaymentRequest.isName(bankAccount)
@@ -47,6 +44,10 @@ final class Payouts {
                 || amount.minor() <= 0) {
             return PayoutStatus.REJECTED;
         }
+        // BEGIN SOLUTION
+        // STUB: // TODO Debit the wallet and store the payout in one transaction. Then call ports.psp().transfer, and
+        // STUB: // settle the payout. Return the money to the wallet only if the bank has rejected the transfer.
+        // STUB: throw new UnsupportedOperationException("Payouts.payout");
         long now = ports.time().now();
         Payout payout =
                 new Payout(seller, bankAccount, amount, PayoutStatus.IN_PROGRESS, 1, now, now + config.leaseMillis());
@@ -75,7 +76,8 @@ final class Payouts {
     /** Retries the transfers that are due. */
     void driveDue() {
         // BEGIN SOLUTION
-        // STUB: // TODO Retry the payouts that are due.
+        // STUB: // TODO Scan Tables.PAYOUTS_DUE for payouts whose time has come, and retry their transfers. Call
+        // STUB: // findTransfer first if the provider may have forgotten the key.
         List<Row<Due>> due = ports.ledger().scan(Tables.PAYOUTS_DUE, "0", Keys.number(ports.time().now() + 1), AT_ONCE);
         Steps.each(due, row -> drive(row.value().name()));
         // END SOLUTION

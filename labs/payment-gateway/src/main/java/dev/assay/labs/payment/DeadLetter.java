@@ -3,8 +3,8 @@ package dev.assay.labs.payment;
 /**
  * An order that was given up.
  *
- * @param orderId which
- * @param attempts how often the provider was asked
+ * @param orderId the order
+ * @param attempts the number of attempts that were made
  * @param lastError your description of the last error; not null
  */
 public record DeadLetter(String orderId, int attempts, String lastError) {}

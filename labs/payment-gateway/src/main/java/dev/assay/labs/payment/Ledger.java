@@ -12,7 +12,8 @@ public interface Ledger {
      *
      * @throws IllegalArgumentException if the entry is null or invalid, or the sum of its legs in a currency does not
      *     fit a {@code long}; nothing changes
-     * @throws IllegalStateException if another entry has this id; nothing changes
+     * @throws IllegalStateException if another entry has this id; nothing changes. An entry that equals the stored
+     *     one, including its time, is {@link Posted#ALREADY_POSTED} instead.
      */
     Posted post(JournalEntry entry);
 
@@ -35,6 +36,9 @@ public interface Ledger {
      */
     Map<String, Long> trialBalance(String currency);
 
-    /** All entries in the order of posting; the result is unmodifiable and does not change when more are posted. */
+    /**
+     * All entries in the order of posting. The list and the entries' lists of legs are unmodifiable, and do not change
+     * when more entries are posted.
+     */
     List<JournalEntry> entries();
 }

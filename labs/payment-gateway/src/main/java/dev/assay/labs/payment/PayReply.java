@@ -7,7 +7,7 @@ public sealed interface PayReply {
     /**
      * The checkout is stored, and the service will process it to completion.
      *
-     * @param checkoutId the request's
+     * @param checkoutId the id from the request
      * @param done whether all its orders are SUCCESS
      * @param orders all its orders as they are stored now, in the order of the request
      */
@@ -16,13 +16,13 @@ public sealed interface PayReply {
     /**
      * Nothing of the request was stored.
      *
-     * @param code why
+     * @param code the reason
      */
     record Rejected(Code code) implements PayReply {}
 
     /** Why a request is rejected. */
     enum Code {
-        /** Something in it is out of range. */
+        /** A field is null, malformed or out of range. */
         INVALID,
         /** The checkout's name was used for another request. */
         KEY_REUSED,

@@ -7,7 +7,7 @@ import dev.assay.kit.port.Store;
 import dev.assay.kit.port.Time;
 
 /**
- * What a service reaches the world through.
+ * The databases, services and settings that an instance of the gateway uses.
  *
  * @param payments the database of checkouts and orders, shared by all instances
  * @param ledger another database, of journal and wallets; no transaction spans both

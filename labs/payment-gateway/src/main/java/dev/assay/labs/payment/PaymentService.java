@@ -20,7 +20,13 @@ import dev.assay.kit.port.Service;
  * w / 2 after attempt n started, and no later than w + 2 s after it ended (plus the lease if the process crashed).
  * After a crash, it may also start earlier, as soon as the lease has expired. An order gets maxAttempts attempts, and
  * {@code create} is never called more often for it. After the last attempt it is NEEDS_REVIEW, and at least one
- * {@link DeadLetter} is on {@link Schema#DLQ}.
+ * {@link DeadLetter} is on {@link Schema#DLQ}. The waits are measured only between instances whose clocks agree, so you
+ * may compare a stored time with your own clock without allowing for skew.
+ *
+ * <p><b>Idempotency keys.</b> The provider forgets a key after {@link PaymentConfig#pspKeyTtlMillis}, and an outage can
+ * last longer than that. Even then, no order may be charged twice and no payout transferred twice: call {@code find} or
+ * {@code findTransfer} before a late retry. Orders and payouts share the provider's keys, and an order may have the
+ * same name as a payout, so their keys must differ.
  *
  * <p>Every stored order is SUCCESS, FAILED, PENDING or NEEDS_REVIEW at most 5 min after the last fault, even if no
  * client ever comes back. A tick with nothing due costs at most 4 port calls and reads at most 10 rows, however many
@@ -87,7 +93,7 @@ public interface PaymentService extends Service {
      * {@code platform:bank}). If it responds REJECTED, the journal gets {@code settle:<id>} (debit
      * {@code payouts:in-transit}, credit {@code seller:<seller>}), the wallet grows back, and the payout is FAILED.
      * Until the provider has given one of these two responses, the payout is IN_PROGRESS, and {@link #tick} retries
-     * with the same waits as for an order. A repeated call returns the stored status.
+     * with the same waits as for an order, but with no limit on attempts. A repeated call returns the stored status.
      */
     PayoutStatus payout(String payoutId, String seller, String bankAccount, Money amount);
 

@@ -5,10 +5,10 @@ import dev.assay.kit.Entry;
 /** How the tests reach a solution. Every method gives a new object. */
 @Entry("payment.Solution")
 public interface PaymentSolution {
-    /** Amounts. */
+    /** Parses amounts and calculates with them. */
     MoneyCodec money();
 
-    /** Books without entries. */
+    /** An empty ledger. */
     Ledger ledger();
 
     /**
@@ -19,7 +19,7 @@ public interface PaymentSolution {
      */
     PaymentService service(PaymentPorts ports, MoneyCodec money);
 
-    /** Compares books. */
+    /** Compares our orders with the provider's settlement file. */
     Reconciler reconciler();
 
     /** Answers to the capacity questions. */

@@ -8,7 +8,7 @@ import java.util.List;
  */
 public interface Reconciler {
     /**
-     * Compares.
+     * Reconciles our orders with a settlement file.
      *
      * <ol>
      *   <li><b>Lines.</b> Equal lines with the same id count once. If lines with the same id differ, all of them are

@@ -7,14 +7,14 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Something that has happened to a payment, as the provider tells it.
+ * The provider's notification that a payment's status has changed.
  *
- * @param id the event's name; copies have the same
+ * @param id the event's id; duplicates have the same id
  * @param type {@link #PROCESSING}, {@link #CAPTURED} or {@link #DECLINED}
- * @param reference what the payment was created with: the order
+ * @param reference the reference with which the payment was created, which is the order's id
  * @param paymentId what the provider calls the payment
- * @param minor how much it is about; when captured, how much has moved
- * @param currency of what
+ * @param minor the amount in minor units; for a captured payment, the amount that was captured
+ * @param currency the amount's currency
  */
 public record WebhookEvent(String id, String type, String reference, String paymentId, long minor, String currency) {
     /** The provider does not know yet. */
@@ -27,7 +27,7 @@ public record WebhookEvent(String id, String type, String reference, String paym
     /**
      * Reads a body.
      *
-     * @throws IllegalArgumentException if it is no event
+     * @throws IllegalArgumentException if the body is not an event
      */
     public static WebhookEvent parse(String body) {
         Map<String, String> form = new HashMap<>();
@@ -50,7 +50,7 @@ public record WebhookEvent(String id, String type, String reference, String paym
         return value;
     }
 
-    /** The body that says this. */
+    /** This event, encoded as a request body. */
     public String body() {
         return "id=" + coded(id) + "&type=" + coded(type) + "&reference=" + coded(reference) + "&payment="
                 + coded(paymentId) + "&minor="

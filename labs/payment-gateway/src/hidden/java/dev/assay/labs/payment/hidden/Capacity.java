@@ -20,7 +20,12 @@ final class Capacity {
     }
 
     @Test
-    @Check(id = "Q1", title = "Payments per second", points = 1, hint = "A day has 86,400 seconds.")
+    @Check(
+            id = "Q1",
+            title = "Payments per second",
+            points = 1,
+            hint = "A day has 86,400 seconds.",
+            hintFor = "estimate")
     void paymentsPerSecond(PaymentSolution solution) {
         near("payments per second", 11.574, 0.15, solution.estimates().paymentsPerSecond());
     }
@@ -30,7 +35,8 @@ final class Capacity {
             id = "Q2",
             title = "Calls in flight at the peak",
             points = 1,
-            hint = "Use Little's law: multiply the arrivals per second by the duration of a call in seconds.")
+            hint = "Use Little's law: multiply the arrivals per second by the duration of a call in seconds.",
+            hintFor = "estimate")
     void inFlight(PaymentSolution solution) {
         near("calls in flight", 34.722, 0.10, solution.estimates().callsInFlightAtPeak());
     }
@@ -40,7 +46,8 @@ final class Capacity {
             id = "Q3",
             title = "The journal's growth",
             points = 1,
-            hint = "Multiply the orders per day, the legs per order, the bytes per leg and the days.")
+            hint = "Multiply the orders per day, the legs per order, the bytes per leg and the days.",
+            hintFor = "estimate")
     void growth(PaymentSolution solution) {
         near("GB a year", 170.82, 0.10, solution.estimates().journalGigabytesPerYear());
     }
@@ -50,7 +57,8 @@ final class Capacity {
             id = "Q4",
             title = "The total wait before an order is given up",
             points = 1,
-            hint = "Six attempts have five waits between them.")
+            hint = "Six attempts have five waits between them.",
+            hintFor = "estimate")
     void waiting(PaymentSolution solution) {
         near("seconds", 31, 0.0, solution.estimates().secondsBeforeGivingUp());
     }

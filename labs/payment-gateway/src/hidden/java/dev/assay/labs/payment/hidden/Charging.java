@@ -44,8 +44,8 @@ final class Charging {
             title = "Without faults, every order is charged, booked and answered within the call limits",
             points = 3,
             schedules = 10,
-            hint = "An invalid request must store nothing. A repeated request for finished orders only reads the"
-                    + " database and does not call the provider.")
+            hint = "Validate the whole request before you store anything. The Javadoc of pay lists the invalid cases.",
+            hintFor = "invalid")
     @AlsoRuns(stress = "Gateway#quiet", schedules = 2, submitted = "service")
     void quiet(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -68,8 +68,8 @@ final class Charging {
                         isBooked == (i != 2),
                         "Without faults, a SUCCESS order had no journal entry after ten seconds, or a FAILED order had"
                                 + " one.",
-                        "11 s after order oc" + i + "_0 became " + status + " the ledger has "
-                                + (isBooked ? "an" : "no") + " entry of it.");
+                        "11 s after order oc" + i + "_0 became " + status + ", the journal has "
+                                + (isBooked ? "an" : "no") + "  entry for it.");
             }
             Require.equal("reason", "The reason of a declined order", Cards.CODE, shop.audit().view("oc2_0").reason());
             shop.settle(120_000);
@@ -105,7 +105,8 @@ final class Charging {
                     "answer",
                     pay.isAnswered(),
                     "pay failed or did not return, although no fault was injected.",
-                    "pay(" + request.checkoutId() + ") without any trouble is " + pay.state() + ".");
+                    "pay(" + request.checkoutId() + ") must return when no fault is injected, but its state is "
+                            + pay.state() + ".");
             var calls = shop.world().calls().subList(before, shop.world().calls().size());
             long psp = calls.stream().filter(call -> call.port().equals("psp")).count();
             long stores = calls.size() - psp;
@@ -116,15 +117,15 @@ final class Charging {
                     stores <= most,
                     time == 1 ? "A repeated pay for n finished orders made more than 5 + 3n database calls."
                             : "pay made more than 24 database calls per order, without faults.",
-                    (time == 1 ? "repeated " : "") + "pay(" + request.checkoutId() + ") with " + orders + " orders: "
-                            + stores + " store calls, limit " + most + ".");
+                    (time == 1 ? "repeated " : "") + "pay(" + request.checkoutId() + ") with " + orders + " orders"
+                            + " made " + stores + " database calls, but the limit is " + most + ".");
             Require.that(
                     "cost",
                     psp <= (time == 1 ? 0 : 3 * orders),
                     time == 1 ? "A repeated pay for finished orders called the provider."
                             : "pay made more than three provider calls per order, without faults.",
-                    (time == 1 ? "repeated " : "") + "pay(" + request.checkoutId() + "): " + psp + " calls of the"
-                            + " provider.");
+                    (time == 1 ? "repeated " : "") + "pay(" + request.checkoutId() + ") made " + psp + " provider"
+                            + " calls, but the limit is " + (time == 1 ? 0 : 3 * orders) + ".");
         }
     }
 
@@ -193,7 +194,6 @@ final class Charging {
             title = "Every request is sent to two instances at the same time",
             points = 4,
             schedules = 30,
-            hint = "Instances do not share memory. Let a unique id in the database decide which request is first.",
             keeps = "the first race that students meet: the same request twice, at the same time")
     void twice(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -252,8 +252,9 @@ final class Charging {
             title = "An id belongs to one request, even when two requests race for it",
             points = 4,
             schedules = 48,
-            hint = "Insert the row, and check whether it already existed. Compare every field of the request. A"
-                    + " rejected request must store nothing.")
+            hint = "Insert the checkout and its orders in one transaction, and check whether each row already existed."
+                    + " Compare every field of the request. A rejected request must store nothing.",
+            hintFor = {"name", "order"})
     void reused(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("checkouts");
@@ -319,8 +320,8 @@ final class Charging {
                 answer(again, loser) instanceof PayReply.Accepted,
                 "A checkout that had been rejected with ORDER_EXISTS was sent again with a new order and was not"
                         + " accepted. A rejected request must store nothing.",
-                "A checkout that was ORDER_EXISTS, asked again with another order, is " + answer(again, loser)
-                        + "; nothing of it was to be stored.");
+                "A checkout that was rejected with ORDER_EXISTS must store nothing, so its id stays free. But pay with"
+                        + " that id and a new order returned " + answer(again, loser) + ".");
     }
 
     // ----------------------------------------------------------------------------------------------------------- B4
@@ -331,7 +332,6 @@ final class Charging {
             title = "The provider is unavailable, loses requests and responses, and acts late",
             points = 6,
             schedules = 40,
-            hint = "After a timeout the outcome is unknown. Retry with the same key until the provider responds.",
             keeps = "the only test in which the provider fails in all its ways at once, for many buyers")
     void unknown(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -372,8 +372,8 @@ final class Charging {
                         "answer",
                         stored != null && stored.status() == answered,
                         "After a refused provider call, pay reported a status other than the one that it had stored.",
-                        "pay answers that an order is " + answered + ", but has left it as " + stored + "; the answer"
-                                + " shows what is stored at the end.");
+                        "pay must report the stored status. It reported " + answered + ", but status() then returned "
+                                + stored + ".");
             }
         }
     }
@@ -417,7 +417,6 @@ final class Charging {
             title = "The process crashes at any call, and the client retries",
             points = 5,
             schedules = 3,
-            hint = "Before each call, store enough for another process to resume the work after it.",
             keeps = "a crash at every call while the client comes back; its sentence names the call")
     void crashes(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> atEveryCall(solution, schedule, 10));
@@ -429,7 +428,6 @@ final class Charging {
             title = "The process crashes at any call, and the client never retries",
             points = 4,
             schedules = 2,
-            hint = "tick must find every stored order that is unfinished. Keep an index of the work that is due.",
             keeps = "the same crashes when no client comes back: nobody but tick() goes on")
     void abandoned(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> atEveryCall(solution, schedule, 1));
@@ -442,9 +440,7 @@ final class Charging {
             id = "B7",
             title = "Calls to the payments database time out",
             points = 4,
-            schedules = 40,
-            hint = "A commit that times out may or may not have taken effect. Check what is stored before you repeat"
-                    + " it.")
+            schedules = 40)
     @AlsoRuns(stress = "Gateway#retries", schedules = 4, submitted = "service")
     @AlsoRuns(stress = "Gateway#faults", schedules = 8, submitted = "service")
     void database(PaymentSolution solution, Schedules schedules) {

@@ -25,8 +25,8 @@ final class Comparing {
             title = "Each kind of finding on its own",
             points = 3,
             schedules = 240,
-            hint = "Find the good lines first, then the charged payments, and then compare them with the orders."
-                    + " Follow the rules of Reconciler one by one.")
+            hint = "Follow the four numbered rules of Reconciler.reconcile, and sort the items as Reconciliation says.",
+            hintFor = "findings")
     @AlsoRuns(stress = "Libraries#reconciliation", schedules = 2, submitted = "reconciler")
     void each(PaymentSolution solution, Schedules schedules) {
         Refusal.of("A reconciliation without orders (null)", () -> solution.reconciler().reconcile(null, List.of(), 0));
@@ -52,8 +52,6 @@ final class Comparing {
             title = "Whole files, in any order",
             points = 3,
             schedules = 60,
-            hint = "The result must not depend on the order of the input. Reconciliation specifies the order of your"
-                    + " items.",
             keeps = "any order of lines, and lines twice")
     void files(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

@@ -35,9 +35,7 @@ final class Events {
             id = "C1",
             title = "Events are duplicated and reordered, and can overtake the provider's response",
             points = 4,
-            schedules = 40,
-            hint = "A late 'processing' event must not undo a later status. A final event can arrive while the order"
-                    + " is in any status, not only PENDING.")
+            schedules = 40)
     void anyOrder(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("checkouts");
@@ -113,8 +111,9 @@ final class Events {
             title = "Only fresh events with a valid signature are accepted",
             points = 3,
             schedules = 8,
-            hint = "The signature covers the timestamp, a dot and the body. Reject timestamps that are too far in the"
-                    + " past or in the future by your own clock.")
+            hint = "Check the whole signature first, then the timestamp against webhookToleranceMillis in both"
+                    + " directions. An authentic event that you cannot use is still answered with OK.",
+            hintFor = "webhook")
     void signed(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("events");
@@ -194,8 +193,7 @@ final class Events {
             id = "C3",
             title = "The captured amount differs from the order's amount",
             points = 2,
-            schedules = 6,
-            hint = "Compare amount and currency before you mark an order as paid.")
+            schedules = 6)
     void amounts(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("checkouts");
@@ -226,7 +224,8 @@ final class Events {
             title = "An event arrives between your read and your write",
             points = 5,
             schedules = 2,
-            hint = "Lock the row that you read, or write only if its version is still the one that you read.")
+            hint = "Lock the row that you read, or write only if its version is still the one that you read.",
+            hintFor = "I4")
     void between(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (String card : List.of(Cards.SLOW, Cards.SLOW_DECLINED)) {
@@ -271,8 +270,7 @@ final class Events {
             id = "C5",
             title = "Events arrive while calls to the payments database time out",
             points = 2,
-            schedules = 24,
-            hint = "Reply OK only when the effect is stored, because the event is never sent again after an OK.")
+            schedules = 24)
     @AlsoRuns(stress = "Gateway#quiet", schedules = 2, submitted = "service")
     @AlsoRuns(stress = "Gateway#faults", schedules = 8, submitted = "service")
     void redelivered(PaymentSolution solution, Schedules schedules) {

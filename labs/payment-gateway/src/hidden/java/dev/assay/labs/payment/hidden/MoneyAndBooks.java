@@ -46,8 +46,9 @@ final class MoneyAndBooks {
             title = "Amounts are parsed and formatted in every currency, and invalid strings are rejected",
             points = 4,
             schedules = 300,
-            hint = "Check each character yourself. Double.parseDouble and BigDecimal accept more than the contract"
-                    + " allows.")
+            hint = "The text is 1 to 12 ASCII digits, optionally followed by a point and at least one decimal."
+                    + " Double.parseDouble and BigDecimal accept more, and a double cannot hold every amount exactly.",
+            hintFor = "parse")
     void codec(PaymentSolution solution, Schedules schedules) {
         MoneyCodec money = solution.money();
         for (String bad : Arrays.asList(null, "", " ", "1.", ".5", ".", "-1", "+1", "1 ", " 1", "1,5", "1e3", "1E2",
@@ -100,8 +101,9 @@ final class MoneyAndBooks {
             title = "Fees are exact, and a split loses nothing",
             points = 4,
             schedules = 400,
-            hint = "10^15 times 10,000 overflows a long. After rounding down, give the remainder to the parts with the"
-                    + " largest fractions. On a tie, the earlier part comes first.")
+            hint = "Compute total * weight / sum without overflow, and round down. Give one leftover unit each to the"
+                    + " parts with the largest fractions. On a tie, the earlier part comes first.",
+            hintFor = "split")
     @AlsoRuns(stress = "Libraries#money", schedules = 2)
     void feesAndSplits(PaymentSolution solution, Schedules schedules) {
         MoneyCodec money = solution.money();
@@ -163,8 +165,7 @@ final class MoneyAndBooks {
             id = "A3",
             title = "Only entries that balance in each currency are booked",
             points = 5,
-            schedules = 300,
-            hint = "Sum each currency separately, with addExact, before you change anything.")
+            schedules = 300)
     void balanced(PaymentSolution solution, Schedules schedules) {
         Ledger ledger = solution.ledger();
         ledger.post(entry("e0", leg("a", 5, "USD"), leg("b", -5, "USD")));
@@ -244,9 +245,7 @@ final class MoneyAndBooks {
             id = "A4",
             title = "An entry is booked once and never changes",
             points = 5,
-            schedules = 100,
-            hint = "Store and return copies. Posting the same entry again has no effect, and a different entry with"
-                    + " the same id is rejected.")
+            schedules = 100)
     @AlsoRuns(stress = "Libraries#ledger", schedules = 3)
     void immutable(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

@@ -138,6 +138,6 @@ final class Orders {
     }
 
     static String inWords(Fault crash) {
-        return crash instanceof Fault.CrashBefore ? "the process died before" : "the process died after";
+        return crash instanceof Fault.CrashBefore ? "the process crashed before" : "the process crashed after";
     }
 }

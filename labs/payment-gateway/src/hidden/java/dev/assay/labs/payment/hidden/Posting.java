@@ -47,8 +47,6 @@ final class Posting {
             title = "Calls to the ledger database time out",
             points = 4,
             schedules = 40,
-            hint = "Write an outbox row in the same transaction as the SUCCESS, and delete it only after you have"
-                    + " posted the entry. The entry's id prevents duplicates.",
             keeps = "the only test in which the ledger's database fails by chance")
     void ledgerFaults(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -70,8 +68,8 @@ final class Posting {
             title = "Six payouts are each requested twice, with enough money for three",
             points = 3,
             schedules = 30,
-            hint = "Check the balance and debit the wallet in one transaction, with the row locked. A bank account"
-                    + " must be a valid name too.")
+            hint = "Keep an index of the payouts that are due, and remove finished payouts from it.",
+            hintFor = "cost")
     void wallet(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("payouts");
@@ -95,7 +93,7 @@ final class Posting {
                     paid == 3,
                     "Several payouts competed for one wallet, and the number transferred was not the number that the"
                             + " wallet could pay.",
-                    paid + " payouts of 3.00 were transferred from a wallet with 9.00; it was to be 3.");
+                    paid + " payouts of 3.00 were transferred from a wallet with 9.00, but exactly 3 must be.");
             for (var answer : answers) {
                 PayoutStatus status = answer.answer().orElse(null);
                 Require.that(
@@ -104,7 +102,8 @@ final class Posting {
                                 || status == PayoutStatus.INSUFFICIENT_FUNDS,
                         "A valid payout to a good account was answered with something other than PAID, IN_PROGRESS or"
                                 + " INSUFFICIENT_FUNDS.",
-                        "A payout was answered " + status + ".");
+                        "A valid payout to a good account must return PAID, IN_PROGRESS or INSUFFICIENT_FUNDS, but"
+                                + " returned " + status + ".");
             }
             String known = shop.psp().transfers().getFirst().reference();
             var other = List.of(shop.payoutAt(0, known, "s0", "bank", usd(301)), shop.payoutAt(0, known, "s0", "bank2",
@@ -151,9 +150,24 @@ final class Posting {
                     richer.answer().isPresent() && Shop.answer(asked) == PayoutStatus.PAID,
                     "A payout that had been answered INSUFFICIENT_FUNDS was repeated when the money was there, and was"
                             + " not paid.",
-                    "A payout that was INSUFFICIENT_FUNDS, asked for again when there is money, is answered "
+                    "A payout that returned INSUFFICIENT_FUNDS must be PAID if it is repeated when the wallet has"
+                            + " enough. The two repeated calls returned "
                             + richer.answer().orElse(null) + " and " + Shop.answer(asked) + ".");
         });
+        idleAfterPayouts(solution);
+    }
+
+    /** Finished payouts, whether paid or rejected, must not make a tick more expensive. */
+    private static void idleAfterPayouts(PaymentSolution solution) {
+        Shop shop = Orders.plan(solution, Schedule.of(1)).open();
+        shop.fund("s0", usd(100));
+        for (int i = 0; i < 28; i++) {
+            shop.payout("p" + i, "s0", i < 3 ? Cards.NO_ACCOUNT : "bank", usd(1));
+            shop.world().runFor(1_000);
+        }
+        shop.world().runFor(30_000);
+        shop.settle(300_000);
+        shop.requireCheapTick();
     }
 
     private static void refusals(Shop shop) {
@@ -197,9 +211,7 @@ final class Posting {
             id = "E3",
             title = "Transfers time out, and some are rejected",
             points = 3,
-            schedules = 30,
-            hint = "After a timeout the money may have been transferred. Return it to the wallet only if the bank"
-                    + " rejects the transfer. Use the same backoff as for orders.")
+            schedules = 30)
     void unknownTransfers(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("payouts");
@@ -242,8 +254,8 @@ final class Posting {
                 times.size() >= 49,
                 "While the provider refused every transfer, a payout was retried less often than the configured waits"
                         + " require.",
-                "The provider refused every transfer for 300 s, and was asked " + times.size() + " times; with waits"
-                        + " of " + cap + " ms at most, and a tick, it is at least 49.");
+                "The provider refused every transfer for 300 s, and was asked " + times.size() + " times. With"
+                        + " retryCapMillis = " + cap + ", it must be called at least 49 times.");
         Backoff.require(times, shop.config(), 0, "was refused");
     }
 
@@ -285,8 +297,8 @@ final class Posting {
                 "payouts",
                 asked <= MOST_TRANSFERS,
                 "A payout that got no answer was retried more often than exponential backoff allows.",
-                "The provider was asked " + asked + " times in 200 s for a payout that got no answer; every wait is"
-                        + " to be longer than the last.");
+                "The provider was asked " + asked + " times in 200 s for a payout that got no response. With"
+                        + " exponential backoff, at most " + MOST_TRANSFERS + " calls are allowed.");
         shop.server(0).downFor(DAY_MILLIS + 3_600_000);
         shop.world().runFor(DAY_MILLIS + 3_601_000);
         shop.settle(120_000);
@@ -298,7 +310,6 @@ final class Posting {
             title = "The process crashes at any call of a payout",
             points = 2,
             schedules = 2,
-            hint = "Each of the three phases (reserve, transfer, settle) must be able to start from what is stored.",
             keeps = "a crash at every call of a payout; its sentence names the call")
     void crashes(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -412,7 +423,9 @@ final class Posting {
             title = "Ticks, payments and payouts update one wallet concurrently",
             points = 2,
             schedules = 2,
-            hint = "A wallet can change between your read and your write.")
+            hint = "A wallet can change between your read and your write. Lock it, and change it once, in the"
+                    + " transaction that inserts the journal entry.",
+            hintFor = "I2")
     @AlsoRuns(stress = "Gateway#quiet", schedules = 2, submitted = "service")
     @AlsoRuns(stress = "Gateway#retries", schedules = 4, submitted = "service")
     @AlsoRuns(stress = "Gateway#faults", schedules = 8, submitted = "service")

@@ -6,7 +6,6 @@ import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.kit.port.LogEntry;
-import dev.assay.kit.port.Money;
 import dev.assay.labs.payment.DeadLetter;
 import dev.assay.labs.payment.OrderSpec;
 import dev.assay.labs.payment.OrderStatus;
@@ -47,8 +46,8 @@ final class Retrying {
             title = "The provider does not respond for twenty minutes",
             points = 4,
             schedules = 3,
-            hint = "When you give up, the outcome is unknown, so the order is not FAILED. Report it for manual review."
-                    + " A later event may still settle it.")
+            hint = "An order gets exactly maxAttempts calls of create. Store the count before each call.",
+            hintFor = "tries")
     void outage(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             outage(solution, schedule, Cards.GOOD, new Fault.Refused(), OrderStatus.NEEDS_REVIEW);
@@ -93,7 +92,8 @@ final class Retrying {
                     "letters",
                     letter.attempts() == 6 && letter.lastError() != null,
                     "A dead letter had the wrong number of attempts, or a null lastError.",
-                    "The dead letter of an order that was tried 6 times is " + letter + ".");
+                    "After 6 attempts, the dead letter must have attempts = 6 and a lastError, but it is " + letter
+                            + ".");
         }
         shop.world().runFor(17 * MINUTE);
         shop.settle(5 * MINUTE);
@@ -111,8 +111,9 @@ final class Retrying {
             title = "The waits between attempts follow the backoff formula",
             points = 3,
             schedules = 2,
-            hint = "Let w = min(cap, base * 2^(n-1)). The next attempt must start at least w / 2 after attempt n"
-                    + " started, and at most w plus one tick after it ended.")
+            hint = "An order gets exactly maxAttempts calls of create. Store the count and the time of the next"
+                    + " attempt before each call.",
+            hintFor = "tries")
     @AlsoRuns(stress = "Gateway#quiet", schedules = 2, submitted = "service")
     @AlsoRuns(stress = "Gateway#retries", schedules = 4, submitted = "service")
     @AlsoRuns(stress = "Gateway#faults", schedules = 8, submitted = "service")
@@ -181,8 +182,8 @@ final class Retrying {
                             && !(wasAsked && view.status() == OrderStatus.NOT_STARTED),
                     "An order whose provider calls were never answered was reported as PENDING or NOT_STARTED instead"
                             + " of EXECUTING.",
-                    "Order oc1_0 is " + (view == null ? null : view.status()) + ", and the provider was asked and has"
-                            + " never answered.");
+                    "The provider never responded, so order oc1_0 must be EXECUTING or NEEDS_REVIEW, but it is "
+                            + (view == null ? null : view.status()) + ".");
             shop.pay(request); // an impatient client makes nothing go faster
         }
         shop.runFor(3 * MINUTE);
@@ -207,8 +208,7 @@ final class Retrying {
             id = "D3",
             title = "Everything is down for a day, and the provider has forgotten the keys",
             points = 4,
-            schedules = 12,
-            hint = "If the first attempt is nearly 24 h old, call find() before create().")
+            schedules = 12)
     void forgotten(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("day");
@@ -238,16 +238,15 @@ final class Retrying {
             id = "D4",
             title = "A tick with nothing due costs the same with hundreds of orders as with none",
             points = 1,
-            hint = "Keep an index of the work that is due, sorted by time, and remove finished work from it.")
+            hint = "Keep an index of the work that is due, sorted by time, and remove finished work from it.",
+            hintFor = "cost")
     void idle(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Shop.Plan plan = Orders.plan(solution, schedule).bank(new Cards(schedule, 1, 2));
             plan.trouble().whenever(call -> call.operation().startsWith("create olost"), new Fault.Refused());
             Shop shop = plan.open();
-            shop.fund("rich", new Money(100, "JPY"));
             for (int i = 0; i < 3; i++) {
                 shop.pay(Orders.single("lost" + i, Cards.GOOD, "s1", "5.00"));
-                shop.payout("refused" + i, "rich", Cards.NO_ACCOUNT, new Money(1, "JPY"));
             }
             for (int i = 0; i < 25; i++) {
                 List<OrderSpec> orders = new ArrayList<>();
@@ -256,7 +255,6 @@ final class Retrying {
                 }
                 String card = i == 7 ? Cards.STUCK : i % 5 == 0 ? Cards.DECLINED : Cards.GOOD;
                 shop.pay(new PaymentRequest("c" + i, "b", card, orders));
-                shop.payout("p" + i, "rich", "bank", new Money(1, "JPY"));
                 shop.world().runFor(2_000);
             }
             shop.world().runFor(30_000);

@@ -5,6 +5,7 @@ import dev.assay.exam.GradedIn;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
+import dev.assay.exam.WorkloadPart;
 import dev.assay.kit.port.LogEntry;
 import dev.assay.kit.port.Money;
 import dev.assay.labs.payment.DeadLetter;
@@ -34,6 +35,7 @@ import dev.assay.simulator.service.SimulatedPsp;
 import dev.assay.simulator.service.Webhooks;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -46,11 +48,7 @@ final class Gateway {
     private static final long RESTART_MILLIS = 8_000;
 
     @Test
-    @Check(
-            id = "X4",
-            title = "Random requests, one at a time",
-            schedules = 2,
-            hint = "No fault is injected here. Compare the answer with PaymentService.")
+    @Check(id = "X4", title = "Random requests, one at a time", schedules = 2)
     @GradedIn(
             part = "B",
             rules = {"B", "I3", "I4", "name", "order", "invalid", "reason"})
@@ -75,10 +73,7 @@ final class Gateway {
     }
 
     @Test
-    @Check(
-            id = "X5",
-            title = "Forged, stale and irrelevant events",
-            hint = "Check the whole signature, and the time in both directions, before you read the body.")
+    @Check(id = "X5", title = "Forged, stale and irrelevant events")
     void events(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("events");
@@ -142,12 +137,7 @@ final class Gateway {
     }
 
     @Test
-    @Check(
-            id = "X6",
-            title = "A provider that never answers",
-            schedules = 6,
-            hint = "Before you call, store the number of attempts and the time of the next one. Take the limit and the"
-                    + " waits from PaymentConfig.")
+    @Check(id = "X6", title = "A provider that never answers", schedules = 6)
     @GradedIn(
             part = "B",
             rules = {"B", "I3", "I4", "name", "order", "invalid", "reason"})
@@ -157,69 +147,70 @@ final class Gateway {
             rules = {"I1", "I2", "I6"})
     void retries(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RandomStream random = schedule.stream("retries");
-            boolean isLong = random.chance(120);
-            PaymentConfig config = isLong ? Inputs.config(random, 3_000, 3_000, 66) : Inputs.config(random);
-            int kind = isLong ? 0 : random.nextInt(4);
-            long lasts = List.of(
-                            0L,
-                            SimulatedPsp.TIMEOUT_MILLIS,
-                            SimulatedPsp.TIMEOUT_MILLIS,
-                            config.leaseMillis() + RESTART_MILLIS)
-                    .get(kind);
-            long limit = RESTART_MILLIS
-                    + IntStream.rangeClosed(1, config.maxAttempts())
-                            .mapToLong(n -> Backoff.maxWaitMillis(config, n) + lasts)
-                            .sum();
-            Fault fault = List.of(
-                            new Fault.Refused(),
-                            new Fault.LostRequest(),
-                            new Fault.LateEffect(limit + 10_000),
-                            new Fault.CrashBefore())
-                    .get(kind);
-            String outcome = List.of(
-                            "was refused", "got no answer for 10 s", "got no answer for 10 s", "ended with the process")
-                    .get(kind);
-            Shop.Plan plan = Inputs.plan(solution, schedule, config).instances(1 + random.nextInt(2));
-            plan.trouble()
-                    .whenever(
-                            call -> call.port().equals("psp")
-                                    && !call.operation().startsWith("find"),
-                            fault);
-            plan.trouble().often("log", 700, Trouble.STORE, limit);
-            Shop shop = plan.open();
-            boolean isOrder = random.chance(600);
-            PaymentRequest checkout = Inputs.checkout(random, 0, 1, Draw.oneOf(random, Cards.GOOD, Cards.DECLINED));
-            shop.fund("s0", new Money(9, "JPY"));
-            Runnable send =
-                    isOrder ? () -> shop.pay(checkout) : () -> shop.payout("p", "s0", "bank", new Money(4, "JPY"));
-            send.run();
-            boolean isImpatient = random.chance(500);
-            while (plan.now() < limit && shop.psp().asked().size() < config.maxAttempts()) {
-                boolean wasAsked = !shop.psp().asked().isEmpty();
-                shop.runFor(random.nextLong(300, 4_000));
-                if (isOrder && wasAsked && !(fault instanceof Fault.CrashBefore)) {
-                    requireExecuting(
-                            shop.audit().view(checkout.orders().getFirst().orderId()));
-                }
-                if (isImpatient && plan.now() < 40_000) {
-                    send.run();
-                }
-            }
-            List<Long> times = shop.psp().asked().stream()
-                    .map(SimulatedPsp.Asked::atMillis)
-                    .toList();
-            Backoff.require(times, config, lasts, outcome);
-            Require.that(
-                    "tries",
-                    times.size() >= config.maxAttempts(),
-                    "The provider was not called again within the configured waits.",
-                    "Every try " + outcome + ". After " + plan.now() + " ms there have been " + times.size()
-                            + " tries; with " + config + " there must be " + config.maxAttempts() + ".");
-            if (isOrder) {
-                givenUp(shop, checkout, lasts, fault instanceof Fault.LateEffect late ? late.millis() : 0);
-            }
+            AtomicReference<String> part = new AtomicReference<>("D");
+            WorkloadPart.run(part::get, () -> retry(solution, schedule, part));
         });
+    }
+
+    /** Retries one order or one payout, and sets {@code part} to the part that this exercises. */
+    private static void retry(PaymentSolution solution, Schedule schedule, AtomicReference<String> part) {
+        RandomStream random = schedule.stream("retries");
+        boolean isLong = random.chance(120);
+        PaymentConfig config = isLong ? Inputs.config(random, 3_000, 3_000, 66) : Inputs.config(random);
+        int kind = isLong ? 0 : random.nextInt(4);
+        long lasts = List.of(
+                        0L,
+                        SimulatedPsp.TIMEOUT_MILLIS,
+                        SimulatedPsp.TIMEOUT_MILLIS,
+                        config.leaseMillis() + RESTART_MILLIS)
+                .get(kind);
+        long limit = RESTART_MILLIS
+                + IntStream.rangeClosed(1, config.maxAttempts())
+                        .mapToLong(n -> Backoff.maxWaitMillis(config, n) + lasts)
+                        .sum();
+        Fault fault = List.of(
+                        new Fault.Refused(),
+                        new Fault.LostRequest(),
+                        new Fault.LateEffect(limit + 10_000),
+                        new Fault.CrashBefore())
+                .get(kind);
+        String outcome = List.of(
+                        "was refused", "got no answer for 10 s", "got no answer for 10 s", "ended with the process")
+                .get(kind);
+        Shop.Plan plan = Inputs.plan(solution, schedule, config).instances(1 + random.nextInt(2));
+        plan.trouble()
+                .whenever(call -> call.port().equals("psp") && !call.operation().startsWith("find"), fault);
+        plan.trouble().often("log", 700, Trouble.STORE, limit);
+        Shop shop = plan.open();
+        boolean isOrder = random.chance(600);
+        part.set(isOrder ? "D" : "E");
+        PaymentRequest checkout = Inputs.checkout(random, 0, 1, Draw.oneOf(random, Cards.GOOD, Cards.DECLINED));
+        shop.fund("s0", new Money(9, "JPY"));
+        Runnable send = isOrder ? () -> shop.pay(checkout) : () -> shop.payout("p", "s0", "bank", new Money(4, "JPY"));
+        send.run();
+        boolean isImpatient = random.chance(500);
+        while (plan.now() < limit && shop.psp().asked().size() < config.maxAttempts()) {
+            boolean wasAsked = !shop.psp().asked().isEmpty();
+            shop.runFor(random.nextLong(300, 4_000));
+            if (isOrder && wasAsked && !(fault instanceof Fault.CrashBefore)) {
+                requireExecuting(shop.audit().view(checkout.orders().getFirst().orderId()));
+            }
+            if (isImpatient && plan.now() < 40_000) {
+                send.run();
+            }
+        }
+        List<Long> times =
+                shop.psp().asked().stream().map(SimulatedPsp.Asked::atMillis).toList();
+        Backoff.require(times, config, lasts, outcome);
+        Require.that(
+                "tries",
+                times.size() >= config.maxAttempts(),
+                "The provider was not called again within the configured waits.",
+                "Every attempt " + outcome + ". After " + plan.now() + " ms the provider was called " + times.size()
+                        + " times, but with " + config + " it must be at least " + config.maxAttempts() + ".");
+        if (isOrder) {
+            givenUp(shop, checkout, lasts, fault instanceof Fault.LateEffect late ? late.millis() : 0);
+        }
     }
 
     private static void requireExecuting(OrderView view) {
@@ -227,7 +218,8 @@ final class Gateway {
                 "status",
                 view == null || view.status() == OrderStatus.EXECUTING || view.status() == OrderStatus.NEEDS_REVIEW,
                 "An order whose provider calls were never answered was neither EXECUTING nor NEEDS_REVIEW.",
-                "The provider was asked and has never answered, but the order is " + view + ".");
+                "An order whose provider calls got no response must be EXECUTING or NEEDS_REVIEW, but it is " + view
+                        + ".");
     }
 
     /** The last try has begun. If {@code lateMillis} is not 0, the tries take effect that long after they were made. */
@@ -247,7 +239,8 @@ final class Gateway {
                     "letters",
                     id.equals(letter.orderId()) && letter.attempts() == maxAttempts && letter.lastError() != null,
                     "A dead letter had the wrong order or number of attempts, or a null lastError.",
-                    "Order " + id + " was tried " + maxAttempts + " times, and the dead letter is " + letter + ".");
+                    "Order " + id + " had " + maxAttempts + " attempts. Its dead letter must say so and have a"
+                            + " lastError, but is " + letter + ".");
         }
         shop.runFor(shop.config().leaseMillis());
         shop.requireCheapTick();
@@ -257,9 +250,7 @@ final class Gateway {
     @Check(
             id = "X7",
             title = "Concurrent checkouts and payouts while ports fail and processes pause or crash",
-            schedules = 10,
-            hint = "A call that times out may still take effect. Before you call, store what remains to be done."
-                    + " Before you write, check the stored state again.")
+            schedules = 10)
     @GradedIn(
             part = "B",
             rules = {"B", "I3", "I4", "name", "order", "invalid", "reason"})

@@ -39,11 +39,7 @@ final class Libraries {
     private static final List<String> ACCOUNTS = List.of("buyer:b", "seller:s", "seller:t", "platform:fees");
 
     @Test
-    @Check(
-            id = "X1",
-            title = "Random amounts, fees and splits",
-            schedules = 2,
-            hint = "Check every character and every range, and watch for products that overflow a long.")
+    @Check(id = "X1", title = "Random amounts, fees and splits", schedules = 2)
     void money(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("amounts");
@@ -114,11 +110,7 @@ final class Libraries {
     }
 
     @Test
-    @Check(
-            id = "X2",
-            title = "Random entries in a ledger",
-            schedules = 4,
-            hint = "Check the whole entry before anything changes, and keep and return copies.")
+    @Check(id = "X2", title = "Random entries in a ledger", schedules = 4)
     void ledger(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("entries");
@@ -267,11 +259,7 @@ final class Libraries {
     }
 
     @Test
-    @Check(
-            id = "X3",
-            title = "Random settlement files",
-            schedules = 2,
-            hint = "Find the good lines first, then the charged payments, then compare them with the orders.")
+    @Check(id = "X3", title = "Random settlement files", schedules = 2)
     void reconciliation(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("files");

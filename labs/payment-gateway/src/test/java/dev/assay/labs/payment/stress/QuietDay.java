@@ -194,7 +194,7 @@ final class QuietDay {
                 "B",
                 reply instanceof PayReply.Accepted,
                 "A valid request was not accepted.",
-                request + " was answered " + reply + ".");
+                "pay must accept " + request + ", but returned " + reply + ".");
         List<PortCall> calls = shop.world().calls().stream()
                 .skip(before)
                 .filter(call -> call.instance().equals("a"))

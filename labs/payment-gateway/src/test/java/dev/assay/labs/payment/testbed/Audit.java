@@ -40,6 +40,11 @@ import java.util.TreeMap;
  */
 public final class Audit {
     private static final long POLL_MILLIS = 2_000;
+    private static final long HOUR_MILLIS = 3_600_000;
+    private static final String NOT_DECLINED_HINT = "Only DECLINED or CANCELED from the provider makes an order FAILED."
+            + " After an exception, or while the provider is still processing, the card may yet be charged.";
+    private static final String PENDING_HINT = "Check that create is called with capture = true, that webhook accepts"
+            + " the final event and stores it before it replies OK, and that an older status cannot overwrite it.";
 
     private final Shop shop;
     private final int mostTries;
@@ -140,7 +145,8 @@ public final class Audit {
     private void heard(PaymentRequest request, Request<PayReply> answered) {
         switch (answered.result()) {
             case null -> throw Violation.of(
-                    "API", "pay returned null.", "pay(" + request.checkoutId() + ") answers null.");
+                    "API", "pay returned null.", "pay(" + request.checkoutId() + ") returned null instead of a"
+                            + " PayReply.");
             case PayReply.Rejected rejected -> rejected(request, rejected.code());
             case PayReply.Accepted reply -> {
                 PaymentRequest other = accepted.put(request.checkoutId(), request);
@@ -159,8 +165,8 @@ public final class Audit {
                             "B",
                             "The answer to pay did not contain the request's checkout id and its orders, in the order"
                                     + " of the request.",
-                            "pay(" + request.checkoutId() + ") answers " + reply + "; it asked for the orders " + names
-                                    + ".");
+                            "pay(" + request.checkoutId() + ") must reply with that checkout id and the orders "
+                                    + names + ", in that order, but returned " + reply + ".");
                 }
                 for (int i = 0; i < names.size(); i++) {
                     Order order = orders.get(names.get(i));
@@ -173,8 +179,9 @@ public final class Audit {
                     throw Violation.of(
                             "B",
                             "In the answer to pay, done did not say whether all orders are SUCCESS.",
-                            "pay(" + request.checkoutId() + ") answers done = " + reply.done() + " with the orders "
-                                    + reply.orders() + ".");
+                            "pay(" + request.checkoutId() + ") returned done = " + reply.done() + ", but done must be"
+                                    + " true exactly if all orders are SUCCESS. The orders are " + reply.orders()
+                                    + ".");
                 }
             }
         }
@@ -194,8 +201,8 @@ public final class Audit {
                     "B",
                     FixedText.of("A valid request was rejected as ", code == null ? "null" : code.name(),
                             " although no other request gave a reason for that."),
-                    "pay(" + request.checkoutId() + ") was rejected as " + code + ", and there is no other request"
-                            + " for which that could be.");
+                    "pay(" + request.checkoutId() + ") was rejected as " + code + ", but the request is valid and no"
+                            + " other request has used its checkout id or its orders.");
         }
     }
 
@@ -205,7 +212,8 @@ public final class Audit {
             throw Violation.of(
                     "API",
                     "An answer described a different order from the one that was asked for.",
-                    "Asked for order " + name + ", the answer is " + view + ".");
+                    "The view of order " + name + " was requested, but the reply describes another order: " + view
+                            + ".");
         }
         if (view.status() == null || view.reason() == null || view.redirectUrl() == null) {
             throw Violation.of(
@@ -219,8 +227,8 @@ public final class Audit {
             throw Violation.of(
                     "I4",
                     "A client saw an order as SUCCESS or FAILED, and later with another status.",
-                    "A client has seen order " + name + " as " + order.finalStatus + ", and later as " + view.status()
-                            + ".");
+                    "Order " + name + " was reported as " + order.finalStatus + ", which is final, but later as "
+                            + view.status() + ".");
         }
         if (isFinal && order.finalStatus == null) {
             order.finalStatus = view.status();
@@ -247,7 +255,8 @@ public final class Audit {
                 throw Violation.of(
                         "B",
                         "status() returned null for an order that a client had already seen.",
-                        "status(" + order.spec.orderId() + ") is null, and was " + order.last + " before.");
+                        "status(" + order.spec.orderId() + ") returned null, but the order was reported earlier as "
+                                + order.last + ".");
             }
         });
     }
@@ -260,25 +269,67 @@ public final class Audit {
     void chargedOnce() {
         for (String name : orders.keySet()) {
             if (captured(name).size() > 1) {
-                List<String> keys = shop.psp().asked().stream()
-                        .filter(call -> call.operation().equals("create") && call.reference().equals(name))
-                        .map(SimulatedPsp.Asked::key).distinct().toList();
-                throw Violation.of(
-                        "I3",
-                        "An order was charged more than once.",
-                        "Order " + name + " was charged " + captured(name).size() + " times, with the idempotency"
-                                + " keys " + keys + ".");
+                throw chargedTwice(name);
             }
         }
         for (String payout : payouts.keySet()) {
             if (transfers(payout, TransferStatus.PAID).size() > 1) {
-                throw Violation.of(
-                        "I6",
-                        "A payout was transferred more than once.",
-                        "The payout " + payout + " was transferred " + transfers(payout, TransferStatus.PAID).size()
-                                + " times.");
+                throw transferredTwice(payout);
             }
         }
+    }
+
+    private Violation chargedTwice(String order) {
+        Attempts attempts = attempts("create", order);
+        Violation twice = Violation.of(
+                "I3",
+                attempts.hasKeyExpired()
+                        ? "An order was charged again after the provider had forgotten its idempotency key."
+                        : "An order was charged more than once.",
+                "Order " + order + " was charged " + captured(order).size() + " times. " + attempts.text("create"));
+        return attempts.hasKeyExpired()
+                ? twice.inPart("D").withHint("The provider forgets a key after pspKeyTtlMillis. If an order's first"
+                        + " attempt is nearly that old, call find, and call create only if it finds nothing.")
+                : twice.withHint("Use the same idempotency key for every attempt of an order, on every instance.");
+    }
+
+    private Violation transferredTwice(String payout) {
+        Attempts attempts = attempts("transfer", payout);
+        return Violation.of(
+                        "I6",
+                        attempts.hasKeyExpired()
+                                ? "A payout was transferred again after the provider had forgotten its idempotency key."
+                                : "A payout was transferred more than once.",
+                        "The payout " + payout + " was transferred " + transfers(payout, TransferStatus.PAID).size()
+                                + " times. " + attempts.text("transfer"))
+                .withHint(attempts.hasKeyExpired()
+                        ? "The provider forgets a key after pspKeyTtlMillis. If a payout's first attempt is nearly that"
+                                + " old, call findTransfer, and call transfer only if it finds nothing."
+                        : "Use the same idempotency key for every attempt of a payout, on every instance.");
+    }
+
+    /** The distinct keys of the provider calls for one order or payout, and the time that the calls span. */
+    private record Attempts(List<String> keys, long spanMillis) {
+        boolean hasKeyExpired() {
+            return keys.size() == 1 && spanMillis >= SimulatedPsp.KEY_MILLIS;
+        }
+
+        String text(String operation) {
+            return hasKeyExpired()
+                    ? operation + " was called again with the key " + keys.getFirst() + " after "
+                            + spanMillis / HOUR_MILLIS + " hours, but the provider forgets a key after "
+                            + SimulatedPsp.KEY_MILLIS / HOUR_MILLIS + " hours."
+                    : operation + " was called with the idempotency keys " + keys + ".";
+        }
+    }
+
+    private Attempts attempts(String operation, String reference) {
+        List<SimulatedPsp.Asked> calls = shop.psp().asked().stream()
+                .filter(call -> call.operation().equals(operation) && call.reference().equals(reference))
+                .toList();
+        return new Attempts(
+                calls.stream().map(SimulatedPsp.Asked::key).distinct().toList(),
+                calls.getLast().atMillis() - calls.getFirst().atMillis());
     }
 
     private List<PspTransfer> transfers(String reference, TransferStatus status) {
@@ -296,7 +347,8 @@ public final class Audit {
                 return Violation.of(
                         "answer",
                         "A client that kept repeating its request had no answer long after the last fault.",
-                        "The request '" + conversation.tries().getLast().what() + "' has no answer.");
+                        "The request '" + conversation.tries().getLast().what() + "' was retried after the last fault,"
+                                + " but never returned a reply.");
             }
         }
         for (Asked one : asked) {
@@ -304,7 +356,7 @@ public final class Audit {
                 return Violation.of(
                         "answer",
                         "A request was still running long after the last fault.",
-                        "The request '" + one.single().what() + "' has not ended.");
+                        "The request '" + one.single().what() + "' had still not returned long after the last fault.");
             }
         }
         for (Order order : orders.values()) {
@@ -343,14 +395,15 @@ public final class Audit {
             return Violation.of(
                     "answer",
                     "status() gave no answer long after the last fault.",
-                    "status(" + name + ") has no answer.");
+                    "status(" + name + ") kept failing or did not return, long after the last fault.");
         }
         if (order.last == null) {
             boolean isUnknown = all.isEmpty() && !isBooked && !accepted.containsValue(order.request);
             return isUnknown ? null : Violation.of(
                     "I5",
                     "status() returned null for an order that had been accepted, charged or booked.",
-                    "status(" + name + ") is null, but the order was accepted, charged or booked.").inPart("B");
+                    "status(" + name + ") returned null, but the order was accepted, charged or booked.").inPart("B")
+                    .withHint("Commit the checkout with all its orders before you call the provider or reply.");
         }
         OrderStatus status = order.last.status();
         Money amount = amount(order.spec);
@@ -358,7 +411,11 @@ public final class Audit {
             return Violation.of(
                     "I5",
                     "An order was still NOT_STARTED or EXECUTING long after the last fault.",
-                    "Order " + name + " is still " + status + ", long after the last fault.").inPart("D");
+                    "Order " + name + " is still " + status + " long after the last fault. It must become SUCCESS,"
+                            + " FAILED, PENDING or NEEDS_REVIEW.").inPart("D")
+                    .withHint("tick must find and continue every unfinished order. Keep an order in the index of due"
+                            + " work from the transaction that stores it until the one that records its result or"
+                            + " gives it up.");
         }
         boolean isMismatch = captured.stream().anyMatch(payment -> !payment.amount().equals(amount));
         if (isMismatch && status != OrderStatus.NEEDS_REVIEW) {
@@ -366,21 +423,29 @@ public final class Audit {
                     "I5",
                     "The provider captured an amount or currency other than the order's, and the order is not"
                             + " NEEDS_REVIEW.",
-                    "The provider captured " + text(captured.getFirst().amount()) + ", order " + name + " says "
-                            + text(amount) + ", and is " + status + ".").inPart("C");
+                    "The provider captured " + text(captured.getFirst().amount()) + " for order " + name + ", whose"
+                            + " amount is " + text(amount) + ". The order must be NEEDS_REVIEW, but is " + status
+                            + ".").inPart("C")
+                    .withHint("Compare the captured amount and currency with those of the order, in responses and in"
+                            + " events. If they differ, the order becomes NEEDS_REVIEW, and a later processing event"
+                            + " must not change that.");
         }
         if (!captured.isEmpty() && status != OrderStatus.SUCCESS && status != OrderStatus.NEEDS_REVIEW) {
             return Violation.of(
                     "I5",
                     "The provider captured an order's money, but the order ended as FAILED or PENDING.",
                     "Order " + name + " is " + status + " but the provider captured "
-                            + text(captured.getFirst().amount()) + ".").inPart("C");
+                            + text(captured.getFirst().amount()) + ".").inPart("C")
+                    .withHint(status == OrderStatus.FAILED ? NOT_DECLINED_HINT : PENDING_HINT);
         }
         if (captured.isEmpty() && status == OrderStatus.SUCCESS) {
             return Violation.of(
                     "I5",
                     "An order is SUCCESS although the provider captured nothing for it.",
-                    "Order " + name + " is SUCCESS but the provider captured nothing: " + statuses(all) + ".").inPart("B");
+                    "Order " + name + " is SUCCESS, but the provider captured nothing. The provider's payments for it"
+                            + " are " + statuses(all) + ".").inPart("B")
+                    .withHint("Only CAPTURED from the provider makes an order SUCCESS. After an exception the outcome"
+                            + " is unknown.");
         }
         boolean isOpen = all.stream().anyMatch(payment -> payment.status() == PspStatus.PROCESSING
                 || payment.status() == PspStatus.REQUIRES_ACTION);
@@ -388,19 +453,24 @@ public final class Audit {
             return Violation.of(
                     "I5",
                     "An order is FAILED although its payment can still be captured.",
-                    "Order " + name + " is FAILED but its payment can still be captured: " + statuses(all) + ".").inPart("B");
+                    "Order " + name + " is FAILED but its payment can still be captured: " + statuses(all) + ".")
+                    .inPart("B")
+                    .withHint(NOT_DECLINED_HINT);
         }
         if (!isOpen && status == OrderStatus.PENDING) {
             return Violation.of(
                     "I5",
                     "An order is still PENDING although the provider has no open payment for it.",
-                    "Order " + name + " is PENDING and its payment is not: " + statuses(all) + ".").inPart("C");
+                    "Order " + name + " is still PENDING, but the provider is not processing any payment for it. The"
+                            + " provider's payments for it are " + statuses(all) + ".").inPart("C")
+                    .withHint(PENDING_HINT);
         }
         if (all.isEmpty() && status == OrderStatus.FAILED) {
             return Violation.of(
                     "I5",
                     "An order is FAILED although the provider never declined it.",
-                    "Order " + name + " is FAILED and the provider has never refused it.").inPart("B");
+                    "Order " + name + " is FAILED, but the provider never declined it.").inPart("B")
+                    .withHint(NOT_DECLINED_HINT);
         }
         boolean hasLetter = shop.log().entries(Schema.DLQ, 0).stream().anyMatch(entry -> name.equals(entry.value()
                 .orderId()));
@@ -408,17 +478,23 @@ public final class Audit {
             return Violation.of(
                     "I5",
                     "An order is NEEDS_REVIEW, but there is no dead letter for it.",
-                    "Order " + name + " is NEEDS_REVIEW and no dead letter tells of it.").inPart("D");
+                    "Order " + name + " is NEEDS_REVIEW, but Schema.DLQ has no dead letter for it.").inPart("D")
+                    .withHint("Write the dead letter to the outbox in the transaction that gives the order up, and"
+                            + " keep it there until the log has confirmed the append.");
         }
         if (status == OrderStatus.SUCCESS && !isBooked) {
             return Violation.of(
-                    "I5", "A SUCCESS order has no journal entry.", "SUCCESS order " + name + " has no ledger entry.").inPart("E");
+                    "I5", "A SUCCESS order has no journal entry.", "Order " + name + " is SUCCESS, but Schema.JOURNAL"
+                            + " has no entry pay:" + name + ".").inPart("E")
+                    .withHint("Write the outbox row in the transaction that makes the order SUCCESS. In relay, post"
+                            + " the entry first and delete the row afterwards.");
         }
         if (status != OrderStatus.SUCCESS && isBooked) {
             return Violation.of(
                     "I5",
                     "An order that is not SUCCESS has a journal entry.",
-                    "Order " + name + " is " + status + " and has a ledger entry.").inPart("E");
+                    "Order " + name + " is " + status + ", but Schema.JOURNAL has an entry for it. Only a SUCCESS"
+                            + " order may have one.").inPart("E");
         }
         return isBooked ? books.sale(name, order.request.buyer(), order.spec.seller(), amount, shop.config().feeBps())
                 : null;
@@ -443,14 +519,17 @@ public final class Audit {
             return Violation.of(
                     "I6",
                     "A payout was still in transit long after the last fault.",
-                    "The payout " + payout + " is still in transit, long after the last fault.");
+                    "The payout " + payout + " was taken from the wallet, but long after the last fault the journal"
+                            + " has no entry settle:" + payout + ".")
+                    .withHint("Store the payout as due in the transaction that debits the wallet. tick must retry it"
+                            + " until the provider responds PAID or REJECTED.");
         }
         if (isSettled && isPaid != books.settlesToBank(payout)) {
             return Violation.of(
                     "I6",
                     isPaid ? "A payout was returned to the wallet although the provider paid it."
                             : "A payout was settled as paid although the provider did not pay it.",
-                    isPaid ? "The payout " + payout + " was reversed but the provider paid it."
+                    isPaid ? "The payout " + payout + " was returned to the wallet, but the provider paid it."
                             : "The payout " + payout + " was settled as paid but the provider did not pay it.");
         }
         PayoutStatus wrong = isPaid ? PayoutStatus.FAILED : PayoutStatus.PAID;
@@ -508,8 +587,7 @@ public final class Audit {
                 throw Violation.of(
                         "D",
                         "The provider was asked to create a payment for one order more often than allowed.",
-                        "The provider was asked " + count + " times to create a payment for order " + name
-                                + "; the limit is " + most + ".");
+                        "create was called " + count + " times for order " + name + ", but the limit is " + most + ".");
             }
             OrderView last = orders.get(name).last;
             boolean isReviewed = last != null && last.status() == OrderStatus.NEEDS_REVIEW && captured(name).isEmpty();
@@ -517,7 +595,8 @@ public final class Audit {
                 throw Violation.of(
                         "D",
                         "An order was given up before it had been tried maxAttempts times.",
-                        "Order " + name + " was given up after " + count + " tries; agreed are " + least + ".");
+                        "Order " + name + " was given up after " + count + " attempts, but maxAttempts is " + least
+                                + ".");
             }
         });
     }

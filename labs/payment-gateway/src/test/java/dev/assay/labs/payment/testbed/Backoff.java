@@ -34,17 +34,17 @@ public final class Backoff {
             long least = agreedMillis(config, n) / 2;
             long most = maxWaitMillis(config, n) + lastsMillis;
             String details =
-                    "Try " + (n + 1) + " came " + wait + " ms after the start of try " + n + ", which " + outcome;
+                    "Attempt " + (n + 1) + " started " + wait + " ms after attempt " + n + ", which " + outcome;
             Require.that(
                     "backoff",
                     wait >= least - CALLS_MILLIS,
-                    FixedText.of("After a try that ", outcome, ", the next came earlier than the backoff allows."),
-                    details + "; expected at least " + least + ".");
+                    FixedText.of("After an attempt that ", outcome, ", the next came earlier than the backoff allows."),
+                    details + ". The backoff requires at least " + least + " ms.");
             Require.that(
                     "backoff",
                     wait <= most,
-                    FixedText.of("After a try that ", outcome, ", the next came later than the backoff allows."),
-                    details + "; expected at most " + most + ".");
+                    FixedText.of("After an attempt that ", outcome, ", the next came later than the backoff allows."),
+                    details + ". The backoff allows at most " + most + " ms.");
         }
     }
 }

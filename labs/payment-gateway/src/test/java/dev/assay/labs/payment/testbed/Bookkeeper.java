@@ -67,14 +67,16 @@ final class Bookkeeper {
                 throw Violation.of(
                         "I2",
                         "A commit made a wallet negative.",
-                        "The wallet " + wallet + " went to " + text(wallet, holds) + ".");
+                        "The wallet " + wallet + " must never be negative, but a commit set it to "
+                                + text(wallet, holds) + ".");
             }
             if (holds != owed.getOrDefault(wallet, 0L)) {
                 throw Violation.of(
                         "I2",
                         "After a commit, a wallet did not hold what the journal says its seller has.",
-                        "The wallet " + wallet + " holds " + text(wallet, holds) + " after a commit; by the journal"
-                                + " its seller has " + text(wallet, owed.getOrDefault(wallet, 0L)) + ".");
+                        "After a commit, the wallet " + wallet + " holds " + text(wallet, holds) + ", but the seller's"
+                                + " legs in the journal add up to " + text(wallet, owed.getOrDefault(wallet, 0L))
+                                + ".");
             }
         }
     }
@@ -93,7 +95,8 @@ final class Bookkeeper {
             throw Violation.of(
                     "I1",
                     "A journal row is not an entry with the row's id and at least two complete legs.",
-                    "The journal's row " + change.id() + " is no entry with that id and two legs or more: " + entry
+                    "The journal's row " + change.id() + " must hold an entry with the same id and at least two"
+                            + " complete legs, but holds " + entry
                             + ".");
         }
         long now = clock.getAsLong();
@@ -101,8 +104,8 @@ final class Bookkeeper {
             throw Violation.of(
                     "I1",
                     "A journal entry's postedAt is not the time at which it was made.",
-                    "The journal entry " + entry.id() + " is of the time " + entry.postedAt() + "; now it is " + now
-                            + ".");
+                    "The journal entry " + entry.id() + " has postedAt = " + entry.postedAt() + ", but it must be the"
+                            + " time at which the entry was created. The clock now shows " + now + ".");
         }
         Map<String, Long> sums = new TreeMap<>();
         for (Leg leg : entry.legs()) {
@@ -110,7 +113,9 @@ final class Bookkeeper {
                 throw Violation.of(
                         "I1",
                         "A journal entry has a leg of zero.",
-                        "The journal entry " + entry.id() + " has a leg of zero.");
+                        "The journal entry " + entry.id() + " has a leg of 0 for the account " + leg.account() + ".")
+                        .withHint("Leave out a leg whose amount is 0. The fee can be 0, and it can be the whole"
+                                + " amount.");
             }
             sums.merge(leg.currency(), leg.minor(), Long::sum);
             if (leg.account().startsWith(SELLER)) {
@@ -149,7 +154,9 @@ final class Bookkeeper {
         if (fee != 0) {
             legs.add(new Leg("platform:fees", -fee, amount.currency()));
         }
-        return compare("pay:" + orderId, legs);
+        Violation wrong = compare("pay:" + orderId, legs);
+        return wrong == null ? null : wrong.withHint("The fee is money.fee(amount, config.feeBps()). Debit the buyer"
+                + " with the amount, and credit the platform with the fee and the seller with the rest.");
     }
 
     /** An entry of which nobody knows what it is for; null if there is none. */

@@ -36,8 +36,8 @@ public final class LedgerChecks {
                 if (!before.equals(entries(ledger)) || !balances.equals(trial(ledger, "USD"))) {
                     throw Violation.of(
                             "ledger",
-                            FixedText.of("post() refused ", what, ", but changed the books all the same."),
-                            what + " was refused, and has changed the books all the same.");
+                            FixedText.of("post() refused ", what, ", but still changed the ledger."),
+                            "post() rejected " + what + ", but still changed the ledger.");
                 }
                 return;
             }
@@ -51,10 +51,12 @@ public final class LedgerChecks {
                             ", but threw ",
                             Blame.kind(thrown),
                             "."),
-                    what + " must be refused with " + type.getSimpleName() + ", but threw "
+                    "post() must reject " + what + " with " + type.getSimpleName() + ", but threw "
                             + thrown.getClass().getSimpleName() + ".");
         }
-        throw Violation.of("ledger", FixedText.of("post() accepted ", what, "."), what + " was accepted.");
+        throw Violation.of(
+                "ledger",
+                FixedText.of("post() must reject ", what, " with ", FixedText.nameOf(type), ", but accepted it."));
     }
 
     /** Requires that a change to a collection, described by the fixed text {@code what}, is refused. */
@@ -67,6 +69,6 @@ public final class LedgerChecks {
         throw Violation.of(
                 "ledger",
                 FixedText.of("A caller can modify ", what, ". It must be unmodifiable."),
-                what + " can be changed by whoever asks for it.");
+                "The result of " + what + " must be unmodifiable, but the caller could change it.");
     }
 }

@@ -97,7 +97,7 @@ public final class MoneyChecks {
             throw Violation.of(
                     "split",
                     "The parts of a split did not add up to the total.",
-                    "The " + what + ": parts sum to " + sum + ".");
+                    "The " + what + " must add up to the total, but its parts sum to " + sum + ".");
         }
         requireLargestRemainders(total, weights, parts, what);
     }

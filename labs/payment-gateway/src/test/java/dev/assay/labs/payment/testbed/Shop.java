@@ -351,17 +351,17 @@ public final class Shop {
                 "answer",
                 tick.isAnswered(),
                 "A tick with nothing due failed or did not return.",
-                "A tick with nothing due is " + tick.state() + ".");
+                "tick must return when nothing is due, but its state is " + tick.state() + ".");
         Require.that(
                 "cost",
                 calls <= 4,
                 "A tick with nothing due made more than four port calls.",
-                "An idle tick made " + calls + " port calls, limit 4.");
+                "With nothing due, tick may make 4 port calls, but it made " + calls + ".");
         Require.that(
                 "cost",
                 rows <= 10,
                 "A tick with nothing due read more than ten rows.",
-                "An idle tick read " + rows + " rows, limit 10.");
+                "With nothing due, tick may read 10 rows, but it read " + rows + ".");
     }
 
     /** Puts money into a seller's wallet, with an entry that says where it came from; before anything runs. */
