@@ -6,55 +6,56 @@ import dev.assay.labs.hotel.Estimates;
 final class Answers implements Estimates {
     @Override
     public double bookingsPerDay() {
-        // TODO Arrivals per day equal departures per day.
+        // TODO Return the bookings per day. Arrivals per day equal departures per day.
         throw new UnsupportedOperationException("Answers.bookingsPerDay");
     }
 
     @Override
     public double bookingsPerSecond() {
-        // TODO A day has 86,400 seconds.
+        // TODO Return the bookings per second. A day has 86,400 seconds.
         throw new UnsupportedOperationException("Answers.bookingsPerSecond");
     }
 
     @Override
     public double inventoryRows() {
-        // TODO There is one row per hotel, room type and night.
+        // TODO Return the number of inventory rows. There is one per hotel, room type and night.
         throw new UnsupportedOperationException("Answers.inventoryRows");
     }
 
     @Override
     public double nightRowsChangedPerDay() {
-        // TODO How many nights does a booking have?
+        // TODO Return the rows changed per day. A booking changes one row for each of its nights.
         throw new UnsupportedOperationException("Answers.nightRowsChangedPerDay");
     }
 
     @Override
     public double readyStaysPerRoomType() {
-        // TODO How many stays of one night are there, how many of two?
+        // TODO Return the number of possible stays. Count those of one night, of two nights, and so on.
         throw new UnsupportedOperationException("Answers.readyStaysPerRoomType");
     }
 
     @Override
     public double readyStaysPerNight() {
-        // TODO How many stays of two nights contain the night?
+        // TODO Return the number of possible stays that contain one night. Count them for each length.
         throw new UnsupportedOperationException("Answers.readyStaysPerNight");
     }
 
     @Override
     public double roomsLostBySplitting() {
-        // TODO Round down three times.
+        // TODO Return the capacity of the whole row minus the capacities of the three shards.
         throw new UnsupportedOperationException("Answers.roomsLostBySplitting");
     }
 
     @Override
     public double probabilityOfAWalk() {
-        // TODO A guest finds no room if fewer than ten fail to show up.
+        // TODO Return the probability that fewer than ten of the guests fail to show up.
         throw new UnsupportedOperationException("Answers.probabilityOfAWalk");
     }
 
     @Override
     public double roomsBlockedByAbandonedHolds() {
-        // TODO Little's law: the arrivals per hour times how long each one stays.
+        // TODO Return the number of blocked rooms. By Little's law, it is the rate of abandoned holds times
+        // their duration.
         throw new UnsupportedOperationException("Answers.roomsBlockedByAbandonedHolds");
     }
 }

@@ -46,7 +46,9 @@ final class Bookings implements BookingService {
         if (!isValid(request)) {
             return new HoldReply.Rejected(HoldReply.Code.INVALID);
         }
-        // TODO Hold all nights or none. Never exceed the capacity, and never refuse while rooms are free.
+        // TODO In transactions.run, read the nights and any reservation with this id. If there is one, reply
+        // from it. Otherwise check every night's capacity, reserve the rooms, and insert the reservation and a
+        // Due row for its expiry.
         throw new UnsupportedOperationException("Bookings.hold");
     }
 
@@ -58,7 +60,9 @@ final class Bookings implements BookingService {
         if (!isId(reservationId)) {
             return PayReply.NOT_FOUND;
         }
-        // TODO First make sure that the hold cannot expire any more. Then ask the payment provider.
+        // TODO In one transaction, lock the reservation. Expire it if its hold has ended; otherwise make it
+        // PENDING_PAYMENT and call saga.begin. Then call saga.drive, and reply from the stored state. A
+        // reservation that is no longer a hold only gets the reply.
         throw new UnsupportedOperationException("Bookings.pay");
     }
 
@@ -67,7 +71,9 @@ final class Bookings implements BookingService {
         if (!isId(reservationId)) {
             return new CancelReply.NotFound();
         }
-        // TODO Release the rooms, and void or refund the payment. What if the capture is in flight?
+        // TODO Step 4: lock the reservation, and if it is a hold, cancel it and release its rooms in the same
+        // transaction. Step 7: cancel a confirmed reservation too, and call saga.giveBack and saga.drive if
+        // that is still free of charge. CancelReply lists the other cases.
         throw new UnsupportedOperationException("Bookings.cancel");
     }
 
@@ -76,7 +82,7 @@ final class Bookings implements BookingService {
         if (!isId(reservationId)) {
             return Optional.empty();
         }
-        // TODO Only what is in the store counts.
+        // TODO Read the reservation from Schema.RESERVATIONS and return its status, or empty if there is none.
         throw new UnsupportedOperationException("Bookings.status");
     }
 
@@ -86,7 +92,9 @@ final class Bookings implements BookingService {
             throw new IllegalArgumentException("hotel " + hotelId + " type " + roomTypeId + " on " + night
                     + " cannot have " + newTotal + " rooms");
         }
-        // TODO Guests may be booking this night at the same time.
+        // TODO In a transaction, change the night's total and keep its reserved count, which guests may be
+        // changing at the same time. Return how many rooms are reserved above the new capacity, or empty if
+        // the night is not on sale.
         throw new UnsupportedOperationException("Bookings.adjust");
     }
 
@@ -95,14 +103,16 @@ final class Bookings implements BookingService {
         if (today == null) {
             throw new IllegalArgumentException("today is null");
         }
-        // TODO Do not change existing nights. Another instance may be running the same job.
+        // TODO Scan Schema.ROOM_TYPES page by page, and insert each missing night of the window into
+        // Schema.INVENTORY. Return the number of inserts that succeeded, because another instance may be
+        // running the same job.
         throw new UnsupportedOperationException("Bookings.roll");
     }
 
     @Override
     public void tick() {
-        // TODO Which holds have expired, and which payments are unfinished? Read only what is due.
-        throw new UnsupportedOperationException("Bookings.tick");
+        // TODO Step 4: scan Due.TABLE page by page up to now, and expire each reservation that is still a
+        // hold. Step 6: also resume the payments that are due, with saga.takeOver and saga.drive.
     }
 
     private boolean isValid(HoldRequest request) {

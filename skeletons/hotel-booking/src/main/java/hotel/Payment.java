@@ -11,11 +11,11 @@ import dev.assay.kit.port.Tx;
  *
  * @param step what is to be done next, or how it ended
  * @param cardToken the card
- * @param amountCents how much
+ * @param amountCents the amount to charge
  * @param pspId what the provider calls the payment; empty while it is not known
  * @param isFree whether the guest has canceled in time
  * @param dueAt when another instance takes over, unless the payment has advanced by then
- * @param beganAt since when the provider may know the payment's keys
+ * @param beganAt when the payment started, which tells you how old its idempotency keys are
  */
 record Payment(
         Step step, String cardToken, long amountCents, String pspId, boolean isFree, long dueAt, long beganAt) {

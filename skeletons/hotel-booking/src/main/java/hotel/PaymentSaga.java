@@ -30,25 +30,30 @@ final class PaymentSaga {
 
     /** Records that a payment has started, before the provider is called. */
     void begin(Tx tx, String id, ReservationRow reservation, String cardToken) {
-        // TODO What must be in the store if this process crashes right afterwards?
+        // TODO Write a Payment row with the card, the amount and the step AUTHORIZE. Replace the hold's Due
+        // row with one for the time at which another instance should take over.
         throw new UnsupportedOperationException("PaymentSaga.begin");
     }
 
     /** Records that the money must be refunded, or must not be captured. */
     void giveBack(Tx tx, String id, Payment payment) {
-        // TODO The capture may be in flight at this moment.
+        // TODO Set the payment's step to GIVE_BACK, and write a Due row so that tick finishes the refund after
+        // a crash.
         throw new UnsupportedOperationException("PaymentSaga.giveBack");
     }
 
     /** Takes over a payment that is due, unless another instance has; false if there is nothing to do. */
     boolean takeOver(String dueId, String id) {
-        // TODO Two instances find the same payment due.
+        // TODO In a transaction, lock the reservation and check that its payment is still unfinished and due.
+        // If so, move its Due row to a later time and return true. Delete a Due row that is out of date.
         throw new UnsupportedOperationException("PaymentSaga.takeOver");
     }
 
     /** Continues until the payment ends or the provider does not respond. The rest becomes due later. */
     void drive(String id) {
-        // TODO Which calls may be repeated? With which key?
+        // TODO Step 5: authorize the card, confirm the reservation, and capture the money. Record each
+        // response in a transaction, but only if the payment is still at the step that you read. Step 6: make
+        // every call safe to repeat. Step 7: void or refund the payment.
         throw new UnsupportedOperationException("PaymentSaga.drive");
     }
 }

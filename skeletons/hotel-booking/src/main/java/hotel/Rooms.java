@@ -19,19 +19,22 @@ final class Rooms {
 
     /** The rows of a stay's nights that are on sale, in the order of dates. */
     List<Row<NightRow>> of(Statements store, HoldRequest request) {
-        // TODO Half-open: from the night of check-in up to the night before check-out.
+        // TODO Return the stay's rows of Schema.INVENTORY, without the night of the check-out date.
+        // Schema.nightId sorts by date, so one scan is enough.
         throw new UnsupportedOperationException("Rooms.of");
     }
 
     /** Reserves rooms in each of these nights; false if another transaction has changed one. */
     boolean take(Tx tx, List<Row<NightRow>> nights, int rooms) {
-        // TODO How do you notice that a night has changed since it was read?
+        // TODO Add the rooms to each night's reserved count. Use tx.replace with the version that was read,
+        // and return false if it fails; or lock the nights before you check them.
         throw new UnsupportedOperationException("Rooms.take");
     }
 
     /** Gives the rooms of a reservation back. */
     void release(Tx tx, HoldRequest request) {
-        // TODO Other requests may be reserving the same nights at the same time.
+        // TODO Lock each night of the stay in date order, and subtract the request's rooms from its reserved
+        // count.
         throw new UnsupportedOperationException("Rooms.release");
     }
 }

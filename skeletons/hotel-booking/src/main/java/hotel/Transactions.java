@@ -20,7 +20,8 @@ final class Transactions {
      * @param work returns empty if it lost a race; its writes are then discarded, and it runs again
      */
     <R> R run(Function<Tx, Optional<R>> work) {
-        // TODO What if the work returns empty? What if the database aborts the transaction?
+        // TODO Begin a transaction, apply the work, commit, and return the result. Start again with a new
+        // transaction if the work returns empty or the store throws TxAborted.
         throw new UnsupportedOperationException("Transactions.run");
     }
 }

@@ -7,7 +7,7 @@ final class Answers implements Estimates {
     @Override
     public double bookingsPerDay() {
         // BEGIN SOLUTION
-        // STUB: // TODO Arrivals per day equal departures per day.
+        // STUB: // TODO Return the bookings per day. Arrivals per day equal departures per day.
         // STUB: throw new UnsupportedOperationException("Answers.bookingsPerDay");
         return 1_000_000 * 0.7 / 3;
         // END SOLUTION
@@ -16,7 +16,7 @@ final class Answers implements Estimates {
     @Override
     public double bookingsPerSecond() {
         // BEGIN SOLUTION
-        // STUB: // TODO A day has 86,400 seconds.
+        // STUB: // TODO Return the bookings per second. A day has 86,400 seconds.
         // STUB: throw new UnsupportedOperationException("Answers.bookingsPerSecond");
         return bookingsPerDay() / 86_400;
         // END SOLUTION
@@ -25,7 +25,7 @@ final class Answers implements Estimates {
     @Override
     public double inventoryRows() {
         // BEGIN SOLUTION
-        // STUB: // TODO There is one row per hotel, room type and night.
+        // STUB: // TODO Return the number of inventory rows. There is one per hotel, room type and night.
         // STUB: throw new UnsupportedOperationException("Answers.inventoryRows");
         return 5_000.0 * 20 * 730;
         // END SOLUTION
@@ -34,7 +34,7 @@ final class Answers implements Estimates {
     @Override
     public double nightRowsChangedPerDay() {
         // BEGIN SOLUTION
-        // STUB: // TODO How many nights does a booking have?
+        // STUB: // TODO Return the rows changed per day. A booking changes one row for each of its nights.
         // STUB: throw new UnsupportedOperationException("Answers.nightRowsChangedPerDay");
         return bookingsPerDay() * 3;
         // END SOLUTION
@@ -43,7 +43,7 @@ final class Answers implements Estimates {
     @Override
     public double readyStaysPerRoomType() {
         // BEGIN SOLUTION
-        // STUB: // TODO How many stays of one night are there, how many of two?
+        // STUB: // TODO Return the number of possible stays. Count those of one night, of two nights, and so on.
         // STUB: throw new UnsupportedOperationException("Answers.readyStaysPerRoomType");
         long stays = 0;
         for (int nights = 1; nights <= 30; nights++) {
@@ -56,7 +56,7 @@ final class Answers implements Estimates {
     @Override
     public double readyStaysPerNight() {
         // BEGIN SOLUTION
-        // STUB: // TODO How many stays of two nights contain the night?
+        // STUB: // TODO Return the number of possible stays that contain one night. Count them for each length.
         // STUB: throw new UnsupportedOperationException("Answers.readyStaysPerNight");
         return 30 * 31 / 2;
         // END SOLUTION
@@ -65,7 +65,7 @@ final class Answers implements Estimates {
     @Override
     public double roomsLostBySplitting() {
         // BEGIN SOLUTION
-        // STUB: // TODO Round down three times.
+        // STUB: // TODO Return the capacity of the whole row minus the capacities of the three shards.
         // STUB: throw new UnsupportedOperationException("Answers.roomsLostBySplitting");
         return 15 * 11 / 10 - 3 * (5 * 11 / 10);
         // END SOLUTION
@@ -74,7 +74,7 @@ final class Answers implements Estimates {
     @Override
     public double probabilityOfAWalk() {
         // BEGIN SOLUTION
-        // STUB: // TODO A guest finds no room if fewer than ten fail to show up.
+        // STUB: // TODO Return the probability that fewer than ten of the guests fail to show up.
         // STUB: throw new UnsupportedOperationException("Answers.probabilityOfAWalk");
         double fewer = 0;
         double exactly = Math.pow(0.88, 110);
@@ -89,7 +89,8 @@ final class Answers implements Estimates {
     @Override
     public double roomsBlockedByAbandonedHolds() {
         // BEGIN SOLUTION
-        // STUB: // TODO Little's law: the arrivals per hour times how long each one stays.
+        // STUB: // TODO Return the number of blocked rooms. By Little's law, it is the rate of abandoned holds times
+        // STUB: // their duration.
         // STUB: throw new UnsupportedOperationException("Answers.roomsBlockedByAbandonedHolds");
         return bookingsPerDay() / 0.4 * 0.6 / 24 * 0.25;
         // END SOLUTION

@@ -56,7 +56,9 @@ final class Bookings implements BookingService {
             return new HoldReply.Rejected(HoldReply.Code.INVALID);
         }
         // BEGIN SOLUTION
-        // STUB: // TODO Hold all nights or none. Never exceed the capacity, and never refuse while rooms are free.
+        // STUB: // TODO In transactions.run, read the nights and any reservation with this id. If there is one, reply
+        // STUB: // from it. Otherwise check every night's capacity, reserve the rooms, and insert the reservation and a
+        // STUB: // Due row for its expiry.
         // STUB: throw new UnsupportedOperationException("Bookings.hold");
         return transactions.run(tx -> hold(tx, request));
         // END SOLUTION
@@ -71,7 +73,9 @@ final class Bookings implements BookingService {
             return PayReply.NOT_FOUND;
         }
         // BEGIN SOLUTION
-        // STUB: // TODO First make sure that the hold cannot expire any more. Then ask the payment provider.
+        // STUB: // TODO In one transaction, lock the reservation. Expire it if its hold has ended; otherwise make it
+        // STUB: // PENDING_PAYMENT and call saga.begin. Then call saga.drive, and reply from the stored state. A
+        // STUB: // reservation that is no longer a hold only gets the reply.
         // STUB: throw new UnsupportedOperationException("Bookings.pay");
         boolean isBegun = transactions.run(tx -> Optional.of(begin(tx, reservationId, cardToken)));
         if (isBegun) {
@@ -87,7 +91,9 @@ final class Bookings implements BookingService {
             return new CancelReply.NotFound();
         }
         // BEGIN SOLUTION
-        // STUB: // TODO Release the rooms, and void or refund the payment. What if the capture is in flight?
+        // STUB: // TODO Step 4: lock the reservation, and if it is a hold, cancel it and release its rooms in the same
+        // STUB: // transaction. Step 7: cancel a confirmed reservation too, and call saga.giveBack and saga.drive if
+        // STUB: // that is still free of charge. CancelReply lists the other cases.
         // STUB: throw new UnsupportedOperationException("Bookings.cancel");
         CancelReply reply = transactions.run(tx -> Optional.of(cancel(tx, reservationId)));
         if (reply instanceof CancelReply.Canceled canceled && canceled.refundCents() > 0) {
@@ -103,7 +109,7 @@ final class Bookings implements BookingService {
             return Optional.empty();
         }
         // BEGIN SOLUTION
-        // STUB: // TODO Only what is in the store counts.
+        // STUB: // TODO Read the reservation from Schema.RESERVATIONS and return its status, or empty if there is none.
         // STUB: throw new UnsupportedOperationException("Bookings.status");
         return Optional.ofNullable(ports.store().get(Schema.RESERVATIONS, reservationId))
                 .map(row -> row.value().status());
@@ -117,7 +123,9 @@ final class Bookings implements BookingService {
                     + " cannot have " + newTotal + " rooms");
         }
         // BEGIN SOLUTION
-        // STUB: // TODO Guests may be booking this night at the same time.
+        // STUB: // TODO In a transaction, change the night's total and keep its reserved count, which guests may be
+        // STUB: // changing at the same time. Return how many rooms are reserved above the new capacity, or empty if
+        // STUB: // the night is not on sale.
         // STUB: throw new UnsupportedOperationException("Bookings.adjust");
         String id = Schema.nightId(hotelId, roomTypeId, night);
         return transactions.run(tx -> {
@@ -138,7 +146,9 @@ final class Bookings implements BookingService {
             throw new IllegalArgumentException("today is null");
         }
         // BEGIN SOLUTION
-        // STUB: // TODO Do not change existing nights. Another instance may be running the same job.
+        // STUB: // TODO Scan Schema.ROOM_TYPES page by page, and insert each missing night of the window into
+        // STUB: // Schema.INVENTORY. Return the number of inserts that succeeded, because another instance may be
+        // STUB: // running the same job.
         // STUB: throw new UnsupportedOperationException("Bookings.roll");
         int made = 0;
         String from = "";
@@ -158,8 +168,8 @@ final class Bookings implements BookingService {
     @Override
     public void tick() {
         // BEGIN SOLUTION
-        // STUB: // TODO Which holds have expired, and which payments are unfinished? Read only what is due.
-        // STUB: throw new UnsupportedOperationException("Bookings.tick");
+        // STUB: // TODO Step 4: scan Due.TABLE page by page up to now, and expire each reservation that is still a
+        // STUB: // hold. Step 6: also resume the payments that are due, with saga.takeOver and saga.drive.
         long began = ports.time().now();
         String from = "";
         while (true) {

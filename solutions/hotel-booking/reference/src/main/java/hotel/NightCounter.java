@@ -8,33 +8,32 @@ import java.util.List;
 
 /** Counts nights, rooms and money, in whole numbers. */
 final class NightCounter implements Stays {
-    // BEGIN SOLUTION
     private static final int WHOLE_BP = 10_000;
     private static final int MOST_BP = 5_000;
     private static final int MOST_ROOMS = 1_000_000_000;
-    // END SOLUTION
 
     @Override
     public int capacity(int total, int overbookBp) {
-        // BEGIN SOLUTION
-        // STUB: // TODO 115 % of 100 rooms is 115. What does 100 * 1.15 give?
-        // STUB: throw new UnsupportedOperationException("NightCounter.capacity");
         if (total < 0 || total > MOST_ROOMS) {
             throw new IllegalArgumentException("a hotel cannot have " + total + " rooms");
         }
         requireBasisPoints(overbookBp);
+        // BEGIN SOLUTION
+        // STUB: // TODO Return total * (10000 + overbookBp) / 10000, rounded down. Compute it with longs: an int
+        // STUB: // overflows, and with doubles 100 * 1.15 is less than 115.
+        // STUB: throw new UnsupportedOperationException("NightCounter.capacity");
         return (int) ((long) total * (WHOLE_BP + overbookBp) / WHOLE_BP);
         // END SOLUTION
     }
 
     @Override
     public List<LocalDate> nights(LocalDate checkIn, LocalDate checkOut) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Is the night of the check-out date part of the stay?
-        // STUB: throw new UnsupportedOperationException("NightCounter.nights");
         if (checkIn == null || checkOut == null || !checkIn.isBefore(checkOut)) {
             throw new IllegalArgumentException("no stay is from " + checkIn + " to " + checkOut);
         }
+        // BEGIN SOLUTION
+        // STUB: // TODO Return every date from checkIn up to, but not including, checkOut.
+        // STUB: throw new UnsupportedOperationException("NightCounter.nights");
         List<LocalDate> nights = new ArrayList<>();
         for (LocalDate night = checkIn; night.isBefore(checkOut); night = night.plusDays(1)) {
             nights.add(night);
@@ -45,11 +44,12 @@ final class NightCounter implements Stays {
 
     @Override
     public int roomsLeft(List<NightRow> nights, int overbookBp) {
-        // BEGIN SOLUTION
-        // STUB: // TODO 7, 5 and 8 rooms are left. How many guests can stay all three nights?
-        // STUB: throw new UnsupportedOperationException("NightCounter.roomsLeft");
         requireNights(nights);
         requireBasisPoints(overbookBp);
+        // BEGIN SOLUTION
+        // STUB: // TODO Return the number of free rooms (capacity minus reserved) on the fullest night, or 0 if that is
+        // STUB: // negative.
+        // STUB: throw new UnsupportedOperationException("NightCounter.roomsLeft");
         int least = Integer.MAX_VALUE;
         for (NightRow night : nights) {
             least = Math.min(least, Math.max(0, capacity(night.total(), overbookBp) - night.reserved()));
@@ -60,13 +60,14 @@ final class NightCounter implements Stays {
 
     @Override
     public long price(List<NightRow> nights, int rooms) {
-        // BEGIN SOLUTION
-        // STUB: // TODO What if it does not fit in a long?
-        // STUB: throw new UnsupportedOperationException("NightCounter.price");
         requireNights(nights);
         if (rooms < 1) {
             throw new IllegalArgumentException("the price of " + rooms + " rooms");
         }
+        // BEGIN SOLUTION
+        // STUB: // TODO Return the sum of the nights' rates times the number of rooms. Use Math.addExact and
+        // STUB: // Math.multiplyExact, which throw ArithmeticException on overflow.
+        // STUB: throw new UnsupportedOperationException("NightCounter.price");
         long sum = 0;
         for (NightRow night : nights) {
             sum = Math.addExact(sum, Math.multiplyExact(night.rateCents(), (long) rooms));
@@ -77,10 +78,10 @@ final class NightCounter implements Stays {
 
     @Override
     public int overCapacityWalks(List<NightRow> nights) {
-        // BEGIN SOLUTION
-        // STUB: // TODO How many guests find no room if all of them show up?
-        // STUB: throw new UnsupportedOperationException("NightCounter.overCapacityWalks");
         requireNights(nights);
+        // BEGIN SOLUTION
+        // STUB: // TODO Return the largest value of reserved - total over the nights, or 0 if none is positive.
+        // STUB: throw new UnsupportedOperationException("NightCounter.overCapacityWalks");
         int most = 0;
         for (NightRow night : nights) {
             most = Math.max(most, night.reserved() - night.total());
@@ -89,7 +90,6 @@ final class NightCounter implements Stays {
         // END SOLUTION
     }
 
-    // BEGIN SOLUTION
     private static void requireBasisPoints(int overbookBp) {
         if (overbookBp < 0 || overbookBp > MOST_BP) {
             throw new IllegalArgumentException("nobody overbooks by " + overbookBp + " basis points");
@@ -101,5 +101,4 @@ final class NightCounter implements Stays {
             throw new IllegalArgumentException("a stay without nights");
         }
     }
-    // END SOLUTION
 }

@@ -28,12 +28,13 @@ final class NightView implements SearchView {
 
     @Override
     public void apply(NightChanged change) {
-        // BEGIN SOLUTION
-        // STUB: // TODO What if this change is older than what you know?
-        // STUB: throw new UnsupportedOperationException("NightView.apply");
         if (change == null || change.night() == null) {
             throw new IllegalArgumentException("a change of no night: " + change);
         }
+        // BEGIN SOLUTION
+        // STUB: // TODO Store the change in a new field, indexed by hotel, room type and night. Ignore it if you
+        // STUB: // already have the same or a higher version of that night.
+        // STUB: throw new UnsupportedOperationException("NightView.apply");
         Map<LocalDate, NightChanged> nights = hotels.computeIfAbsent(change.hotelId(), any -> new TreeMap<>())
                 .computeIfAbsent(change.roomTypeId(), any -> new HashMap<>());
         NightChanged known = nights.get(change.night());
@@ -45,10 +46,11 @@ final class NightView implements SearchView {
 
     @Override
     public Optional<Offer> offer(long hotelId, long roomTypeId, LocalDate checkIn, LocalDate checkOut) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Which night decides?
-        // STUB: throw new UnsupportedOperationException("NightView.offer");
         List<LocalDate> dates = stays.nights(checkIn, checkOut);
+        // BEGIN SOLUTION
+        // STUB: // TODO Look up the night of each date, and return empty if one is missing. Otherwise build the offer
+        // STUB: // with stays.roomsLeft and stays.price.
+        // STUB: throw new UnsupportedOperationException("NightView.offer");
         Optional<List<NightRow>> nights =
                 rows(hotels.getOrDefault(hotelId, Map.of()).getOrDefault(roomTypeId, Map.of()), dates);
         if (nights.isEmpty()) {
@@ -67,13 +69,14 @@ final class NightView implements SearchView {
 
     @Override
     public List<Long> hotelsWith(LocalDate checkIn, LocalDate checkOut, int rooms) {
-        // BEGIN SOLUTION
-        // STUB: // TODO A single room type must have enough rooms on every night.
-        // STUB: throw new UnsupportedOperationException("NightView.hotelsWith");
         if (rooms < 1) {
             throw new IllegalArgumentException("a search for " + rooms + " rooms");
         }
         List<LocalDate> dates = stays.nights(checkIn, checkOut);
+        // BEGIN SOLUTION
+        // STUB: // TODO Return the ids of the hotels, in ascending order, in which one room type has enough rooms left
+        // STUB: // on all these dates.
+        // STUB: throw new UnsupportedOperationException("NightView.hotelsWith");
         List<Long> found = new ArrayList<>();
         hotels.forEach((hotel, types) -> {
             for (Map<LocalDate, NightChanged> nights : types.values()) {

@@ -39,7 +39,8 @@ final class PaymentSaga {
     /** Records that a payment has started, before the provider is called. */
     void begin(Tx tx, String id, ReservationRow reservation, String cardToken) {
         // BEGIN SOLUTION
-        // STUB: // TODO What must be in the store if this process crashes right afterwards?
+        // STUB: // TODO Write a Payment row with the card, the amount and the step AUTHORIZE. Replace the hold's Due
+        // STUB: // row with one for the time at which another instance should take over.
         // STUB: throw new UnsupportedOperationException("PaymentSaga.begin");
         long now = ports.time().now();
         long dueAt = now + LEASE_MILLIS;
@@ -52,7 +53,8 @@ final class PaymentSaga {
     /** Records that the money must be refunded, or must not be captured. */
     void giveBack(Tx tx, String id, Payment payment) {
         // BEGIN SOLUTION
-        // STUB: // TODO The capture may be in flight at this moment.
+        // STUB: // TODO Set the payment's step to GIVE_BACK, and write a Due row so that tick finishes the refund after
+        // STUB: // a crash.
         // STUB: throw new UnsupportedOperationException("PaymentSaga.giveBack");
         long dueAt = ports.time().now() + LEASE_MILLIS;
         tx.delete(Due.TABLE, Due.id(payment.dueAt(), id));
@@ -64,7 +66,8 @@ final class PaymentSaga {
     /** Takes over a payment that is due, unless another instance has; false if there is nothing to do. */
     boolean takeOver(String dueId, String id) {
         // BEGIN SOLUTION
-        // STUB: // TODO Two instances find the same payment due.
+        // STUB: // TODO In a transaction, lock the reservation and check that its payment is still unfinished and due.
+        // STUB: // If so, move its Due row to a later time and return true. Delete a Due row that is out of date.
         // STUB: throw new UnsupportedOperationException("PaymentSaga.takeOver");
         return transactions.run(tx -> {
             tx.lock(Schema.RESERVATIONS, id);
@@ -84,7 +87,9 @@ final class PaymentSaga {
     /** Continues until the payment ends or the provider does not respond. The rest becomes due later. */
     void drive(String id) {
         // BEGIN SOLUTION
-        // STUB: // TODO Which calls may be repeated? With which key?
+        // STUB: // TODO Step 5: authorize the card, confirm the reservation, and capture the money. Record each
+        // STUB: // response in a transaction, but only if the payment is still at the step that you read. Step 6: make
+        // STUB: // every call safe to repeat. Step 7: void or refund the payment.
         // STUB: throw new UnsupportedOperationException("PaymentSaga.drive");
         try {
             Payment payment = Payment.of(ports.store(), id);

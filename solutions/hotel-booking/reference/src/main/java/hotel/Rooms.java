@@ -21,7 +21,8 @@ final class Rooms {
     /** The rows of a stay's nights that are on sale, in the order of dates. */
     List<Row<NightRow>> of(Statements store, HoldRequest request) {
         // BEGIN SOLUTION
-        // STUB: // TODO Half-open: from the night of check-in up to the night before check-out.
+        // STUB: // TODO Return the stay's rows of Schema.INVENTORY, without the night of the check-out date.
+        // STUB: // Schema.nightId sorts by date, so one scan is enough.
         // STUB: throw new UnsupportedOperationException("Rooms.of");
         int most = (int) (request.checkOut().toEpochDay() - request.checkIn().toEpochDay());
         return store.scan(Schema.INVENTORY, id(request, request.checkIn()), id(request, request.checkOut()), most);
@@ -31,7 +32,8 @@ final class Rooms {
     /** Reserves rooms in each of these nights; false if another transaction has changed one. */
     boolean take(Tx tx, List<Row<NightRow>> nights, int rooms) {
         // BEGIN SOLUTION
-        // STUB: // TODO How do you notice that a night has changed since it was read?
+        // STUB: // TODO Add the rooms to each night's reserved count. Use tx.replace with the version that was read,
+        // STUB: // and return false if it fails; or lock the nights before you check them.
         // STUB: throw new UnsupportedOperationException("Rooms.take");
         for (Row<NightRow> night : nights) {
             if (!tx.replace(Schema.INVENTORY, night.id(), night.version(), reserving(night.value(), rooms))) {
@@ -45,7 +47,8 @@ final class Rooms {
     /** Gives the rooms of a reservation back. */
     void release(Tx tx, HoldRequest request) {
         // BEGIN SOLUTION
-        // STUB: // TODO Other requests may be reserving the same nights at the same time.
+        // STUB: // TODO Lock each night of the stay in date order, and subtract the request's rooms from its reserved
+        // STUB: // count.
         // STUB: throw new UnsupportedOperationException("Rooms.release");
         for (LocalDate date : stays.nights(request.checkIn(), request.checkOut())) {
             Row<NightRow> night = tx.lock(Schema.INVENTORY, id(request, date));

@@ -21,7 +21,8 @@ final class Transactions {
      */
     <R> R run(Function<Tx, Optional<R>> work) {
         // BEGIN SOLUTION
-        // STUB: // TODO What if the work returns empty? What if the database aborts the transaction?
+        // STUB: // TODO Begin a transaction, apply the work, commit, and return the result. Start again with a new
+        // STUB: // transaction if the work returns empty or the store throws TxAborted.
         // STUB: throw new UnsupportedOperationException("Transactions.run");
         while (true) {
             try (Tx tx = store.begin()) {

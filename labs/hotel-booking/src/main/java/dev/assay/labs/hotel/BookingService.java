@@ -45,7 +45,9 @@ public interface BookingService extends Service {
      * requested. Otherwise the reservation is {@link Status#PENDING_PAYMENT} from now on and cannot expire. Next the
      * card is authorized but not yet captured, with the reservation's id as the reference and US dollars as the
      * currency. Then the reservation becomes {@link Status#CONFIRMED} and the money is captured, both before this
-     * method returns if the provider responds.
+     * method returns if the provider responds. If the card is declined, or the bank refuses the capture, the
+     * reservation becomes {@link Status#CANCELED} and its rooms are released. The reply is then
+     * {@link PayReply#DECLINED} or {@link PayReply#CANCELED}, respectively.
      *
      * <p>A repeated call reports the current state and never starts a second payment, even with a different card. A
      * timeout does not mean that the payment was declined. If the outcome is still unknown when the request ends,

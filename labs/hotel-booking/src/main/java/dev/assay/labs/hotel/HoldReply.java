@@ -32,7 +32,7 @@ public sealed interface HoldReply {
     /**
      * Nothing is held.
      *
-     * @param code why
+     * @param code the reason
      */
     record Rejected(Code code) implements HoldReply {}
 

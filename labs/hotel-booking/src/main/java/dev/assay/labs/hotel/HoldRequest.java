@@ -14,7 +14,7 @@ import java.time.LocalDate;
  * @param roomTypeId which of its room types
  * @param checkIn the first night
  * @param checkOut the day of departure; its night is not part of the stay
- * @param rooms how many
+ * @param rooms the number of rooms
  */
 public record HoldRequest(
         String reservationId,

@@ -18,7 +18,7 @@ public record HotelConfig(int overbookBp, long holdMillis, long freeCancelMillis
                 || freeCancelMillis < 0
                 || maxNights < 1
                 || windowDays < 1) {
-            throw new IllegalArgumentException("no hotel can decide this: " + overbookBp + " bp, " + holdMillis
+            throw new IllegalArgumentException("a setting is out of range: " + overbookBp + " bp, " + holdMillis
                     + " ms, " + freeCancelMillis + " ms, " + maxNights + " nights, " + windowDays + " days");
         }
     }

@@ -5,7 +5,7 @@ import dev.assay.kit.Entry;
 /** How the tests reach a solution. Every method gives a new object. */
 @Entry("hotel.Solution")
 public interface HotelSolution {
-    /** Counts nights, rooms and money. */
+    /** The calculations with nights, rooms and money. */
     Stays stays();
 
     /**

@@ -2,7 +2,7 @@ package dev.assay.labs.hotel;
 
 /** The answer to {@link BookingService#pay}. */
 public enum PayReply {
-    /** The rooms are the guest's. */
+    /** The reservation is confirmed. */
     CONFIRMED,
     /** The card was declined: the rooms are free again. */
     DECLINED,

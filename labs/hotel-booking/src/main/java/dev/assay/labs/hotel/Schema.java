@@ -6,7 +6,7 @@ import java.time.LocalDate;
 
 /** The tables that tests read and fill. Other tables (what is due, how far a payment got) are yours. */
 public final class Schema {
-    /** All room types; the id is {@link #roomTypeId}. Filled by others. */
+    /** All room types; the id is {@link #roomTypeId}. The tests fill it; you only read it. */
     public static final Table<RoomTypeRow> ROOM_TYPES = new Table<>("room_types", RoomTypeRow.class);
 
     /** All nights on sale; the id is {@link #nightId}. */

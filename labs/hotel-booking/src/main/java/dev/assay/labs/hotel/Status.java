@@ -12,7 +12,7 @@ public enum Status {
     PENDING_PAYMENT,
     /** The card was authorized. The money is captured now or very soon. */
     CONFIRMED,
-    /** By the guest, or because the card was declined, or because the bank refused to capture. */
+    /** Canceled by the guest, or because the card was declined, or because the bank refused to capture. */
     CANCELED,
     /** Nobody paid in time. */
     EXPIRED

@@ -53,9 +53,7 @@ final class Cancellations {
     @Check(
             id = "D5",
             title = "The guest cancels at any step of the payment",
-            points = 4,
-            hint = "The capture may reach the provider before or after your void, and the response to the void tells"
-                    + " you which. Record a step only if the payment has not changed since you read it.")
+            points = 4)
     void cancelMeetsPayment(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             canceledBy(1, schedule, trigger -> opened(solution, schedule, trigger, LOST_CAPTURE), stage ->
@@ -164,7 +162,7 @@ final class Cancellations {
         long refund = hotel.psp().payments().isEmpty() ? 0 : PRICE;
         Require.equal(
                 "cancel",
-                "The answer to a guest who cancels in time, in the end",
+                "The reply to a repeated cancel, after a cancellation in the free period,",
                 new CancelReply.Canceled(refund),
                 again);
         Require.equal(
@@ -184,7 +182,6 @@ final class Cancellations {
             title = "A repeated cancellation refunds once, although every other provider call fails",
             points = 2,
             schedules = 30,
-            hint = "All instances must use the same idempotency key for all attempts at a refund.",
             keeps = "refunds at a provider that fails")
     void refundedOnce(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -211,7 +208,7 @@ final class Cancellations {
             for (Conversation<CancelReply> cancel : cancels) {
                 Require.equal(
                         "cancel",
-                        "The answer to a guest who cancels, each time",
+                        "The reply to each of two cancel calls in the free period",
                         new CancelReply.Canceled(PRICE),
                         hotel.answer("cancel", cancel));
             }
@@ -221,7 +218,8 @@ final class Cancellations {
                     refunded == PRICE,
                     "A guest canceled twice in time while the provider was failing, and was not refunded exactly the"
                             + " full price.",
-                    "Refunded " + Hotel.dollars(refunded) + " of " + Hotel.dollars(PRICE) + ".");
+                    "The guest must be refunded " + Hotel.dollars(PRICE) + ", but was refunded "
+                            + Hotel.dollars(refunded) + ".");
         });
         givenBackLater(solution, true);
         givenBackLater(solution, false);
@@ -259,8 +257,8 @@ final class Cancellations {
                 calls <= 22 * 3,
                 "Minutes after an interrupted payment had finished, ticks made more than three calls each although"
                         + " nothing was due.",
-                "Minutes after an interrupted payment has come to rest nothing is due, and 20 ticks made " + calls
-                        + " calls; three for each are allowed.");
+                "Nothing is due after an interrupted payment has finished. An idle tick may make 3 calls, but yours"
+                        + " averaged " + Math.ceilDiv(calls, 20) + ".");
     }
 
     // ------------------------------------------------------------------------------------------------------- D7
@@ -271,8 +269,9 @@ final class Cancellations {
             title = "Cancellation is free up to and including one day before check-in",
             points = 2,
             schedules = 2,
-            hint = "After the free period the hotel keeps the money, and still captures it if it has not done so yet."
-                    + " If the bank refuses that capture, do not release the rooms a second time.")
+            hint = "tick must expire the holds that are due even if payments fail. Catch the exception of one payment,"
+                    + " and continue with the remaining work.",
+            hintFor = "expiry")
     void deadline(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (long after : new long[] {-1_000, 0, 1, 1_000}) {
@@ -281,6 +280,26 @@ final class Cancellations {
             }
             deadline(solution, schedule, 1_000, false, CardBank.REFUSED);
         });
+        expiryBehindPayments(solution);
+    }
+
+    /** So many payments are unfinished that one is due at every tick. They must not keep a hold from expiring. */
+    private static void expiryBehindPayments(HotelSolution solution) {
+        int payments = 40;
+        Faults faults = call -> call.port().equals("psp") ? new Fault.Refused() : Faults.NONE;
+        Hotel hotel = Scenes.withoutLatency(solution, faults, payments + 1);
+        hotel.boot("a");
+        for (int i = 0; i < payments; i++) {
+            Payments.held(hotel, "r" + i);
+            hotel.pay(0, "r" + i, "visa");
+        }
+        Payments.held(hotel, "unpaid");
+        hotel.tick(true).runFor(hotel.config().holdMillis() + 10_000);
+        Require.equal(
+                "expiry",
+                "While the provider refuses many unfinished payments, the status of a hold ten seconds after its end",
+                Status.EXPIRED,
+                hotel.reservation("unpaid").status());
     }
 
     /**
@@ -368,7 +387,6 @@ final class Cancellations {
             title = "One database call in sixteen fails, from the hold to the refund",
             points = 2,
             schedules = 40,
-            hint = "A commit that times out may or may not have taken effect. Your code must be correct in both cases.",
             keeps = "commits without an answer, from the hold to the refund")
     void unreliableStore(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -394,7 +412,7 @@ final class Cancellations {
                         Payments.fits(card, reply),
                         "While the store was failing, the answer to a payment did not match what the bank did with the"
                                 + " card.",
-                        "A guest whose card is '" + card + "' is told " + reply + ".");
+                        "pay returned " + reply + ", which is not what the bank did with the card '" + card + "'.");
                 all.add(pay);
             }
             all.add(hotel.insist(0, any -> hotel.cancel(any, "r0")));
@@ -407,7 +425,8 @@ final class Cancellations {
                     "cancel",
                     end instanceof CancelReply.Declined || end.equals(new CancelReply.Canceled(PRICE)),
                     "A guest who canceled in time after store failures was not promised the full refund.",
-                    "A guest cancels in time, and is told " + end + ".");
+                    "In the free period, cancel must promise a refund of " + PRICE + " cents, but it returned " + end
+                            + ".");
             hotel.settle();
         });
     }

@@ -33,7 +33,8 @@ final class Collisions {
             id = "B5",
             title = "A process crashes during a hold",
             points = 4,
-            hint = "Write all rows of a hold in one transaction.",
+            hint = "Write the nights, the reservation and its due row in one transaction.",
+            hintFor = "I1",
             keeps = "a process that dies at every moment of a hold, with clients that ask again and with clients that"
                     + " give up")
     void crash(HotelSolution solution, Schedules schedules) {
@@ -59,7 +60,7 @@ final class Collisions {
                     reply instanceof HoldReply.Held,
                     "A client repeated its hold request after a crash and was not told Held, although enough rooms were"
                             + " free.",
-                    "A client asks again after a crash and is told " + reply + ".");
+                    "A hold that is repeated after a crash must return Held, but returned " + reply + ".");
         }
         hotel.runFor(80_000);
         for (int i = 0; i < 3; i++) {
@@ -80,8 +81,10 @@ final class Collisions {
             id = "B6",
             title = "One guest releases the last rooms while another takes them",
             points = 3,
-            hint = "Releasing rooms writes the same rows as holding them, so it needs the same protection against"
-                    + " races.",
+            hint = "Releasing rooms writes the same rows as holding them. Change each night by the rooms of the"
+                    + " reservation, in the transaction that changes the reservation, and lock the night or compare"
+                    + " its version.",
+            hintFor = "I1",
             keeps = "every moment at which a hold and a cancellation can meet; the others meet by chance")
     void lastRooms(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> lastRooms(solution, schedule));
@@ -134,7 +137,7 @@ final class Collisions {
                 "hold",
                 reply instanceof HoldReply.Held,
                 "A guest was refused after a concurrent cancellation had freed the rooms.",
-                "All rooms were given back, and a guest is told " + reply + ".");
+                "All rooms were released, so hold must return Held, but it returned " + reply + ".");
         Require.equal(
                 "cancel", "The status of a guest who canceled", Status.CANCELED, hotel.reservation("r1").status());
     }
@@ -146,7 +149,9 @@ final class Collisions {
             id = "B7",
             title = "Rooms are closed for maintenance while guests book them",
             points = 3,
-            hint = "When you change the total, do not write back a stale number of reserved rooms.")
+            hint = "Set the total even if more rooms are reserved, and return max(0, reserved - capacity), where the"
+                    + " capacity includes overbooking. Lock the night or compare its version.",
+            hintFor = "adjust")
     void maintenance(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> maintenance(solution, schedule));
     }
@@ -215,8 +220,8 @@ final class Collisions {
                 "adjust",
                 above >= sure && above <= most,
                 "adjust returned the wrong number of rooms sold above the new capacity, which includes overbooking.",
-                "After a change to " + newTotal + " rooms, " + above + " rooms are said to be sold above the capacity;"
-                        + " there are " + most + ".");
+                "adjust to " + newTotal + " rooms returned " + above + ", but the number of rooms reserved above the"
+                        + " new capacity is " + most + ".");
         HoldReply next = hotel.answer(hotel.hold(0, Hotel.stay("r9", FIRST.plusDays(1), 1, 1)));
         boolean isFree = night.reserved() < hotel.witness().capacity(night);
         Require.that(
@@ -234,8 +239,7 @@ final class Collisions {
             id = "B8",
             title = "Six guests cancel and six book the same nights",
             points = 2,
-            schedules = 30,
-            hint = "Take row locks in a fixed order, or retry when the database aborts your transaction.")
+            schedules = 30)
     void comeAndGo(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("guests");

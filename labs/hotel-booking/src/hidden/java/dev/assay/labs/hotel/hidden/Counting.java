@@ -39,7 +39,8 @@ final class Counting {
             id = "A1",
             title = "The capacity of a night, and the nights of a stay",
             points = 5,
-            hint = "Use integer arithmetic, and round down. A stay ends on the morning of the check-out date.")
+            hint = "Compute with longs, multiply before you divide, and round down.",
+            hintFor = "capacity")
     void capacityAndNights(HotelSolution solution) {
         Stays stays = solution.stays();
         for (int overbookBp : BASIS_POINTS) {
@@ -125,9 +126,7 @@ final class Counting {
             id = "A2",
             title = "Rooms left, price and guests without a room",
             points = 4,
-            schedules = 100,
-            hint = "The night with the fewest rooms left limits how often a stay can be sold. Do not add up the"
-                    + " nights.")
+            schedules = 100)
     @AlsoRuns(stress = "Calculations#stays", schedules = 3)
     void staysAsAWhole(HotelSolution solution, Schedules schedules) {
         Stays stays = solution.stays();
@@ -137,7 +136,7 @@ final class Counting {
                 "rooms",
                 sold == 5,
                 "roomsLeft() did not return the number of rooms left in the fullest night of the stay.",
-                "7, 5 and 8 rooms left: a stay over all three nights can be sold 5 times, you said " + sold + ".");
+                "For nights with 7, 5 and 8 rooms left, roomsLeft() must return 5, but returned " + sold + ".");
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("nights");
             int overbookBp = BASIS_POINTS[random.nextInt(BASIS_POINTS.length)];
@@ -171,7 +170,7 @@ final class Counting {
             Require.equal(
                     "walks",
                     "The result of overCapacityWalks()",
-                    "If everybody comes, the guests without a room in the worst of " + nights,
+                    "overCapacityWalks(" + nights + ")",
                     (int) walks,
                     stays.overCapacityWalks(List.copyOf(nights)));
         });
@@ -212,7 +211,9 @@ final class Counting {
             title = "The daily job: alone, on two instances at once, and after a crash",
             points = 5,
             schedules = 16,
-            hint = "Insert the missing nights and change nothing else. Count only the rows that this call inserted.")
+            hint = "On every call, read all pages of room types, and insert each missing night of [today, today +"
+                    + " windowDays). Count only the inserts that succeeded. Do not remember nights in memory.",
+            hintFor = "roll")
     @AlsoRuns(stress = "OneAtATime#requests", schedules = 3, submitted = "booking")
     @AlsoRuns(stress = "Crowds#rush", schedules = 4, submitted = "booking")
     @AlsoRuns(stress = "Crowds#faults", schedules = 10, submitted = "booking")
@@ -281,8 +282,8 @@ final class Counting {
                 early instanceof HoldReply.Rejected && late instanceof HoldReply.Held,
                 "A hold for a night must be rejected before roll has created that night, and must succeed afterwards."
                         + " One of the two answers was different.",
-                "A guest asks for a night before roll has made it and is told " + early + "; after it another one is"
-                        + " told " + late + ".");
+                "hold must be rejected before roll has created a night, and succeed afterwards. It returned " + early
+                        + ", and then " + late + ".");
         large.store().seed(Schema.ROOM_TYPES, Schema.roomTypeId(100, 1), new RoomTypeRow(4, 8_000));
         Require.equal(
                 "roll",

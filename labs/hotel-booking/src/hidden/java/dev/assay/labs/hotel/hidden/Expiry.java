@@ -33,7 +33,7 @@ final class Expiry {
                 "hold",
                 reply instanceof HoldReply.Held,
                 "A valid hold request was refused although enough rooms were free.",
-                "There are rooms enough, and the guest of " + id + " is told " + reply + ".");
+                "Enough rooms are free, so hold must return Held for " + id + ", but it returned " + reply + ".");
         return ((HoldReply.Held) reply).expiresAt();
     }
 
@@ -46,7 +46,8 @@ final class Expiry {
             points = 4,
             schedules = 30,
             hint = "Keep a table of expiring holds and unfinished payments, sorted by due time. Read only its first"
-                    + " rows, and delete the entries that are done.")
+                    + " rows, and delete the entries that are done.",
+            hintFor = "cost")
     @AlsoRuns(stress = "OneAtATime#requests", schedules = 3, submitted = "booking")
     @AlsoRuns(stress = "Crowds#rush", schedules = 4, submitted = "booking")
     @AlsoRuns(stress = "Crowds#faults", schedules = 10, submitted = "booking")
@@ -136,7 +137,8 @@ final class Expiry {
                 reserved == 12,
                 "Ten seconds after many holds had ended at the same moment, the rooms reserved were not just those of"
                         + " the guests who had paid.",
-                "12 guests have paid, and 86 holds ended ten seconds ago; " + reserved + " rooms are reserved.");
+                "12 guests have paid, and 86 holds ended ten seconds ago. 12 rooms must be reserved, but " + reserved
+                        + " are.");
         hotel.requireCheapTicks();
     }
 
@@ -167,8 +169,6 @@ final class Expiry {
             title = "Guests pay two seconds before or after expiry, and the provider is slow",
             points = 4,
             schedules = 40,
-            hint = "A reservation can expire for as long as its status is PENDING_HOLD. Change the status before you"
-                    + " call the provider.",
             keeps = "the end of a hold together with a provider that takes its time")
     void closeCall(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -211,7 +211,7 @@ final class Expiry {
                         fits,
                         "The answer to a payment made close to the end of the hold contradicts the final status of the"
                                 + " reservation.",
-                        "A guest who paid at about the end of his hold was told " + reply + "; the reservation is "
+                        "pay returned " + reply + " near the end of the hold, but the reservation ended as "
                                 + status + ".");
                 long began = Hotel.MIDNIGHT + pay.tries().getFirst().beganNanos() / 1_000_000;
                 long expiresAt = hotel.reservation(id).expiresAt();
@@ -219,13 +219,15 @@ final class Expiry {
                         "pay",
                         began < expiresAt || reply == PayReply.EXPIRED,
                         "A guest who paid after the end of the hold was not told EXPIRED.",
-                        "A guest paid " + (began - expiresAt) + " ms after the end of his hold and was told " + reply
+                        "A guest paid " + (began - expiresAt) + " ms after the end of the hold, so pay must return"
+                                + " EXPIRED, but it returned " + reply
                                 + ".");
                 Require.that(
                         "pay",
                         began > expiresAt - 100 || reply != PayReply.EXPIRED,
                         "A guest who paid before the end of the hold was told EXPIRED.",
-                        "A guest paid " + (expiresAt - began) + " ms before the end of his hold and was told EXPIRED.");
+                        "A guest paid " + (expiresAt - began) + " ms before the end of the hold, but pay returned"
+                                + " EXPIRED.");
             }
         });
     }

@@ -36,8 +36,8 @@ final class Holds {
             title = "More guests than rooms: the night is sold exactly to its capacity",
             points = 6,
             schedules = 40,
-            hint = "Losing a race does not mean that the night is sold out, so retry. Checking a night and writing it"
-                    + " must be atomic.")
+            hint = "Read the nights of a stay once per attempt. One scan can return them all.",
+            hintFor = "cost")
     void rush(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("guests");
@@ -71,7 +71,8 @@ final class Holds {
                             "sold out",
                             named.reserved() >= capacity,
                             "During a rush, a guest was told SoldOut for a night that still had rooms.",
-                            "A guest was told that " + soldOut.night() + " is sold out; " + named.reserved() + " of "
+                            "A guest was told that " + soldOut.night() + " is sold out, but only " + named.reserved()
+                                    + " of "
                                     + capacity + " rooms are sold.");
                 }
             }
@@ -102,7 +103,6 @@ final class Holds {
             title = "Groups of up to four rooms",
             points = 3,
             schedules = 40,
-            hint = "Every night must have as many free rooms as the request asks for.",
             keeps = "groups of several rooms who rush for few")
     void groups(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -141,7 +141,7 @@ final class Holds {
                             before.equals(soldOut.night()) || before.plusDays(1).equals(soldOut.night())
                                     && stays.get(i).checkOut().isAfter(soldOut.night()),
                             "SoldOut named a night that is not part of the requested stay.",
-                            "A guest was told of the night " + soldOut.night() + ", which he did not ask for.");
+                            "A guest was told of the night " + soldOut.night() + ", which is not part of the stay.");
                 }
             }
         });
@@ -154,9 +154,7 @@ final class Holds {
             id = "B4",
             title = "Every request is sent twice, and one database call in twenty fails",
             points = 4,
-            schedules = 50,
-            hint = "The reservation id is the idempotency key: a repeated request must find the result of the first."
-                    + " If any other field differs, it is a different request.")
+            schedules = 50)
     @AlsoRuns(stress = "Crowds#rush", schedules = 4, submitted = "booking")
     @AlsoRuns(stress = "Crowds#faults", schedules = 10, submitted = "booking")
     void twice(HotelSolution solution, Schedules schedules) {
@@ -183,8 +181,8 @@ final class Holds {
                         reply instanceof HoldReply.Held,
                         "A guest who sent the same request twice was refused, although there was a room for every"
                                 + " guest.",
-                        "Four rooms for four guests, each of whom asks twice; one is told " + reply + ", though his"
-                                + " other request holds his room, or will.");
+                        "Four guests each sent the same request twice, and there are four rooms. Every hold must"
+                                + " return Held, but one returned " + reply + ".");
                 if (i % 2 == 1) {
                     Require.equal(
                             "hold",
@@ -242,7 +240,8 @@ final class Holds {
                     fits && again instanceof HoldReply.Held,
                     "A guest who had been told SoldOut repeated the request after rooms were freed, and did not get"
                             + " them.",
-                    "A guest was told SoldOut and asks again with the same id after rooms were given back; he is told "
+                    "A request that got SoldOut was repeated after rooms were released. hold must return Held, but"
+                            + " returned "
                             + again + ".");
         });
         for (int call = 0; call < 8; call++) {
@@ -268,7 +267,8 @@ final class Holds {
                         && replies.contains(new HoldReply.Rejected(Code.ID_REUSED)),
                 "Two different requests with the same reservation id arrived at the same time. One had to be held, and"
                         + " the other rejected as ID_REUSED.",
-                "Two requests for different nights have the same reservation id, and are told " + replies + ".");
+                "Two different requests with the same id must get one Held and one ID_REUSED, but hold returned "
+                        + replies + ".");
     }
 
     /** A request for the last room stands still before one of its calls, and its copy comes to the other instance. */

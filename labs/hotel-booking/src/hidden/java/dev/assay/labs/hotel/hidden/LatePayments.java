@@ -36,8 +36,9 @@ final class LatePayments {
             id = "C3",
             title = "The sweeper runs at every step of a payment, long after the hold would have expired",
             points = 5,
-            hint = "Check that the reservation is still a hold in the transaction that changes it. Check the state of"
-                    + " a payment in the same way, because another instance may have continued it.",
+            hint = "Make the reservation PENDING_PAYMENT before you call the provider. Check its status, and the step"
+                    + " of its payment, in the transaction that changes them.",
+            hintFor = "I4",
             keeps = "every moment at which a payment and the sweeper can meet; the others meet by chance")
     void sweeperMeetsPayment(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -101,7 +102,7 @@ final class LatePayments {
         hotel.runFor(5_000);
         Status status = hotel.reservation("r1").status();
         Require.that("I4", status != Status.EXPIRED || hotel.psp().payments().isEmpty(),
-                "A reservation has expired although its payment had begun: the provider knows of a payment.");
+                "A reservation expired although the provider had already been asked to authorize its payment.");
         Require.that(
                 "I4",
                 reply != PayReply.CONFIRMED || status == Status.CONFIRMED,
@@ -130,8 +131,9 @@ final class LatePayments {
             title = "A guest pays too late, before the sweeper has run",
             points = 3,
             schedules = 4,
-            hint = "A hold ends at expiresAt, whether or not it has been swept. A request that finds such a hold can"
-                    + " expire it immediately and release its rooms.")
+            hint = "A hold ends at expiresAt, whether or not it has been swept. From that millisecond on, pay must"
+                    + " expire it and release its rooms.",
+            hintFor = "pay")
     void tooLate(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (long late : new long[] {-1, 0, 1, 10_000}) {
@@ -151,7 +153,8 @@ final class LatePayments {
                         reply == (late < 0 ? PayReply.CONFIRMED : PayReply.EXPIRED),
                         "A payment must succeed until the last millisecond before expiresAt, and be answered EXPIRED"
                                 + " from expiresAt on, even if no tick has run. The answer was different.",
-                        "Pay " + late + " ms after the hold expired returned " + reply + ".");
+                        "At expiresAt + " + late + " ms, pay must return " + (late < 0 ? "CONFIRMED" : "EXPIRED") + ","
+                                + " but returned " + reply + ".");
                 Require.equal(
                         "pay",
                         "The status after a payment just before, at or after the end of an unswept hold",
@@ -212,8 +215,8 @@ final class LatePayments {
                             || reply.equals(new CancelReply.Refused(Status.EXPIRED)) && status == Status.EXPIRED,
                     "Canceling an ended but unswept hold must give Canceled(0) with status CANCELED, or"
                             + " Refused(EXPIRED) with status EXPIRED. It gave neither.",
-                    "A guest cancels a hold that has ended and that nobody has swept, and is told " + reply
-                            + "; the reservation is " + status + ".");
+                    "Canceling a hold that has ended must give Canceled(0) and CANCELED, or Refused(EXPIRED) and"
+                            + " EXPIRED. cancel returned " + reply + ", and the reservation is " + status + ".");
             Require.equal(
                     "cancel",
                     "The number of rooms reserved after a hold that had ended was canceled",
@@ -227,7 +230,8 @@ final class LatePayments {
                     reply.equals(new HoldReply.Held(cents, end)) || reply.equals(new HoldReply.Already(Status.EXPIRED)),
                     "A repeated request for an ended but unswept hold must get the original Held, or Already(EXPIRED)."
                             + " It got neither.",
-                    "A guest asks again for a hold that ended at " + end + " and that nobody has swept, and is told "
+                    "A repeated request for an unswept hold that ended at " + end + " must get the original Held or"
+                            + " Already(EXPIRED), but hold returned "
                             + reply + ".");
             Require.equal(
                     "pay",

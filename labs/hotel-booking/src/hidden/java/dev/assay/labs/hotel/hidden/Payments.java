@@ -37,7 +37,7 @@ final class Payments {
                 "hold",
                 reply instanceof HoldReply.Held,
                 "A valid hold request was refused although enough rooms were free.",
-                "There are rooms enough, and the guest of " + id + " is told " + reply + ".");
+                "Enough rooms are free, so hold must return Held for " + id + ", but it returned " + reply + ".");
     }
 
     /** What becomes of a reservation that is paid for with a card, if nobody cancels it. */
@@ -61,9 +61,7 @@ final class Payments {
             id = "D1",
             title = "The provider loses requests, loses responses and acts late",
             points = 5,
-            schedules = 60,
-            hint = "A timeout does not mean that the payment was declined: the request can still take effect minutes"
-                    + " later. Retry with the same key until you know the outcome.")
+            schedules = 60)
     @AlsoRuns(stress = "OneAtATime#requests", schedules = 3, submitted = "booking")
     @AlsoRuns(stress = "Crowds#rush", schedules = 4, submitted = "booking")
     @AlsoRuns(stress = "Crowds#faults", schedules = 10, submitted = "booking")
@@ -116,7 +114,7 @@ final class Payments {
                                 && cards.get(canceled).equals(CardBank.DECLINED),
                         "The answer to a cancellation contradicts the final status of the reservation, after the"
                                 + " provider had lost or delayed calls.",
-                        "A guest cancels and is told " + reply + "; the reservation ends as " + status + ".");
+                        "cancel returned " + reply + ", but the reservation ended as " + status + ".");
             }
             cards.forEach((id, card) -> {
                 PayReply reply = hotel.answer("pay", pays.get(id));
@@ -126,13 +124,14 @@ final class Payments {
                         fits(card, reply) || id.equals(canceled),
                         "While the provider lost or delayed calls, the answer to a payment did not match what the bank"
                                 + " did with the card.",
-                        "A guest whose card is '" + card + "' was told " + reply + ".");
+                        "pay returned " + reply + ", which is not what the bank did with the card '" + card + "'.");
                 Require.that(
                         "pay",
                         status == becomes(card) || id.equals(canceled),
                         "After the provider had lost or delayed calls, the final status of a reservation did not match"
                                 + " what the bank did with the card.",
-                        "A guest's card is '" + card + "', and the reservation ends as " + status + ".");
+                        "With the card '" + card + "', the reservation must end as " + becomes(card) + ", but it is "
+                                + status + ".");
                 PayReply again = hotel.answer(hotel.pay(1, id, "another"));
                 boolean isTrue = again == PayReply.CONFIRMED && status == Status.CONFIRMED
                         || again == PayReply.DECLINED && card.equals(CardBank.DECLINED)
@@ -142,8 +141,9 @@ final class Payments {
                         isTrue,
                         "A guest paid again after the payment had finished, and the answer did not report how it had"
                                 + " ended.",
-                        "A guest whose card is '" + card + "' asks again at the end and is told " + again
-                                + "; the reservation is " + status + ".");
+                        "A repeated pay must report how the first payment ended, and DECLINED only for a declined"
+                                + " card. The card was '" + card + "' and the reservation is " + status + ", but pay"
+                                + " returned " + again + ".");
                 if (card.equals(CardBank.DECLINED)) {
                     Require.equal(
                             "cancel",
@@ -200,7 +200,8 @@ final class Payments {
                 "hold",
                 again instanceof HoldReply.Already,
                 "A repeated hold request for a reservation that was being paid for was not answered with Already.",
-                "A guest asks for his hold again while it is being paid for, and is told " + again + ".");
+                "A repeated hold for a reservation that is being paid for must return Already, but returned " + again
+                        + ".");
         hotel.runFor(late);
         hotel.settle();
         Require.equal("pay", "The status of a reservation whose first authorization arrived late", Status.CONFIRMED,
@@ -215,7 +216,6 @@ final class Payments {
             title = "The bank authorizes, and then refuses to capture",
             points = 3,
             schedules = 8,
-            hint = "If the bank refuses to capture, the reservation is canceled and its rooms are free again.",
             keeps = "a capture that is refused for good, without any other trouble")
     void refusedCapture(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -226,8 +226,8 @@ final class Payments {
             Require.that(
                     "pay",
                     reply == PayReply.CANCELED,
-                    "The bank refused to capture, and the guest was not told CANCELED.",
-                    "Capture was refused, and the guest is told " + reply + ".");
+                    "The bank refused the capture, but pay did not return CANCELED.",
+                    "The bank refused the capture, so pay must return CANCELED, but it returned " + reply + ".");
             Require.equal(
                     "pay", "The answer to a good card", PayReply.CONFIRMED, hotel.answer(hotel.pay(1, "r2", "visa")));
             hotel.settle();
@@ -254,6 +254,11 @@ final class Payments {
                     hotel.answer(hotel.pay(0, "r1", "visa")));
             hotel.settle();
             requireManual(hotel);
+            Require.equal(
+                    "pay",
+                    "pay's reply for an unknown id",
+                    PayReply.NOT_FOUND,
+                    hotel.answer(hotel.pay(0, "r3", "visa")));
         });
     }
 

@@ -39,9 +39,7 @@ final class Recoveries {
     @Check(
             id = "D2",
             title = "A process crashes at any step of a payment or a refund",
-            points = 5,
-            hint = "Before each step, record the step and the time at which tick() should take over. The provider"
-                    + " forgets a key after a day, so call find first if the payment is that old.")
+            points = 5)
     void crash(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (String card : List.of("visa", CardBank.DECLINED, CardBank.REFUSED)) {
@@ -69,7 +67,8 @@ final class Recoveries {
                     "pay",
                     Payments.fits(card, reply),
                     "A guest paid again after a crash, and the answer did not match what the bank did with the card.",
-                    "After a crash a guest whose card is '" + card + "' is told " + reply + ".");
+                    "After a crash, pay returned " + reply + ", which is not what the bank did with the card '" + card
+                            + "'.");
         }
         rest(hotel, card, insists);
     }
@@ -132,7 +131,8 @@ final class Recoveries {
                 end == Payments.becomes(card) || end == Status.EXPIRED && !isTold,
                 "Two minutes after a crash during a payment, the status of the reservation did not match what the bank"
                         + " did with the card.",
-                "Two minutes after a crash the reservation of a guest whose card is '" + card + "' is " + end + ".");
+                "Two minutes after a crash, a reservation paid with the card '" + card + "' must be "
+                        + Payments.becomes(card) + ", but is " + end + ".");
         Require.equal(
                 "I1",
                 "The number of rooms reserved after recovery from a crash during a payment",
@@ -202,8 +202,6 @@ final class Recoveries {
             id = "D3",
             title = "The instance that recovers a payment crashes too",
             points = 3,
-            hint = "Recovery can be interrupted just like the payment. Until it has finished, keep a row in the store"
-                    + " that marks the payment as unfinished.",
             keeps = "a second crash at every moment of a recovery")
     void secondCrash(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

@@ -133,10 +133,7 @@ final class Searching {
             id = "E1",
             title = "Offers, and hotels with rooms",
             points = 4,
-            schedules = 40,
-            hint = "The night with the fewest rooms left determines the offer. If a night is not on sale, there is no"
-                    + " offer. If a night is sold out, there is an offer with 0 rooms left. All nights and rooms of a"
-                    + " stay must be of one room type.")
+            schedules = 40)
     void offers(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("changes");
@@ -186,7 +183,8 @@ final class Searching {
             title = "The stream of changes has duplicates, is reordered and restarts",
             points = 4,
             schedules = 40,
-            hint = "Use the version to decide which change is newer, not the order of arrival.")
+            hint = "Use the version to decide which change is newer, not the order of arrival.",
+            hintFor = "version")
     @AlsoRuns(stress = "Calculations#search", schedules = 3, submitted = "search")
     void disorder(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -233,7 +231,6 @@ final class Searching {
             title = "The view follows a live inventory with a delay of two seconds",
             points = 2,
             schedules = 12,
-            hint = "Once it has received all changes, the view must agree with the inventory.",
             keeps = "the view together with a service and a stream that lags: what the other tests show apart")
     void live(HotelSolution solution, Schedules schedules) {
         HotelSolution reference = Submission.reference(HotelSolution.class);
@@ -302,7 +299,8 @@ final class Searching {
             id = "E4",
             title = "An offer costs the same with one hotel as with forty",
             points = 2,
-            hint = "Index the nights by hotel, room type and date, so that a lookup does not scan other nights.")
+            hint = "Index the nights by hotel, room type and date, so that a lookup does not scan other nights.",
+            hintFor = "cost")
     void costs(HotelSolution solution) {
         SearchView small = view(solution, 0);
         SearchView large = view(solution, 0);

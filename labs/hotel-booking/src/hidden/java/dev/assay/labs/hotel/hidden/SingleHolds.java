@@ -43,9 +43,7 @@ final class SingleHolds {
             id = "B1",
             title = "Holds one at a time: nights, price, expiry, and invalid requests",
             points = 3,
-            schedules = 12,
-            hint = "Reserve every night of the stay, but not the check-out date. SoldOut names the first night without"
-                    + " enough rooms. Reject an invalid request before you read from the store.")
+            schedules = 12)
     @AlsoRuns(stress = "OneAtATime#requests", schedules = 3, submitted = "booking")
     void alone(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -73,7 +71,7 @@ final class SingleHolds {
                     "hold",
                     expiresAt >= began + 60_000 && expiresAt <= hotel.now() + 60_000,
                     "A hold did not end HotelConfig.holdMillis after it was made.",
-                    "A hold of 60 s ends " + (expiresAt - hotel.now()) + " ms after its answer.");
+                    "With holdMillis = 60000, a hold ends " + (expiresAt - hotel.now()) + " ms after its answer.");
             Require.equal(
                     "hold",
                     "The status of a hold",
@@ -230,16 +228,18 @@ final class SingleHolds {
         for (String id : new String[] {null, "", "r 1", "unknown", longest + "x"}) {
             Require.equal(
                     "refusal",
-                    "The answer to a payment for a null, malformed or unknown id",
-                    "The answer to a guest who pays for the id " + id,
-                    PayReply.NOT_FOUND,
-                    hotel.answer(hotel.pay(0, id, "visa")));
-            Require.equal(
-                    "refusal",
                     "The answer to a cancellation for a null, malformed or unknown id",
                     "The answer to a guest who cancels the id " + id,
                     new CancelReply.NotFound(),
                     hotel.answer(hotel.cancel(0, id)));
+        }
+        for (String id : new String[] {null, "", "r 1", longest + "x"}) {
+            Require.equal(
+                    "refusal",
+                    "pay's reply for a null or malformed id",
+                    "pay's reply for the id " + id,
+                    PayReply.NOT_FOUND,
+                    hotel.answer(hotel.pay(0, id, "visa")));
         }
         for (String id : List.of("", "r 1", longest + "x")) {
             Require.equal(
@@ -289,7 +289,7 @@ final class SingleHolds {
                 "hold",
                 left > 44_000 && left <= 45_000,
                 "A hold did not end HotelConfig.holdMillis after it was made.",
-                "A hold of 45 s ends " + left + " ms after its answer.");
+                "With holdMillis = 45000, a hold ends " + left + " ms after its answer.");
         Require.equal(
                 "adjust",
                 "The result of adjust after all rooms of a sold-out night were closed",
@@ -304,7 +304,7 @@ final class SingleHolds {
                 "hold",
                 reply instanceof HoldReply.Held,
                 "A valid request for the lowest room type id was refused although a room was free.",
-                "A room of room type 0 is free, and the guest is told " + reply + ".");
+                "A room of room type 0 is free, so hold must return Held, but it returned " + reply + ".");
         Require.that(
                 "adjust",
                 !isRefused(hotel, service -> service.adjust(7, 0, FIRST, 1_000_000_000) == null),

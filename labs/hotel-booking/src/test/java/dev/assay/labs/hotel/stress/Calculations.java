@@ -39,11 +39,7 @@ final class Calculations {
     private static final int DAYS = 8;
 
     @Test
-    @Check(
-            id = "X1",
-            title = "Capacity, nights and prices of random stays",
-            schedules = 4,
-            hint = "Compute in whole numbers, and check every argument against its range.")
+    @Check(id = "X1", title = "Capacity, nights and prices of random stays", schedules = 4)
     void stays(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("stays");
@@ -165,11 +161,7 @@ final class Calculations {
     }
 
     @Test
-    @Check(
-            id = "X2",
-            title = "A search view fed with changes in any order",
-            schedules = 4,
-            hint = "Keep the highest version of each night, by hotel, room type and date.")
+    @Check(id = "X2", title = "A search view fed with changes in any order", schedules = 4)
     void search(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("changes");
@@ -289,7 +281,8 @@ final class Calculations {
             id = "X3",
             title = "The cost of a change and an offer in a growing view",
             schedules = 2,
-            hint = "Find a night by its key, without looking at other nights.")
+            hint = "Find a night by its key, without looking at other nights.",
+            hintFor = "cost")
     void costs(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("sizes");

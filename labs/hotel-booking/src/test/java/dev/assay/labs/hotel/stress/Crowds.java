@@ -28,11 +28,7 @@ final class Crowds {
     private static final Latency LATENCY = Latency.millis(1, 5);
 
     @Test
-    @Check(
-            id = "X6",
-            title = "Many guests at the same time",
-            schedules = 5,
-            hint = "Another request may run between any two of your calls. Retry when you lose a race.")
+    @Check(id = "X6", title = "Many guests at the same time", schedules = 5)
     @GradedIn(part = "A", rules = "roll")
     @GradedIn(
             part = "B",
@@ -67,9 +63,7 @@ final class Crowds {
     @Check(
             id = "X7",
             title = "Guests while the store and the provider fail and processes pause or crash",
-            schedules = 14,
-            hint = "A call that times out may still take effect. Before you call, store what remains to be done, so"
-                    + " that tick() can finish it.")
+            schedules = 14)
     @GradedIn(part = "A", rules = "roll")
     @GradedIn(
             part = "B",

@@ -39,11 +39,7 @@ final class OneAtATime {
     private static final int ROOMS = 40;
 
     @Test
-    @Check(
-            id = "X4",
-            title = "Random requests, one at a time",
-            schedules = 4,
-            hint = "Nothing runs concurrently and nothing fails here. Compare the answer with BookingService.")
+    @Check(id = "X4", title = "Random requests, one at a time", schedules = 4)
     @GradedIn(part = "A", rules = "roll")
     @GradedIn(
             part = "B",
@@ -159,7 +155,7 @@ final class OneAtATime {
                 "cost",
                 calls <= limit,
                 "A request made more calls than the contract allows.",
-                what + " made " + calls + " calls of the " + port + "; " + limit + " are allowed.");
+                what + " made " + calls + " calls to the port " + port + ", but the limit is " + limit + ".");
     }
 
     private static void invalid(RandomChain chain, RandomStream random) {
@@ -243,10 +239,7 @@ final class OneAtATime {
     }
 
     @Test
-    @Check(
-            id = "X5",
-            title = "Many room types and many reservations",
-            hint = "A scan returns only one page. Read every page of the entries that are due, and no other entries.")
+    @Check(id = "X5", title = "Many room types and many reservations")
     void many(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("sizes");

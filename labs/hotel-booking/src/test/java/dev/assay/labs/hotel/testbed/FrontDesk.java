@@ -68,7 +68,7 @@ public final class FrontDesk {
                         "answer",
                         request.result() != null,
                         "A request returned null instead of an answer.",
-                        "The request '" + request.what() + "' answers null.");
+                        "The request '" + request.what() + "' returned null instead of a reply.");
                 rule.accept(request.result(), from);
             }
         }));
@@ -109,10 +109,9 @@ public final class FrontDesk {
                         .toList();
                 throw Violation.of(
                                 reply instanceof HoldReply.SoldOut ? "sold out" : "hold",
-                                "The answer to a hold was not true at any moment while the request ran.",
-                                "A hold's answer must be true at some moment of the request, but " + request
-                                        + " was answered "
-                                        + reply + ". " + history(id, from)
+                                "hold's reply did not match the stored reservation or the rooms that were left.",
+                                "hold returned " + reply + " for " + request + ", which does not match what was"
+                                        + " stored. " + history(id, from)
                                         + (rooms.isEmpty() ? "" : " Rooms left in that time: " + rooms + "."))
                         .withHint("A new request is answered from the rooms that are left, and a repeated one from its"
                                 + " stored reservation, whatever state that is in by then.");
@@ -179,8 +178,9 @@ public final class FrontDesk {
             Require.that(
                     "pay",
                     isTrue,
-                    "The answer to a payment was not true at any moment while the request ran.",
-                    "pay(" + id + ") was answered " + reply + ". " + history(id, from) + card(id));
+                    "pay's reply did not match the stored status or the bank's decision.",
+                    "pay(" + id + ") returned " + reply + ", which does not match what happened. " + history(id, from)
+                            + card(id));
         });
     }
 
@@ -200,8 +200,9 @@ public final class FrontDesk {
             Require.that(
                     "cancel",
                     isTrue,
-                    "The answer to a cancellation was not true at any moment while the request ran.",
-                    "cancel(" + id + ") was answered " + reply + ". " + history(id, from) + card(id));
+                    "cancel's reply did not match the stored status or the bank's decision.",
+                    "cancel(" + id + ") returned " + reply + ", which does not match what happened. "
+                            + history(id, from) + card(id));
             if (reply instanceof CancelReply.Canceled canceled) {
                 requireRefund(id, canceled.refundCents());
             }
@@ -233,8 +234,9 @@ public final class FrontDesk {
             Require.that(
                     "status",
                     isTrue,
-                    "The result of status() was not true at any moment while the request ran.",
-                    "status(" + id + ") was answered " + reply + ". " + history(id, from));
+                    "The result of status() did not match the stored status.",
+                    "status(" + id + ") returned " + reply + ", which does not match what was stored. "
+                            + history(id, from));
         });
     }
 
@@ -256,7 +258,8 @@ public final class FrontDesk {
                     "adjust",
                     isTrue,
                     "The result of adjust does not match the night as it was committed.",
-                    "'" + request.what() + "' was answered " + reply + ", with "
+                    "'" + request.what() + "' must return the rooms reserved above the new capacity, but returned "
+                            + reply + ", with "
                             + hotel.config().overbookBp() + " basis points of overbooking. While it ran, the night was "
                             + rows + ".");
         });

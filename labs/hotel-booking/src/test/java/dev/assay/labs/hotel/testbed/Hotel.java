@@ -130,7 +130,7 @@ public final class Hotel {
             throw Violation.of(
                     "start",
                     "An instance did not come up: its start() kept failing or did not return.",
-                    "The instance " + name + " does not come up: start() fails or does not end.");
+                    "The instance " + name + " did not start, because start() kept failing or did not return.");
         }
         return server;
     }
@@ -220,7 +220,7 @@ public final class Hotel {
             throw Violation.of(
                     "answer",
                     "A request returned null instead of an answer.",
-                    "The request '" + request.what() + "' answers null.");
+                    "The request '" + request.what() + "' returned null instead of a reply.");
         }
         return request.result();
     }
@@ -234,7 +234,8 @@ public final class Hotel {
                 .orElseThrow(() -> Violation.of(
                         "answer",
                         "A client kept repeating a request and never got an answer.",
-                        what + ": the client asked " + conversation.tries().size() + " times and has no answer."));
+                        what + " was called " + conversation.tries().size() + " times with the same arguments, but"
+                                + " never returned a reply."));
     }
 
     /** Lets time pass. */
@@ -257,7 +258,8 @@ public final class Hotel {
             throw Violation.of(
                     "I7",
                     "A reservation that had to exist has no row in Schema.RESERVATIONS.",
-                    "There is no row of reservation " + id + ".");
+                    "Schema.RESERVATIONS must have a row for the reservation " + id + ", but has none.")
+                    .withHint("hold must insert the reservation and commit before it replies Held.");
         }
         return row.value();
     }
@@ -298,7 +300,9 @@ public final class Hotel {
                     throw Violation.of(
                             "I6",
                             "The provider has a payment whose reference is not the id of a reservation.",
-                            "There is a payment for " + payment.reference() + ", which is no reservation.");
+                            "The provider has a payment with the reference '" + payment.reference() + "', which is not"
+                                    + " the id of a reservation.")
+                            .withHint("Pass the reservation's id as the reference of PspCreate.");
                 }
             });
             return null;
@@ -313,7 +317,10 @@ public final class Hotel {
             throw Violation.of(
                     "I6",
                     "A reservation was still PENDING_PAYMENT when every payment had to be finished.",
-                    "The reservation " + id + " is stuck in PENDING_PAYMENT.");
+                    "The reservation " + id + " is still PENDING_PAYMENT long after the last fault. It must become"
+                            + " CONFIRMED or CANCELED.")
+                    .withHint("tick must resume an interrupted payment within two minutes, on any instance. Keep a due"
+                            + " row for it from the transaction that starts it until the one that finishes it.");
         }
         requireSwept(row);
         List<PspPayment> payments = psp.payments(id).stream()
@@ -332,8 +339,9 @@ public final class Hotel {
             throw Violation.of(
                     "I6",
                     "A payment was not made in USD, or not for the price fixed at the time of the hold.",
-                    "The reservation " + id + " costs " + dollars(row.totalCents()) + " USD, its payment is about "
-                            + dollars(payment.amount().minor()) + " " + payment.amount().currency() + ".");
+                    "The reservation " + id + " costs " + dollars(row.totalCents()) + " USD, but its payment is for "
+                            + dollars(payment.amount().minor()) + " " + payment.amount().currency() + ".")
+                    .withHint("Charge the reservation's totalCents, in USD.");
         }
         requireMoney(id, row, payment);
     }
@@ -346,7 +354,9 @@ public final class Hotel {
                     "I6",
                     "A hold still had its rooms more than ten seconds after its end.",
                     "The hold " + id + " ended " + (now() - row.expiresAt()) / 1_000 + " s ago and still has its"
-                            + " rooms.").inPart("C");
+                            + " rooms.").inPart("C")
+                    .withHint("tick must find and expire every hold that is due, even if a payment fails in the same"
+                            + " tick.");
         }
     }
 
@@ -357,17 +367,17 @@ public final class Hotel {
         runFor(24_000);
         int more = world.calls().size() - calls;
         long read = store.rowsRead() - rows;
-        String situation = "There are " + reservations().size() + " reservations and nothing is due: 24 ticks ";
+        String situation = "There are " + reservations().size() + " reservations, and nothing is due. ";
         Require.that(
                 "cost",
                 more <= 24 * 3,
                 "Ticks made more than three calls each although nothing was due.",
-                situation + "made " + more + " calls; three for each are allowed.");
+                situation + "An idle tick may make 3 calls, but yours averaged " + Math.ceilDiv(more, 24) + ".");
         Require.that(
                 "cost",
                 read <= 24 * 10,
                 "Ticks read more than ten rows each although nothing was due.",
-                situation + "read " + read + " rows; ten for each are allowed.");
+                situation + "An idle tick may read 10 rows, but yours averaged " + Math.ceilDiv(read, 24) + ".");
     }
 
     /** A request may fail when a port does, but not because it lost a race. */
@@ -379,7 +389,8 @@ public final class Hotel {
                     "A request let TxAborted escape. The service must retry a transaction that loses a race or a"
                             + " deadlock.",
                     "The request '" + request.what() + "' threw " + aborted.getClass().getSimpleName()
-                            + ": take row locks in one order or try again.").inPart(isAboutRooms ? "B" : "");
+                            + ". The service must retry an aborted transaction"
+                            + " itself.").inPart(isAboutRooms ? "B" : "");
         }
     }
 
@@ -388,7 +399,10 @@ public final class Hotel {
             throw Violation.of(
                     "I6",
                     "An authorization was still open when every payment had to be captured or voided.",
-                    "The reservation " + id + " is " + row.status() + " but an authorization is still open.");
+                    "The reservation " + id + " is " + row.status() + ", but its payment is still only authorized. It"
+                            + " must be captured or voided.")
+                    .withHint("Every authorization must end as captured or voided. After a timeout, the outcome is"
+                            + " unknown: keep the payment due, and retry the step until the provider responds.");
         }
         long captured = payment != null && payment.status() == PspStatus.CAPTURED ? row.totalCents() : 0;
         long kept = captured - (payment == null ? 0 : payment.refundedMinor());
@@ -401,7 +415,9 @@ public final class Hotel {
                     "A reservation was canceled too late for a refund, but the hotel did not end up with the full"
                             + " price.",
                     "The reservation " + id + " was canceled too late for a refund, but the guest paid "
-                            + dollars(kept) + " instead of " + dollars(due) + ".");
+                            + dollars(kept) + " instead of " + dollars(due) + ".")
+                    .withHint("After the free period, do not void or refund the payment, and finish a capture that is"
+                            + " outstanding.");
         }
         if (kept != due) {
             throw Violation.of(
@@ -410,7 +426,13 @@ public final class Hotel {
                             : "A guest ended up paying for a reservation that expired, was never confirmed, or was"
                             + " canceled in time.",
                     "The reservation " + id + " is " + row.status() + " but the guest paid " + dollars(kept)
-                            + " instead of " + dollars(due) + ".");
+                            + " instead of " + dollars(due) + ".")
+                    .withHint(isDue
+                            ? "Authorize with the reservation's id as the reference, and capture the payment. If the"
+                                    + " bank refuses the capture, cancel the reservation."
+                            : "After a free cancellation, void the authorization, and refund the payment if the"
+                                    + " response says that it was captured. Store that work as due, and do not let a"
+                                    + " concurrent step overwrite it. A timeout is no reason to cancel a reservation.");
         }
     }
 

@@ -101,23 +101,25 @@ public final class Witness {
                 throw Violation.of(
                         "I1",
                         "A reservation was made for a night that is not on sale.",
-                        "A reservation was made for the night " + date(id) + ", which is not on sale.");
+                        "A reservation was made for the night " + date(id) + ", which is not on sale.")
+                        .withHint("Every night of the stay needs a row in Schema.INVENTORY. If one is missing, reply"
+                                + " NOT_ON_SALE.");
             }
             if (row.value().reserved() != expected && why.isEmpty()) {
                 throw Violation.of(
                         "I1",
                         "A commit changed the reserved count of a night without changing any reservation.",
-                        "After a commit that changed no reservation, " + row.value().reserved() + " rooms are reserved"
-                                + " for the night " + date(id) + ", but reservations have " + expected + ".");
+                        "After a commit that changed no reservation, the night " + date(id) + " has reserved = "
+                                + row.value().reserved() + ", but its active reservations add up to " + expected + ".");
             }
             if (row.value().reserved() != expected) {
                 throw Violation.of(
                         "I1",
                         "After a commit that changed a reservation, the reserved count of a night was not the sum of"
                                 + " the rooms of its active reservations.",
-                        "After a commit that changed reservation " + String.join(", ", why) + ", "
-                                + row.value().reserved() + " rooms are reserved for the night " + date(id)
-                                + ", but reservations have " + expected + ".");
+                        "After a commit that changed reservation " + String.join(", ", why) + ", the night "
+                                + date(id) + " has reserved = " + row.value().reserved() + ", but its"
+                                + " active reservations add up to " + expected + ".");
             }
         }
     }
@@ -127,7 +129,8 @@ public final class Witness {
             throw Violation.of(
                     "I1",
                     "A night was deleted from the inventory.",
-                    "The night " + date(change.id()) + " was deleted.");
+                    "The night " + date(change.id()) + " was deleted.")
+                    .withHint("Never delete a row of Schema.INVENTORY.");
         }
         NightRow after = (NightRow) change.after().value();
         NightRow before = change.before() == null ? null : (NightRow) change.before().value();
@@ -135,21 +138,24 @@ public final class Witness {
             throw Violation.of(
                     "I3",
                     "A commit made the reserved count of a night negative.",
-                    "The night " + date(change.id()) + " has " + after.reserved() + " rooms reserved.");
+                    "The night " + date(change.id()) + " has reserved = " + after.reserved() + " after a commit. It"
+                            + " must never be negative.");
         }
         int was = before == null ? 0 : before.reserved();
         if (after.reserved() > was && after.reserved() > capacity(after)) {
             throw Violation.of(
                     "I2",
                     "A night was oversold: a commit raised its reserved count above its capacity.",
-                    "The night " + date(change.id()) + " was oversold: " + after.reserved() + " rooms reserved, of "
-                            + capacity(after) + " that may be sold.");
+                    "The night " + date(change.id()) + " was oversold: " + after.reserved() + " rooms are reserved,"
+                            + " but its capacity is " + capacity(after) + ".");
         }
         if (before != null && before.rateCents() != after.rateCents()) {
             throw Violation.of(
                     "I1",
                     "A commit changed the rate of an existing night.",
-                    "The rate of the night " + date(change.id()) + " was changed.");
+                    "The rate of the night " + date(change.id()) + " was changed.")
+                    .withHint("roll must only insert missing nights, and the other methods must keep the rate when"
+                            + " they write a night.");
         }
     }
 
@@ -158,20 +164,26 @@ public final class Witness {
             throw Violation.of(
                     "I7",
                     "A reservation was deleted. Reservations must be kept forever.",
-                    "The reservation " + id + " was deleted.");
+                    "The reservation " + id + " was deleted.")
+                    .withHint("To end a reservation, change its status to CANCELED or EXPIRED.");
         }
         if (before == null) {
             if (after.status() != Status.PENDING_HOLD) {
                 throw Violation.of(
                         "I7",
                         "A reservation was created with a status other than PENDING_HOLD.",
-                        "The reservation " + id + " begins as " + after.status() + ".");
+                        "The reservation " + id + " must be created as PENDING_HOLD, but was created as "
+                                + after.status() + ".")
+                        .withHint("Insert a reservation only when its rooms are held. A request that is turned away"
+                                + " leaves no reservation.");
             }
             if (!id.equals(after.request().reservationId())) {
                 throw Violation.of(
                         "I7",
                         "A reservation was stored under a row id other than its reservation id.",
-                        "The reservation " + after.request().reservationId() + " has the row " + id + ".");
+                        "The reservation " + after.request().reservationId() + " must be stored under that id, but was"
+                                + " stored under " + id + ".")
+                        .withHint("Use the request's reservationId as the row id.");
             }
             return;
         }
@@ -179,7 +191,8 @@ public final class Witness {
             throw Violation.of(
                     "I7",
                     "The request or the price of a reservation was changed after the hold.",
-                    "What reservation " + id + " asked for, or its price, was changed after it had been held.")
+                    "The request or the price of reservation " + id + " was changed after the hold. Both must stay as"
+                            + " they were.")
                     .withHint("Two requests with the same id can run at once. Only one of them may create the reservation.");
         }
         if (!isLegal(before.status(), after.status())) {
@@ -187,7 +200,8 @@ public final class Witness {
                     "I7",
                     FixedText.of("A reservation went from ", before.status().name(),
                             " to a status that Status does not allow from there."),
-                    "The reservation " + id + " went from " + before.status() + " to " + after.status() + ".");
+                    "The reservation " + id + " went from " + before.status() + " to " + after.status() + ", which"
+                            + " Status does not allow.");
         }
         if (before.status() == Status.CONFIRMED && after.status() == Status.CANCELED) {
             canceledAt.put(id, clock.getAsLong());
