@@ -118,7 +118,7 @@ class ExploreIT {
         click("pass a store tx commit");
         assertEquals("", text("#verdict"));
         press("r");
-        shows("#verdict", "1 rooms are reserved for the night 2026-02-04, but reservations have 2.");
+        shows("#verdict", "the night 2026-02-04 has reserved = 1, but its active reservations add up to 2.");
         lookAt("sold-twice", 1440, 900, "dark");
     }
 
