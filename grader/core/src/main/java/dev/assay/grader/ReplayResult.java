@@ -1,5 +1,6 @@
 package dev.assay.grader;
 
+import dev.assay.exam.protocol.TestOutput;
 import dev.assay.grader.admit.Refusal;
 import dev.assay.grader.intake.Diagnostic;
 import dev.assay.grader.trace.FailedRun;
@@ -14,9 +15,9 @@ public sealed interface ReplayResult {
      *
      * @param answer how it compares with the run that failed
      * @param run what happened this time; empty if nothing was recorded
-     * @param printed the beginning of what the submission printed, legible
+     * @param output the end of what the run printed, legible
      */
-    record Answer(ReplayAnswer answer, Optional<FailedRun> run, String printed) implements ReplayResult {}
+    record Answer(ReplayAnswer answer, Optional<FailedRun> run, TestOutput output) implements ReplayResult {}
 
     /**
      * The submission does not get as far.

@@ -192,7 +192,7 @@ public final class Replayer implements AutoCloseable {
                                 outcome.message(),
                                 course),
                         outcome.trace(),
-                        outcomes.printed());
+                        outcome.observations().output());
             }
         };
     }

@@ -1,6 +1,7 @@
 package dev.assay.grader;
 
 import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.exam.protocol.Tracing;
 import dev.assay.grader.admit.JUnitLinker;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
@@ -21,14 +22,20 @@ import java.util.TreeMap;
  *
  * @param own the student's own tests, which run after the lab's
  * @param only ids of the only tests to run, whatever they need; empty for all
+ * @param showsPassed whether tests that pass also report their output and a trace
  */
-public record TestChoice(OwnTests own, List<String> only) {
+public record TestChoice(OwnTests own, List<String> only, boolean showsPassed) {
     /** All of the lab's tests, and no others. */
     public static final TestChoice ALL = new TestChoice(OwnTests.NONE, List.of());
 
     /** Copies the list. */
     public TestChoice {
         only = List.copyOf(only);
+    }
+
+    /** A choice in which only failures have output and traces. */
+    public TestChoice(OwnTests own, List<String> only) {
+        this(own, only, false);
     }
 
     /**
@@ -91,7 +98,13 @@ public record TestChoice(OwnTests own, List<String> only) {
         Lab chosen = new Lab(manifest.withPart(OwnTests.PART).withTests(tests).withPublicTests(), lab.folder());
         return new Chosen(
                 new ExaminationRequest(
-                        chosen, tests, classes, all.reference(), all.rootSeed(), all.seedFactor(), all.withTraces()),
+                        chosen,
+                        tests,
+                        classes,
+                        all.reference(),
+                        all.rootSeed(),
+                        all.seedFactor(),
+                        showsPassed ? Tracing.ALL : all.traces()),
                 warnings);
     }
 

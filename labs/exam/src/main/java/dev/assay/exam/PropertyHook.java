@@ -4,6 +4,7 @@ import dev.assay.kit.Entry;
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.ObjectMethods;
 import dev.assay.simulator.fuel.Statics;
+import dev.assay.simulator.text.PrintLog;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
@@ -148,6 +149,7 @@ final class PropertyHook implements AroundPropertyHook, AroundTryHook, ResolvePa
         }
         Throwable thrown;
         int depth = Fuel.depth();
+        PrintLog.beginRun();
         Statics.restart();
         ObjectMethods.restart();
         try {
@@ -167,6 +169,7 @@ final class PropertyHook implements AroundPropertyHook, AroundTryHook, ResolvePa
             return TryExecutionResult.satisfied();
         }
         run.last = judged;
+        Submission.testContext().keepOutput();
         return TryExecutionResult.falsified(judged);
     }
 

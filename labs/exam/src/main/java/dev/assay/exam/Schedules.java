@@ -52,6 +52,7 @@ public final class Schedules {
             return;
         }
         exploration.forEach(this::begins, schedule -> {
+            testContext.running(schedule);
             try {
                 testContext.failureFilter()
                         .ifPresentOrElse(filter -> filter.run(body, schedule), () -> body.run(schedule));

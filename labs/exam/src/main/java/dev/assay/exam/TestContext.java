@@ -7,11 +7,14 @@ import dev.assay.simulator.ProcessProxy;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.text.PrintLog;
+import dev.assay.simulator.text.TextTail;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The context of a test: where the solution comes from, what chance is derived from, and what has come of the
@@ -38,6 +41,8 @@ public final class TestContext {
     private Optional<Long> ownFuel = Optional.empty();
     private Optional<Verdict> verdict = Optional.empty();
     private Optional<FailedSchedule> failed = Optional.empty();
+    private Optional<TextTail.Snapshot> failureOutput = Optional.empty();
+    private OptionalLong firstSeed = OptionalLong.empty();
 
     private TestContext(
             ClassLoader solution,
@@ -257,7 +262,29 @@ public final class TestContext {
     void conclude(Verdict first) {
         if (verdict.isEmpty()) {
             verdict = Optional.of(first);
+            failureOutput = Optional.of(output());
         }
+    }
+
+    /** Reports the output of the current run, which has failed, even if more runs follow. */
+    void keepOutput() {
+        failureOutput = Optional.of(PrintLog.current());
+    }
+
+    /** What the failing run has printed, or the last run if none has failed. For the grader's child only. */
+    public TextTail.Snapshot output() {
+        return failureOutput.orElseGet(PrintLog::current);
+    }
+
+    void running(Schedule schedule) {
+        if (firstSeed.isEmpty()) {
+            firstSeed = OptionalLong.of(schedule.seed());
+        }
+    }
+
+    /** The seed of the test's first schedule; empty if it has run none. */
+    public OptionalLong firstSeed() {
+        return firstSeed;
     }
 
     /** The verdict on the test, if it has thrown anything. */

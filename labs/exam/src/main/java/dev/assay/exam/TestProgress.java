@@ -4,6 +4,7 @@ import dev.assay.simulator.fuel.Chance;
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.ObjectMethods;
 import dev.assay.simulator.fuel.Statics;
+import dev.assay.simulator.text.PrintLog;
 
 /** How far a test has come: which schedule runs, and how many have been begun. */
 final class TestProgress {
@@ -16,6 +17,7 @@ final class TestProgress {
     void begin(int index) {
         current = first + index;
         begun++;
+        PrintLog.beginRun();
         Chance.restart(index);
         Statics.restart();
         ObjectMethods.restart();

@@ -1,5 +1,6 @@
 package dev.assay.grader.score;
 
+import dev.assay.exam.protocol.TestOutput;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.LabManifest.Feedback;
 import dev.assay.grader.score.Scorecard.TestScore;
@@ -71,7 +72,8 @@ public enum Audience {
                 run.events(),
                 run.omitted(),
                 Optional.empty(),
-                run.folded()));
+                run.folded(),
+                run.finalState()));
     }
 
     private TestScore forStudent(TestScore test, LabManifest lab) {
@@ -114,6 +116,7 @@ public enum Audience {
                 test.startHere(),
                 seesRule && test.notStarted(),
                 seesValues ? test.stub() : Optional.empty(),
-                seesValues ? test.measurement() : Optional.empty());
+                seesValues ? test.measurement() : Optional.empty(),
+                seesValues ? test.output() : TestOutput.NONE);
     }
 }

@@ -1,6 +1,7 @@
 package dev.assay.grader.score;
 
 import dev.assay.exam.protocol.Measurement;
+import dev.assay.exam.protocol.TestOutput;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.JUnitRuntime;
@@ -212,6 +213,7 @@ public record Scorecard(
      * @param notStarted whether it stopped at a stub of the skeleton, or failed in a step that is not started
      * @param stub the stub at which it stopped, or else one that it ran through before it failed
      * @param measurement the counts with which an efficiency assertion has failed
+     * @param output what the reported run has printed. It is not part of the grade, so score.json does not have it
      */
     public record TestScore(
             String id,
@@ -234,9 +236,10 @@ public record Scorecard(
             boolean startHere,
             boolean notStarted,
             Optional<UnwrittenMethod> stub,
-            Optional<Measurement> measurement) {
+            Optional<Measurement> measurement,
+            TestOutput output) {
 
-        /** A result without a measurement. */
+        /** A result without a measurement and output. */
         public TestScore(
                 String id, String part, String title, boolean isHidden, TestStatus status, int score, int max,
                 int schedules, OptionalInt schedule, Optional<String> rule, Optional<String> message,
@@ -245,7 +248,7 @@ public record Scorecard(
                 Optional<UnwrittenMethod> stub) {
             this(
                     id, part, title, isHidden, status, score, max, schedules, schedule, rule, message, file, line,
-                    hint, trace, needs, statement, startHere, notStarted, stub, Optional.empty());
+                    hint, trace, needs, statement, startHere, notStarted, stub, Optional.empty(), TestOutput.NONE);
         }
         /** A result without a statement. */
         public TestScore(
@@ -262,7 +265,7 @@ public record Scorecard(
         public TestScore withoutTrace() {
             return new TestScore(
                     id, part, title, isHidden, status, score, max, schedules, schedule, rule, message, file, line,
-                    hint, Optional.empty(), needs, statement, startHere, notStarted, stub, measurement);
+                    hint, Optional.empty(), needs, statement, startHere, notStarted, stub, measurement, output);
         }
 
         /** Copies the list. */
@@ -278,6 +281,11 @@ public record Scorecard(
         /** Whether it was run, and has not passed. */
         public boolean hasFailed() {
             return status == TestStatus.FAILED || status == TestStatus.SPENT;
+        }
+
+        /** Whether it has passed and has output or a trace to show, which only {@code check --test} asks for. */
+        public boolean isShownPass() {
+            return status == TestStatus.PASSED && (trace.isPresent() || !output.isEmpty());
         }
 
         /** Whether it is there for those who want more: a hidden test without points. Failing it is no failure. */

@@ -1,5 +1,6 @@
 package dev.assay.grader.score;
 
+import dev.assay.exam.protocol.TestOutput;
 import dev.assay.grader.admit.Refusal;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Outcome;
@@ -182,7 +183,8 @@ public final class Scorer {
                 startHere,
                 order.isNotStarted(outcome),
                 order.stubOf(outcome).map(UnwrittenCode::method),
-                outcome.observations().measurement().filter(_ -> !hasPassed));
+                outcome.observations().measurement().filter(_ -> !hasPassed),
+                hasPassed && isHidden(test) ? TestOutput.NONE : outcome.observations().output());
     }
 
     /** The most specific advice: the violation's own, then the test's if it is for the broken rule, then the rule's. */

@@ -16,7 +16,9 @@ import java.util.OptionalInt;
  * @param events the events that explain the failure
  * @param omitted how many events of the run are left out
  * @param replay how to let it happen again; empty where that is nobody's business
- * @param folded the omitted events that those shown depend on, in order. Trace files do not store them
+ * @param folded the omitted events that those shown depend on, and those that printed something, in order. Trace files
+ *     do not store them
+ * @param finalState what the services or nodes held when the run ended. Trace files do not store it
  */
 public record FailedRun(
         Verdict verdict,
@@ -25,7 +27,8 @@ public record FailedRun(
         List<Event> events,
         int omitted,
         Optional<Replay> replay,
-        List<Folded> folded) {
+        List<Folded> folded,
+        FinalState finalState) {
 
     /** Copies the lists. */
     public FailedRun {
@@ -39,7 +42,33 @@ public record FailedRun(
     public FailedRun(
             Verdict verdict, List<Lane> lanes, List<Message> messages, List<Event> events, int omitted,
             Optional<Replay> replay) {
-        this(verdict, lanes, messages, events, omitted, replay, List.of());
+        this(verdict, lanes, messages, events, omitted, replay, List.of(), FinalState.NONE);
+    }
+
+    /**
+     * Rows of services, or states of nodes.
+     *
+     * @param omitted how many further rows there are
+     */
+    public record FinalState(List<Field> rows, int omitted) {
+        /** Nothing is known. */
+        public static final FinalState NONE = new FinalState(List.of(), 0);
+
+        /** Copies the list. */
+        public FinalState {
+            rows = List.copyOf(rows);
+        }
+    }
+
+    /** Whether the run broke no rule. Only a replay and {@code check --test} record such a run. */
+    public boolean hasPassed() {
+        return verdict.rule().isEmpty();
+    }
+
+    /** The folded events after the last of {@link #events}. */
+    public List<Folded> foldedAtEnd() {
+        int last = events.stream().mapToInt(Event::id).max().orElse(-1);
+        return folded.stream().filter(one -> one.id() > last).toList();
     }
 
     /** An event in one line. */
@@ -209,7 +238,7 @@ public record FailedRun(
      * @param what the timer's name, or the fault in words; empty otherwise
      * @param message the id of the message that it handles
      * @param journal what its handler did to the world, and what the tests asked of it, in order
-     * @param remarks what the student's code said about it
+     * @param remarks the lines that the student's code printed or traced in it
      * @param changes what was different in the node's state afterwards
      * @param isStruck whether a crash struck inside its handler
      */

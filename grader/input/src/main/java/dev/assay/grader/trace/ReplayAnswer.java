@@ -18,6 +18,8 @@ public record ReplayAnswer(Kind kind, OptionalInt parting, String rule, String m
         REPRODUCED,
         /** No rule is broken. */
         FIXED,
+        /** No rule is broken, and none was broken in the recording. */
+        HOLDS,
         /** Another rule is broken, or the same one on another course. */
         DIVERGED
     }
@@ -26,7 +28,7 @@ public record ReplayAnswer(Kind kind, OptionalInt parting, String rule, String m
      * Compares two runs.
      *
      * @param before how the run that failed can be let happen again
-     * @param ruleBefore the rule that was broken in it
+     * @param ruleBefore the rule that was broken in it; empty if it passed
      * @param rule the rule that is broken now; empty if none is
      * @param message a sentence or more about it
      * @param course the course of the run now; empty if it was not recorded
@@ -36,7 +38,8 @@ public record ReplayAnswer(Kind kind, OptionalInt parting, String rule, String m
         OptionalInt parting = course.isEmpty() ? OptionalInt.empty() : RunFingerprint.parting(before.course(), course);
         boolean sameCourse = !course.isEmpty() && parting.isEmpty();
         boolean sameFailure = rule.equals(ruleBefore) && sameCourse;
-        Kind kind = rule.isEmpty() ? Kind.FIXED : sameFailure ? Kind.REPRODUCED : Kind.DIVERGED;
+        Kind passing = ruleBefore.isEmpty() ? Kind.HOLDS : Kind.FIXED;
+        Kind kind = rule.isEmpty() ? passing : sameFailure ? Kind.REPRODUCED : Kind.DIVERGED;
         return new ReplayAnswer(kind, parting, rule, message);
     }
 }

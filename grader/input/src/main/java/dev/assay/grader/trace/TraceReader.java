@@ -37,7 +37,11 @@ final class TraceReader {
         try {
             String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
             TraceFile trace = JsonValue.read(text, JsonSyntax.STRICT, TraceReader::trace);
-            TraceRules.check(trace.run());
+            if (trace.run().hasPassed() && trace.run().verdict().message().isEmpty()) {
+                TraceRules.checkRepeated(trace.run());
+            } else {
+                TraceRules.check(trace.run());
+            }
             return trace;
         } catch (CharacterCodingException e) {
             throw new MalformedTrace("it is not UTF-8");

@@ -40,6 +40,12 @@ class ReplayAnswerTest {
         assertEquals(
                 new ReplayAnswer(Kind.DIVERGED, OptionalInt.of(1), "M2", "M2"), answer("M2", "XxBbCc" + OTHER_END));
         assertEquals(new ReplayAnswer(Kind.DIVERGED, OptionalInt.empty(), "M3", "M3"), answer("M3", BEFORE.course()));
+    }
+
+    @Test
+    void aRunThatPassedHoldsUntilItFails() {
+        assertEquals(Kind.HOLDS, ReplayAnswer.of(BEFORE, "", "", "", BEFORE.course()).kind());
+        assertEquals(Kind.DIVERGED, ReplayAnswer.of(BEFORE, "", "M2", "M2", BEFORE.course()).kind());
         assertEquals(Kind.DIVERGED, answer("M2", "").kind(), "of a run that was not recorded nobody knows the course");
     }
 

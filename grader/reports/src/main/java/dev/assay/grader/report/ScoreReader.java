@@ -1,6 +1,7 @@
 package dev.assay.grader.report;
 
 import dev.assay.exam.protocol.Measurement;
+import dev.assay.exam.protocol.TestOutput;
 import dev.assay.grader.io.InvalidJson;
 import dev.assay.grader.io.JsonSyntax;
 import dev.assay.grader.io.JsonValue;
@@ -90,7 +91,8 @@ final class ScoreReader {
                 test.get("startHere").ifPresent().map(JsonValue::bool).orElse(false),
                 test.get("notStarted").ifPresent().map(JsonValue::bool).orElse(false),
                 test.get("stub").ifPresent().map(ScoreReader::method),
-                test.get("measurement").ifPresent().map(ScoreReader::measurement));
+                test.get("measurement").ifPresent().map(ScoreReader::measurement),
+                TestOutput.NONE);
     }
 
     private static Measurement measurement(JsonValue json) {

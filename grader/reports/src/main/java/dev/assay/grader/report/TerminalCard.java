@@ -92,7 +92,7 @@ public final class TerminalCard {
         }
 
         /** The command that runs one public test again. */
-        String checkOf(String testId) {
+        public String checkOf(String testId) {
             return onProject("check", "--test " + word(testId));
         }
 
@@ -168,6 +168,7 @@ public final class TerminalCard {
             terminal.parts();
         }
         progress.failures(showsAll);
+        new TerminalFailure(card, terminal.page).withoutFailure();
         terminal.skipped();
         terminal.diagnostics();
         terminal.trapped();
@@ -240,7 +241,9 @@ public final class TerminalCard {
     // -------------------------------------------------------------------------------------------------------- tests
 
     private void failures() {
-        new TerminalFailure(card, page).all();
+        TerminalFailure writer = new TerminalFailure(card, page);
+        writer.all();
+        writer.withoutFailure();
     }
 
     private void notStarted(NotStarted work) {

@@ -14,8 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Writes failed tests to a terminal, in full or on one line. */
+/** Writes failed tests to a terminal, in full or on one line, and the output of single tests. */
 final class TerminalFailure {
+    private static final int MAX_LINES_OF_ONLY_TEST = 60;
+
     private final Scorecard card;
     private final TerminalPage page;
     private final TerminalCard.Style style;
@@ -93,6 +95,7 @@ final class TerminalFailure {
         }
         Failures.todo(test).ifPresent(todo -> page.indented("todo", todo, Colour.YELLOW));
         hint.ifPresent(text -> page.indented("hint", text, Colour.YELLOW));
+        output(test);
         // Students cannot rerun a hidden test. A stress failure without a trace is repeated by its search.
         if (test.trace().isPresent()) {
             String trace = test.trace().get();
@@ -104,12 +107,47 @@ final class TerminalFailure {
         }
     }
 
+    /** Shows what {@code check --test} asks for although there is no failure to explain. */
+    void withoutFailure() {
+        for (TestScore test : card.tests()) {
+            boolean hasStopped = test.notStarted() && test.stub().isPresent();
+            if (test.isShownPass()
+                    || (hasStopped && isOnlyTest() && !test.output().isEmpty())) {
+                heading(test);
+                output(test);
+                test.trace().ifPresent(trace -> command("trace", style.replayOf(trace) + " --all-steps"));
+            }
+        }
+    }
+
+    /** The bar keeps printed text apart from Assay's own. Lines are not wrapped, so tables stay aligned. */
+    private void output(TestScore test) {
+        if (test.output().isEmpty()) {
+            return;
+        }
+        List<String> lines = isOnlyTest()
+                ? OutputText.last(test.output(), MAX_LINES_OF_ONLY_TEST, Integer.MAX_VALUE)
+                : OutputText.brief(test.output());
+        page.line(" ".repeat(INDENT) + page.paint(Colour.CYAN, "output"));
+        String bar = " ".repeat(INDENT + LABEL - 2) + page.paint(Colour.DIM, style.isPlain() ? "|" : "│");
+        for (String line : lines) {
+            page.line(line.isEmpty() ? bar : bar + " " + line);
+        }
+    }
+
+    private boolean isOnlyTest() {
+        return card.tests().size() == 1;
+    }
+
     /** A command is never wrapped, so that it can be copied. */
     private void command(String label, String command) {
         page.line(" ".repeat(INDENT) + page.paint(Colour.CYAN, Cells.padEnd(label, LABEL)) + safe(command));
     }
 
     private String mark(TestScore test) {
+        if (test.status() == TestStatus.PASSED) {
+            return page.paint(Colour.GREEN, style.isPlain() ? "+" : "✓");
+        }
         boolean isSpent = test.status() == TestStatus.SPENT;
         return page.paint(Colour.RED, style.isPlain() ? (isSpent ? "!" : "x") : (isSpent ? "◌" : "✗"));
     }

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 public final class TraceText {
     private static final int LEAST_WIDTH = 60;
     private static final int MOST_WIDTH = 140;
-    private static final int MOST_CHARS = 400;
+    private static final int MOST_CHARS = 1_000;
     private static final int MOST_HEAD_CHARS = 2_000;
     private static final int TIME_WIDTH = 11;
     private static final int MOST_NAME_WIDTH = 12;
@@ -65,10 +65,11 @@ public final class TraceText {
 
     /** The test that failed, and its message. */
     public static String head(TraceFile trace) {
-        return "%s  %s\n%s\n".formatted(
-                trace.test().id(),
-                PrintableText.line(trace.test().title(), MOST_HEAD_CHARS),
-                PrintableText.lines(trace.run().verdict().message(), MOST_HEAD_CHARS));
+        String verdict = trace.run().hasPassed()
+                ? "This run passed when it was recorded."
+                : PrintableText.lines(trace.run().verdict().message(), MOST_HEAD_CHARS);
+        return WorkflowCommands.inert("%s  %s\n%s\n".formatted(
+                trace.test().id(), PrintableText.line(trace.test().title(), MOST_HEAD_CHARS), verdict));
     }
 
     /** The steps of a run; ends with a line end. */
@@ -83,15 +84,35 @@ public final class TraceText {
         for (Event event : run.events()) {
             List<FailedRun.Folded> folded = unfolds ? run.foldedBefore(event) : List.of();
             steps.gap(event.id() - next - folded.size());
-            folded.forEach(one -> steps.text.append(" ".repeat(TIME_WIDTH + 2)).append(safe(one.text())).append('\n'));
+            steps.unfold(folded);
             steps.event(event);
             next = event.id() + 1;
         }
-        run.replay().ifPresent(replay -> steps.gap(replay.steps() - run.events().getLast().id() - 1));
+        List<FailedRun.Folded> atEnd = unfolds ? run.foldedAtEnd() : List.of();
+        steps.unfold(atEnd);
+        run.replay().ifPresent(replay -> steps.gap(replay.steps() - run.events().getLast().id() - 1 - atEnd.size()));
         if (run.verdict().event().isEmpty() && !run.verdict().rule().isEmpty()) {
             steps.text.append("No single step failed. The test found the problem when it checked the result of these steps.\n");
         }
-        return steps.text.toString();
+        return WorkflowCommands.inert(steps.text.toString());
+    }
+
+    /** What the services or nodes held at the end, one row per line after an empty line; empty if that is not known. */
+    public static String finalState(FailedRun run) {
+        FailedRun.FinalState state = run.finalState();
+        if (state.rows().isEmpty()) {
+            return "";
+        }
+        StringBuilder rows = new StringBuilder("\nState at the end of the run:\n");
+        state.rows().forEach(row -> rows.append("  %s  %s\n".formatted(safe(row.name()), safe(row.value()))));
+        if (state.omitted() > 0) {
+            rows.append("  and %d more\n".formatted(state.omitted()));
+        }
+        return WorkflowCommands.inert(rows.toString());
+    }
+
+    private void unfold(List<FailedRun.Folded> folded) {
+        folded.forEach(one -> text.append(" ".repeat(TIME_WIDTH + 2)).append(safe(one.text())).append('\n'));
     }
 
     private void gap(int count) {
@@ -145,7 +166,7 @@ public final class TraceText {
     private List<String> parts(Event event) {
         List<String> parts = new ArrayList<>();
         parts.add(came(event));
-        event.remarks().forEach(remark -> parts.add('"' + safe(remark) + '"'));
+        event.remarks().forEach(remark -> parts.add("prints \"" + safe(remark) + '"'));
         parts.addAll(did(event.journal()));
         parts.addAll(inVain(event));
         if (event.isStruck()) {

@@ -1,6 +1,7 @@
 package dev.assay.grader.examine;
 
 import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.exam.protocol.Tracing;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.JUnitSettings;
 import dev.assay.grader.lab.Lab;
@@ -21,7 +22,7 @@ import java.util.TreeMap;
  * @param reference the reference solution's classes, admitted as a submission would be; empty if no test asks for it
  * @param rootSeed what all randomness is derived from, except that of hidden tests where the lab has a course key
  * @param seedFactor how many times as many schedules are run as the tests state, at least 1
- * @param withTraces whether failures are made small and recorded, which takes as long as many schedules
+ * @param traces which results come with a trace
  */
 public record ExaminationRequest(
         Lab lab,
@@ -30,7 +31,7 @@ public record ExaminationRequest(
         SortedMap<String, byte[]> reference,
         long rootSeed,
         int seedFactor,
-        boolean withTraces) {
+        Tracing traces) {
 
     /** The root seed of every examination for which nobody states another. */
     public static final long STANDARD_ROOT_SEED = ExaminationOrder.STANDARD_ROOT_SEED;
@@ -48,17 +49,17 @@ public record ExaminationRequest(
     /** All tests of a lab, with the standard seed. */
     public static ExaminationRequest of(Lab lab, SortedMap<String, byte[]> submission) {
         return new ExaminationRequest(
-                lab, lab.manifest().tests(), submission, new TreeMap<>(), STANDARD_ROOT_SEED, 1, false);
+                lab, lab.manifest().tests(), submission, new TreeMap<>(), STANDARD_ROOT_SEED, 1, Tracing.NONE);
     }
 
     /** The same request with only some of its tests. */
     public ExaminationRequest withTests(List<LabManifest.Test> fewer) {
-        return new ExaminationRequest(lab, fewer, submission, reference, rootSeed, seedFactor, withTraces);
+        return new ExaminationRequest(lab, fewer, submission, reference, rootSeed, seedFactor, traces);
     }
 
     /** The same request for other admitted classes. */
     public ExaminationRequest withSubmission(SortedMap<String, byte[]> classes) {
-        return new ExaminationRequest(lab, tests, classes, reference, rootSeed, seedFactor, withTraces);
+        return new ExaminationRequest(lab, tests, classes, reference, rootSeed, seedFactor, traces);
     }
 
     /** The same request with a reference solution for the tests that ask for one. */
@@ -67,17 +68,22 @@ public record ExaminationRequest(
             // Its tests never call the reference solution, which would bring a second copy of all data files.
             return this;
         }
-        return new ExaminationRequest(lab, tests, submission, classes, rootSeed, seedFactor, withTraces);
+        return new ExaminationRequest(lab, tests, submission, classes, rootSeed, seedFactor, traces);
     }
 
     /** The same request with other schedules: another root seed, and so many times as many. */
     public ExaminationRequest withSeed(long otherRootSeed, int otherFactor) {
-        return new ExaminationRequest(lab, tests, submission, reference, otherRootSeed, otherFactor, withTraces);
+        return new ExaminationRequest(lab, tests, submission, reference, otherRootSeed, otherFactor, traces);
     }
 
     /** The same request, and failures are made small and recorded. Neither status nor rule of any test depends on it. */
     public ExaminationRequest tracing() {
-        return new ExaminationRequest(lab, tests, submission, reference, rootSeed, seedFactor, true);
+        return tracing(Tracing.FAILURES);
+    }
+
+    /** The same request with traces of these results. */
+    public ExaminationRequest tracing(Tracing wanted) {
+        return new ExaminationRequest(lab, tests, submission, reference, rootSeed, seedFactor, wanted);
     }
 
     ExaminationOrder order() {
@@ -100,7 +106,7 @@ public record ExaminationRequest(
                 submission,
                 reference)
                 .withHiddenSeed(lab.courseKey().map(key -> key.rootSeed(manifest.id())).orElse(rootSeed));
-        return withTraces ? order.tracing() : order;
+        return order.tracing(traces);
     }
 
     private ExaminationOrder.Test orderOf(LabManifest.Test test) {

@@ -12,6 +12,7 @@ import dev.assay.exam.protocol.Printed;
 import dev.assay.exam.protocol.Ready;
 import dev.assay.exam.protocol.Skipped;
 import dev.assay.exam.protocol.Started;
+import dev.assay.exam.protocol.TestOutput;
 import dev.assay.exam.protocol.Traced;
 import dev.assay.exam.protocol.Working;
 import dev.assay.grader.intake.PrintableText;
@@ -63,8 +64,15 @@ final class ExaminationTranscript {
         NOTHING,
         /** Tests that fail. */
         FAILURES,
+        /** Tests that fail or pass. */
+        FAILURES_AND_PASSES,
         /** Every test, however it ends. */
-        EVERYTHING
+        EVERYTHING;
+
+        /** Whether traces are only explanations, without which the verdicts stand. */
+        boolean isOptional() {
+            return this == FAILURES || this == FAILURES_AND_PASSES;
+        }
     }
 
     /** A frame that cannot come now. */
@@ -98,7 +106,7 @@ final class ExaminationTranscript {
         switch (frame) {
             case Ready first -> ready = Optional.of(first);
             case Started started -> start(started);
-            case Working working -> isTracing |= working == Working.TRACING && recorded == Recorded.FAILURES;
+            case Working working -> isTracing |= working == Working.TRACING && recorded.isOptional();
             case Finished finished -> finish(finished);
             case Traced traced -> trace(traced);
             case Skipped skipped -> skip(skipped);
@@ -201,7 +209,12 @@ final class ExaminationTranscript {
                 hasPassed ? "" : PrintableText.line(finished.statement(), MOST_MESSAGE_CHARS),
                 hasPassed ? "" : PrintableText.line(finished.hint(), MOST_MESSAGE_CHARS),
                 seen.tolerating(seen.toleratedRace().map(race -> PrintableText.line(race, MOST_MESSAGE_CHARS)))
-                        .reaching(hasPassed ? List.of() : seen.stubs())));
+                        .reaching(hasPassed ? List.of() : seen.stubs())
+                        .printing(legible(seen.output()))));
+    }
+
+    private static TestOutput legible(TestOutput output) {
+        return new TestOutput(PrintableText.lines(output.text().replace("\r\n", "\n"), TestOutput.MAX_CHARS), output.cutChars());
     }
 
     /** Ends the running test and all later ones. Between two tests the place belongs to the next one. */
@@ -209,6 +222,8 @@ final class ExaminationTranscript {
         if (isOverrun || printed.isPresent() || overrun.line() < 0) {
             throw nonsense(overrun);
         }
+        // Between two tests the output is still that of the earlier one, which may be hidden.
+        TestOutput output = isRunning ? legible(overrun.output()) : TestOutput.NONE;
         isRunning = false;
         isOverrun = true;
         int first = outcomes.size();
@@ -216,7 +231,7 @@ final class ExaminationTranscript {
         for (int index = first; index < tests.size(); index++) {
             LabManifest.Test test = tests.get(index);
             add(test, index == first
-                    ? OverrunOutcomes.stopped(test.id(), file, overrun.line())
+                    ? OverrunOutcomes.stopped(test.id(), file, overrun.line(), output)
                     : OverrunOutcomes.notRun(test.id()));
         }
     }
@@ -230,6 +245,7 @@ final class ExaminationTranscript {
         boolean canCome = switch (recorded) {
             case NOTHING -> false;
             case FAILURES -> last.status() == Outcome.Status.FAILED;
+            case FAILURES_AND_PASSES -> last.status() == Outcome.Status.FAILED || last.hasPassed();
             case EVERYTHING -> last.status() != Outcome.Status.SKIPPED;
         };
         if (!canCome || last.trace().isPresent() || !last.testId().equals(traced.testId())) {
@@ -238,7 +254,7 @@ final class ExaminationTranscript {
         try {
             outcomes.set(outcomes.size() - 1, last.with(FailedRunReader.of(traced, last)));
         } catch (MalformedTrace e) {
-            if (recorded == Recorded.FAILURES) {
+            if (recorded.isOptional()) {
                 outcomes.set(outcomes.size() - 1,
                         last.saying("%s%s (%s)".formatted(last.message(), Finished.TRACE_MISSING, e.getMessage())));
                 return;

@@ -10,6 +10,7 @@ import dev.assay.exam.protocol.FrameCodec;
 import dev.assay.exam.protocol.MalformedFrame;
 import dev.assay.exam.protocol.Ready;
 import dev.assay.exam.protocol.ReplayOrder;
+import dev.assay.exam.protocol.Tracing;
 import dev.assay.exam.protocol.Working;
 import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.aot.CacheUse;
@@ -153,7 +154,11 @@ public final class Examiner {
         return examine(
                 request,
                 request.order(),
-                request.withTraces() ? ExaminationTranscript.Recorded.FAILURES : ExaminationTranscript.Recorded.NOTHING,
+                switch (request.traces()) {
+                    case NONE -> ExaminationTranscript.Recorded.NOTHING;
+                    case FAILURES -> ExaminationTranscript.Recorded.FAILURES;
+                    case ALL -> ExaminationTranscript.Recorded.FAILURES_AND_PASSES;
+                },
                 progress);
     }
 
@@ -198,8 +203,7 @@ public final class Examiner {
 
     /** A crash or the CPU time limit during tracing must not change any verdict. */
     private ExaminationResult examineWithoutTraces(ExaminationRequest request, ExaminationProgress progress) {
-        ExaminationResult result = examine(new ExaminationRequest(request.lab(), request.tests(), request.submission(),
-                request.reference(), request.rootSeed(), request.seedFactor(), false), progress);
+        ExaminationResult result = examine(request.tracing(Tracing.NONE), progress);
         if (!(result instanceof ExaminationResult.Outcomes run)) {
             return result;
         }

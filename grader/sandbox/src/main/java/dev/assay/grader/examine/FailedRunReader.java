@@ -42,7 +42,8 @@ final class FailedRunReader {
                 traced.omitted(),
                 Optional.of(new FailedRun.Replay(
                         traced.replay().seed(), traced.replay().acts(), traced.steps(), traced.course())),
-                traced.folded().stream().map(one -> new FailedRun.Folded(one.id(), line(one.text()))).toList());
+                traced.folded().stream().map(one -> new FailedRun.Folded(one.id(), line(one.text()))).toList(),
+                new FailedRun.FinalState(fields(traced.finalState().rows()), traced.finalState().omitted()));
         if (hasPassed) {
             TraceRules.checkRepeated(run);
         } else {

@@ -1,5 +1,7 @@
 package dev.assay.grader.examine;
 
+import dev.assay.exam.protocol.Observations;
+import dev.assay.exam.protocol.TestOutput;
 import java.util.Optional;
 
 /** The outcomes of the tests that the CPU-time backstop has stopped or kept from running. */
@@ -12,14 +14,14 @@ final class OverrunOutcomes {
     private OverrunOutcomes() {}
 
     /** The test that was running, at a place in the student's code if {@code file} is not empty. */
-    static Outcome stopped(String testId, String file, int line) {
+    static Outcome stopped(String testId, String file, int line, TestOutput output) {
         String place = file.isEmpty() ? "" : " at " + file + ":" + line;
-        return spent(testId, stoppedAt(place), file, line, 1, stoppedAt(""));
+        return spent(testId, stoppedAt(place), file, line, 1, stoppedAt(""), output);
     }
 
     /** A later test. It names no place, which could reveal something about a hidden test. */
     static Outcome notRun(String testId) {
-        return spent(testId, NOT_RUN, "", 0, 0, NOT_RUN);
+        return spent(testId, NOT_RUN, "", 0, 0, NOT_RUN, TestOutput.NONE);
     }
 
     private static String stoppedAt(String place) {
@@ -27,7 +29,13 @@ final class OverrunOutcomes {
     }
 
     private static Outcome spent(
-            String testId, String message, String file, int line, int schedulesRun, String statement) {
+            String testId,
+            String message,
+            String file,
+            int line,
+            int schedulesRun,
+            String statement,
+            TestOutput output) {
         return new Outcome(
                 testId,
                 Outcome.Status.SPENT,
@@ -41,6 +49,7 @@ final class OverrunOutcomes {
                 "",
                 Optional.empty(),
                 statement,
-                "");
+                "",
+                Observations.NONE.printing(output));
     }
 }

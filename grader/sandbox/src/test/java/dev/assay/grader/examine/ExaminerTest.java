@@ -28,6 +28,7 @@ import dev.assay.exam.protocol.Ready;
 import dev.assay.exam.protocol.ReplayOrder;
 import dev.assay.exam.protocol.Skipped;
 import dev.assay.exam.protocol.Started;
+import dev.assay.exam.protocol.TestOutput;
 import dev.assay.exam.protocol.Traced;
 import dev.assay.exam.protocol.Working;
 import dev.assay.grader.lab.LabManifest;
@@ -172,7 +173,7 @@ class ExaminerTest {
     @Test
     @DisplayName("keeps earlier verdicts when the CPU-time backstop strikes, and names the line only in the running test")
     void overrun() throws IOException {
-        ChildProcess child = child(afterP1(new Started("A1"), new Overrun("sample/Solution.java", 12), PRINTED, new Done()));
+        ChildProcess child = child(afterP1(new Started("A1"), new Overrun("sample/Solution.java", 12, TestOutput.NONE), PRINTED, new Done()));
         when(source.start(eq(SampleLab.LAB), anyBoolean())).thenReturn(child);
         List<Outcome> outcomes =
                 assertInstanceOf(ExaminationResult.Outcomes.class, examiner.examine(PAPER, progress)).outcomes();
@@ -191,7 +192,7 @@ class ExaminerTest {
     @DisplayName("grades again without traces if the child dies or exceeds its CPU time while tracing")
     void tracingEndsTheChild() throws IOException {
         Frame[] dies = afterP1(new Started("A1"), Working.TRACING);
-        Frame[] overruns = afterP1(new Started("A1"), Working.TRACING, new Overrun("", 0), PRINTED, new Done());
+        Frame[] overruns = afterP1(new Started("A1"), Working.TRACING, new Overrun("", 0, TestOutput.NONE), PRINTED, new Done());
         Frame[] untraced = afterP1(new Started("A1"), Working.COMPUTING, failed("A1", Status.FAILED, "Wrong."),
                 new Skipped("A2", "A1"), new Started("B1"), passed("B1"), new Started("B2"), passed("B2"), PRINTED, new Done());
         var children = List.of(child(dies), child(dies), child(untraced), child(overruns), child(untraced)).iterator();

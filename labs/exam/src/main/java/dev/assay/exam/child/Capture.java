@@ -1,25 +1,36 @@
 package dev.assay.exam.child;
 
 import dev.assay.exam.protocol.Printed;
+import dev.assay.simulator.text.PrintLog;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
 /**
  * Takes whatever is printed. The beginning is kept, the rest only counted: once full, printing costs next to nothing,
- * so fifty megabytes of prints are no trouble.
+ * so fifty megabytes of prints are no trouble. The {@link PrintLog} gets it too, for the output of single tests.
  */
 final class Capture extends PrintStream {
     private final StringBuilder kept = new StringBuilder();
+    private final boolean isLogged;
     private long droppedChars;
 
-    Capture() {
+    private Capture(boolean isLogged) {
         super(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+        this.isLogged = isLogged;
     }
 
     /** Puts a capture in place of standard output and standard error. */
     static Capture install() {
-        Capture capture = new Capture();
+        return install(new Capture(true));
+    }
+
+    /** Drops whatever is printed from now on. */
+    static void discard() {
+        install(new Capture(false));
+    }
+
+    private static Capture install(Capture capture) {
         System.setOut(capture);
         System.setErr(capture);
         return capture;
@@ -30,6 +41,13 @@ final class Capture extends PrintStream {
     }
 
     private synchronized void add(String text) {
+        keep(text);
+        if (isLogged) {
+            PrintLog.print(0, text);
+        }
+    }
+
+    private void keep(String text) {
         int room = Printed.MOST_CHARS - kept.length();
         if (text.length() <= room) {
             kept.append(text);
@@ -39,7 +57,7 @@ final class Capture extends PrintStream {
         }
     }
 
-    private void addLine(String text) {
+    private synchronized void addLine(String text) {
         add(text);
         add("\n");
     }
@@ -47,8 +65,12 @@ final class Capture extends PrintStream {
     @Override
     public synchronized void write(byte[] bytes, int offset, int length) {
         int decoded = Math.min(length, 4 * (Printed.MOST_CHARS - kept.length()));
-        add(new String(bytes, offset, decoded, StandardCharsets.UTF_8));
+        keep(new String(bytes, offset, decoded, StandardCharsets.UTF_8));
         droppedChars += length - decoded;
+        if (isLogged) {
+            int skipped = Math.max(0, length - 4 * PrintLog.MAX_CHARS);
+            PrintLog.print(skipped, new String(bytes, offset + skipped, length - skipped, StandardCharsets.UTF_8));
+        }
     }
 
     @Override

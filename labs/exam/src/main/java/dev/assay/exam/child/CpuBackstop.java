@@ -3,6 +3,7 @@ package dev.assay.exam.child;
 import com.sun.management.OperatingSystemMXBean;
 import dev.assay.exam.protocol.Done;
 import dev.assay.exam.protocol.Overrun;
+import dev.assay.exam.protocol.TestOutput;
 import dev.assay.exam.protocol.Working;
 import dev.assay.simulator.fiber.RealMonitors;
 import dev.assay.simulator.fiber.RunningFiber;
@@ -99,9 +100,10 @@ final class CpuBackstop implements AutoCloseable {
             if (Thread.interrupted()) {
                 return;
             }
+            TestOutput output = TestOutputs.current();
             channel.send(studentFrame()
-                    .map(frame -> new Overrun(FaultAttribution.file(frame), frame.getLineNumber()))
-                    .orElse(new Overrun("", 0)));
+                    .map(frame -> new Overrun(FaultAttribution.file(frame), frame.getLineNumber(), output))
+                    .orElse(new Overrun("", 0, output)));
             channel.send(capture.printed());
             channel.send(new Done());
             Runtime.getRuntime().halt(0);

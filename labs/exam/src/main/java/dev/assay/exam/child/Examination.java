@@ -7,9 +7,11 @@ import dev.assay.exam.TestContext;
 import dev.assay.exam.Verdict;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Finished;
+import dev.assay.exam.protocol.ReplayOrder;
 import dev.assay.exam.protocol.Skipped;
 import dev.assay.exam.protocol.Started;
 import dev.assay.exam.protocol.Traced;
+import dev.assay.exam.protocol.Tracing;
 import dev.assay.exam.protocol.Working;
 import dev.assay.kit.Entry;
 import dev.assay.simulator.Schedule;
@@ -19,6 +21,7 @@ import dev.assay.simulator.fuel.CallPath;
 import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.StubLog;
+import dev.assay.simulator.text.PrintLog;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.HashSet;
@@ -61,13 +64,14 @@ final class Examination {
                 channel.send(new Skipped(test.id(), unmet.get()));
                 continue;
             }
+            PrintLog.beginTest();
             channel.send(new Started(test.id()));
             StubLog.open();
             TestResult result = runner.apply(test);
             if (result.finished().status() == Finished.Status.PASSED) {
                 passed.add(test.id());
             }
-            channel.send(ReachedStubs.addedTo(result.finished()));
+            channel.send(TestOutputs.asOrdered(order, ReachedStubs.addedTo(result.finished())));
             if (result.traced().isPresent()) {
                 channel.send(result.traced().get());
             }
@@ -112,7 +116,53 @@ final class Examination {
         return type;
     }
 
+    /** One execution of a test's method. */
+    private record Execution(Finished finished, TestContext context) {}
+
     private TestResult run(ExaminationOrder.Test test, SubmissionClassLoader parent) {
+        if (order.replay().isPresent()) {
+            return replayed(test, parent, order.replay().get(), ofTests);
+        }
+        Execution execution = execute(test, parent, Optional.empty(), ofTests);
+        Finished finished = execution.finished();
+        try {
+            return finished.status() == Finished.Status.PASSED
+                    ? tracedPass(test, parent, execution)
+                    : traced(finished, execution.context());
+        } catch (Throwable thrown) {
+            channel.complain("test %s could not be traced".formatted(test.id()),
+                    new IllegalStateException(FaultAttribution.describe(thrown)));
+            return new TestResult(finished.saying(finished.message() + Finished.TRACE_MISSING), Optional.empty());
+        }
+    }
+
+    /** If the order asks for it, runs the first schedule of a test that has passed again, as a replay would. */
+    private TestResult tracedPass(ExaminationOrder.Test test, SubmissionClassLoader parent, Execution passed) throws IOException {
+        TestResult untraced = new TestResult(passed.finished(), Optional.empty());
+        if (order.traces() != Tracing.ALL || passed.context().firstSeed().isEmpty()) {
+            return untraced;
+        }
+        channel.send(Working.TRACING);
+        long seed = passed.context().firstSeed().getAsLong();
+        Trial noted = Trial.noted();
+        execute(test, parent, Optional.of(Schedule.of(seed, noted)), ofTraces);
+        TestResult again = replayed(test, parent, new ReplayOrder(seed, noted.actsToRepeat(ReplayOrder.MOST_ACTS)), ofTraces);
+        return again.finished().status() == Finished.Status.PASSED
+                ? new TestResult(passed.finished().printing(again.finished().observations().output()), again.traced())
+                : untraced;
+    }
+
+    private TestResult replayed(
+            ExaminationOrder.Test test, SubmissionClassLoader parent, ReplayOrder replay, FuelBudget budgets) {
+        Trial trial = Trial.recorded(new LinkedHashSet<>(replay.acts()));
+        Schedule schedule = Schedule.of(replay.seed(), trial);
+        return repeated(execute(test, parent, Optional.of(schedule), budgets).finished(), trial, replay);
+    }
+
+    /** @param only the run that takes the place of the test's own schedules */
+    private Execution execute(
+            ExaminationOrder.Test test, SubmissionClassLoader parent, Optional<Schedule> only, FuelBudget budgets) {
+        PrintLog.beginTest();
         FaultAttribution attribution = new FaultAttribution(test);
         SolutionLoader submission = loaders.submission(order, test, parent);
         Optional<SolutionLoader> reference = order.reference().isEmpty()
@@ -122,12 +172,9 @@ final class Examination {
         TestContext fresh = TestContext.inChild(
                 submission, reference.map(ClassLoader.class::cast), order.rootSeedOf(test), order.seedFactor(),
                 attribution);
-        Optional<Trial> repeated = order.replay().map(replay -> Trial.recorded(new LinkedHashSet<>(replay.acts())));
-        TestContext testContext = repeated
-                .map(trial -> fresh.repeating(Schedule.of(order.replay().orElseThrow().seed(), trial)))
-                .orElse(fresh);
+        TestContext testContext = only.map(fresh::repeating).orElse(fresh);
         Submission.begin(testContext);
-        long budget = ofTests.next();
+        long budget = budgets.next();
         Fuel.refill(budget);
         Optional<Verdict> around = initialized(submission, reference, attribution).or(() -> {
             // A test must cost the same whether or not it was the first to use these classes.
@@ -139,17 +186,8 @@ final class Examination {
         Optional<Verdict> verdict = testContext.verdict()
                 .or(() -> Fuel.tripped() ? Optional.of(FaultAttribution.spent()) : around);
         Finished finished = finished(test, testContext, verdict.map(one -> explained(one, budget)));
-        ofTests.spent(finished.fuelSpent());
-        if (repeated.isPresent()) {
-            return repeated(finished, repeated.get());
-        }
-        try {
-            return traced(finished, testContext);
-        } catch (Throwable thrown) {
-            channel.complain("test %s could not be traced".formatted(test.id()),
-                    new IllegalStateException(FaultAttribution.describe(thrown)));
-            return new TestResult(finished.saying(finished.message() + Finished.TRACE_MISSING), Optional.empty());
-        }
+        budgets.spent(finished.fuelSpent());
+        return new Execution(finished.printing(TestOutputs.of(testContext.output())), testContext);
     }
 
     /** Whoever reads that a test had too little has to know that it had less than others. */
@@ -193,21 +231,22 @@ final class Examination {
         if (traceable.isPresent()) {
             channel.send(Working.TRACING);
         }
-        Optional<Traced> traced = traceable.flatMap(failed -> trace(finished.testId(), failed, testContext));
-        return new TestResult(
-                traced.map(one -> finished.saying(CallPath.movedToEnd(one.message() + workloadNote(testContext)))).orElse(finished),
-                traced);
+        return traceable.flatMap(failed -> trace(finished, failed, testContext))
+                .orElse(new TestResult(finished, Optional.empty()));
     }
 
-    private Optional<Traced> trace(String testId, FailedSchedule failed, TestContext testContext) {
+    private Optional<TestResult> trace(Finished finished, FailedSchedule failed, TestContext testContext) {
         long before = Fuel.spentInAll();
-        Optional<Traced> traced = new Tracer(ofTraces.next()).trace(testId, failed, testContext.workloadActs());
+        Tracer tracer = new Tracer(ofTraces.next());
+        Optional<Traced> traced = tracer.trace(finished.testId(), failed, testContext.workloadActs());
         ofTraces.spent(Fuel.spentInAll() - before);
-        return traced;
+        return traced.map(one -> new TestResult(
+                finished.saying(CallPath.movedToEnd(one.message() + workloadNote(testContext))).printing(tracer.output()),
+                traced));
     }
 
     /** A run that happens again. Without some of its nodes only what monitors and nodes find counts. */
-    private TestResult repeated(Finished finished, Trial trial) {
+    private static TestResult repeated(Finished finished, Trial trial, ReplayOrder replay) {
         boolean isTestsOwn =
                 finished.status() == Finished.Status.FAILED || finished.status() == Finished.Status.TROUBLE;
         Finished meant =
@@ -221,7 +260,7 @@ final class Examination {
                 hasFailed ? Optional.of(new Violation(meant.rule(), meant.message())) : Optional.empty(),
                 0,
                 trial.recording(),
-                order.replay().orElseThrow()));
+                replay));
     }
 
     /** Makes the classes ready, and judges what their static initialisers throw. */

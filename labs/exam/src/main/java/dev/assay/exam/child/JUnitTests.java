@@ -8,6 +8,7 @@ import dev.assay.exam.timeouts.TimeLimits;
 import dev.assay.simulator.fuel.Chance;
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.junit.RunningTest;
+import dev.assay.simulator.text.PrintLog;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -111,6 +112,8 @@ final class JUnitTests {
             Chance.restart(seed);
         });
         listener.onDecided = onDecided;
+        // The other tests of its class may be hidden, so the listener lets only this test's method print.
+        PrintLog.setPaused(test.runsWithClass());
         PrintStream out = System.out;
         PrintStream err = System.err;
 
@@ -137,7 +140,8 @@ final class JUnitTests {
                 .map(one -> Examination.failed(test.id(), one, listener.fuelSpent()))
                 .orElseGet(() -> Finished.passed(test.id(), 1, listener.fuelSpent())
                         .observing(seen -> seen.passing(listener.passedCases())))
-                .observing(seen -> seen.usingOfTimeout(timeoutPercent).measuring(listener.measurement()));
+                .observing(seen -> seen.usingOfTimeout(timeoutPercent).measuring(listener.measurement()))
+                .printing(TestOutputs.current());
     }
 
     /** Lets the collector free what the test's static fields hold, which may be the whole heap. */

@@ -30,7 +30,7 @@ record PlayExcerpt(Play play, PlayOrder order, PlayOutput output) {
         Violation broken = verdict.filter(one -> one.kind() != Verdict.Kind.TROUBLE)
                 .map(one -> new Violation(one.rule(), one.message()))
                 .orElseGet(() -> new Violation("", ""));
-        Capture.install(); // what the code prints while it is being looked at belongs to no event
+        Capture.discard(); // what the code prints while it is being looked at belongs to no event
         Situation situation = play.situation();
         PlayRows.Page page = play.recording()
                 .map(recording -> new PlayRows(recording, play.steps(), order, output::lines)

@@ -112,7 +112,7 @@ public final class PlayMain {
 
     private List<String> search(PlayOrder wanted, ExaminationOrder.Test test, FaultAttribution attribution) {
         kept = null; // all plays share the solution's static fields
-        Capture.install();
+        Capture.discard();
         Supplier<Play> newPlay = () -> {
             begin(attribution);
             return fresh(wanted.start(), test);

@@ -5,6 +5,7 @@ import dev.assay.exam.protocol.Finished;
 import dev.assay.exam.protocol.Skipped;
 import dev.assay.exam.protocol.Started;
 import dev.assay.exam.timeouts.TimeLimits;
+import dev.assay.simulator.text.PrintLog;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -59,9 +60,10 @@ final class StandardTests {
                 return;
             }
             hasRunHidden = test.isHidden();
+            PrintLog.beginTest();
             channel.send(new Started(test.id()));
-            Finished finished = run(junit, test);
-            channel.send(ReachedStubs.addedTo(finished));
+            Finished finished = run(junit, test).printing(TestOutputs.current());
+            channel.send(TestOutputs.asOrdered(order, ReachedStubs.addedTo(finished)));
             if (finished.status() == Finished.Status.PASSED) {
                 passed.add(test.id());
             }

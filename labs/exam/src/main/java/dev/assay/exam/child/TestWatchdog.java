@@ -183,7 +183,7 @@ final class TestWatchdog implements AutoCloseable {
 
     private void stop(Finished verdict) throws IOException, InterruptedException {
         synchronized (channel) {
-            send(verdict);
+            send(verdict.printing(TestOutputs.current()));
             Runtime.getRuntime().halt(0);
         }
     }

@@ -7,18 +7,22 @@ import dev.assay.exam.protocol.ReplayOrder;
 import dev.assay.exam.protocol.Traced;
 import dev.assay.simulator.Mix;
 import dev.assay.simulator.fuel.CountedWork;
+import dev.assay.simulator.text.EventOutput;
 import dev.assay.simulator.threads.ThreadStep;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Records a run with a lane per thread. An event is what one thread does in one method without being preempted. */
 final class ThreadTrace implements Consumer<ThreadStep> {
@@ -30,6 +34,12 @@ final class ThreadTrace implements Consumer<ThreadStep> {
     private final NavigableMap<Integer, List<ThreadStep>> disturbed = new TreeMap<>();
 
     private final Deque<List<ThreadStep>> latest = new ArrayDeque<>();
+    /** By the id of the event. */
+    private final NavigableMap<Integer, EventOutput> outputs = new TreeMap<>();
+
+    /** By thread: what it has printed since its last step. The event of its next step gets this. */
+    private final Map<Integer, EventOutput> pending = new HashMap<>();
+
     private final StringBuilder marks = new StringBuilder();
     private int count;
     private long digest;
@@ -54,6 +64,11 @@ final class ThreadTrace implements Consumer<ThreadStep> {
             marks.append(count++ < Traced.MARKED_STEPS ? RunFingerprints.mark(digest) : "");
         }
         latest.getLast().add(step);
+        EventOutput printed = pending.remove(step.thread());
+        if (printed != null) {
+            EventOutput output = outputs.computeIfAbsent(count - 1, _ -> new EventOutput());
+            printed.lines().forEach(line -> output.append(line + "\n"));
+        }
         if (step.isDisturbance()) {
             disturbed.put(count - 1, latest.getLast());
             if (disturbed.size() > 2 * MAX_SHOWN) {
@@ -62,7 +77,21 @@ final class ThreadTrace implements Consumer<ThreadStep> {
         }
         if (latest.size() > Traced.MAX_FOLDED) {
             latest.removeFirst();
+            outputs.headMap(count - latest.size()).clear();
         }
+    }
+
+    /** Adds text that a thread has printed. Printing starts no event, so the fingerprint stays the same. */
+    void printed(int thread, String text) {
+        pending.computeIfAbsent(thread, _ -> new EventOutput()).append(text);
+    }
+
+    /** The lines of an event. The last event of a thread also gets what the thread has printed after it. */
+    private List<String> remarks(int id, int thread, Map<Integer, Integer> lastOfThread) {
+        return Stream.of(outputs.get(id), lastOfThread.get(thread) == id ? pending.get(thread) : null)
+                .filter(Objects::nonNull)
+                .flatMap(output -> output.lines().stream())
+                .toList();
     }
 
     /** Draws the last events and the latest earlier disturbances, and folds the rest. Empty if nothing was recorded, or too much. */
@@ -80,13 +109,16 @@ final class ThreadTrace implements Consumer<ThreadStep> {
             for (List<ThreadStep> steps : latest) {
                 known.put(next++, steps);
             }
+            Map<Integer, Integer> lastOfThread = new HashMap<>();
+            known.forEach((id, steps) -> lastOfThread.put(steps.getFirst().thread(), id));
             for (Map.Entry<Integer, List<ThreadStep>> event : known.entrySet()) {
                 int id = event.getKey();
                 List<ThreadStep> steps = event.getValue();
                 ThreadStep first = steps.getFirst();
                 List<String> lines = steps.stream().map(ThreadTrace::line).toList();
+                List<String> remarks = remarks(id, first.thread(), lastOfThread);
                 if (id < count - shown && !causes.contains(id)) {
-                    folded.add(new Traced.Folded(id, first.name() + " " + String.join(", ", lines)));
+                    folded.add(TraceExcerpt.folded(id, first.name() + " " + String.join(", ", lines), remarks));
                 } else {
                     lanes.put(first.thread(), new Traced.Lane(first.thread(), first.name(), Traced.LaneKind.NODE));
                     events.add(new Traced.Event(
@@ -97,7 +129,7 @@ final class ThreadTrace implements Consumer<ThreadStep> {
                             "in " + method(first),
                             -1,
                             lines,
-                            List.of(),
+                            remarks,
                             List.of(),
                             false));
                 }

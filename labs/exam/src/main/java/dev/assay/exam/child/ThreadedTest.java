@@ -3,19 +3,19 @@ package dev.assay.exam.child;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Finished;
 import dev.assay.exam.protocol.ReplayOrder;
+import dev.assay.exam.protocol.Tracing;
 import dev.assay.simulator.Mix;
 import dev.assay.simulator.fuel.CountedWork;
+import dev.assay.simulator.text.PrintLog;
 import dev.assay.simulator.threads.Choices;
 import dev.assay.simulator.threads.Pace;
 import dev.assay.simulator.threads.RacePolicy;
 import dev.assay.simulator.threads.Scheduler;
 import dev.assay.simulator.threads.ThreadFailure;
-import dev.assay.simulator.threads.ThreadStep;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /** Runs one test of a lab with threads under many schedules, and shrinks the first that fails. */
 final class ThreadedTest {
@@ -131,6 +131,13 @@ final class ThreadedTest {
                 .orElseThrow()
                 .inSchedule(-1, passed.size() + inconclusive.size());
         tests.charge(result, budget);
+        if (order.traces() == Tracing.ALL && passed.getFirst().hasThreads()) {
+            Examination.TestResult shown = recorded(passed.getFirst().plan(), 0);
+            if (shown.finished().status() == Finished.Status.PASSED) {
+                return new Examination.TestResult(
+                        result.printing(shown.finished().observations().output()), shown.traced());
+            }
+        }
         return new Examination.TestResult(result, Optional.empty());
     }
 
@@ -192,17 +199,23 @@ final class ThreadedTest {
         return new Examination.TestResult(result, trace.frame(result, plan.replay()));
     }
 
-    private Run once(Plan plan, Optional<Consumer<ThreadStep>> recorder) {
+    private Run once(Plan plan, Optional<ThreadTrace> trace) {
         CountedWork.events(EVENTS_PER_RUN);
         Choices choices = plan.deviations().equals(FROM_SEED)
                 ? Choices.random(plan.seed())
                 : Choices.replaying(plan.deviations());
         JUnitLoader classes = loader == null ? tests.loader(test) : loader;
         loader = null;
-        Scheduler scheduler = Scheduler.begin(choices, new Pace(plan.slowSteps()), policy, recorder);
+        Scheduler scheduler =
+                Scheduler.begin(choices, new Pace(plan.slowSteps()), policy, trace.map(one -> one::accept));
+        PrintLog.beginTest();
+        trace.ifPresent(one -> PrintLog.beginSystem(text -> one.printed(scheduler.runningThread(), text)));
         try {
             Finished result = ThreadVerdicts.of(
-                    tests.run(test, budget, plan.seed(), () -> classes, scheduler::stop), scheduler, test.isHidden());
+                            tests.run(test, budget, plan.seed(), () -> classes, scheduler::stop),
+                            scheduler,
+                            test.isHidden())
+                    .printing(TestOutputs.current());
             spent += result.fuelSpent();
             loader = scheduler.hasUsedStatics() || result.status() == Finished.Status.SPENT ? null : classes;
             return new Run(

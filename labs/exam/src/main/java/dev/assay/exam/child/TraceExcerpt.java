@@ -4,12 +4,15 @@ import dev.assay.exam.protocol.ReplayOrder;
 import dev.assay.exam.protocol.Traced;
 import dev.assay.simulator.CausalHistory;
 import dev.assay.simulator.ClientOperation;
+import dev.assay.simulator.FinalState;
 import dev.assay.simulator.Recording;
 import dev.assay.simulator.Trace;
 import dev.assay.simulator.Violation;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -23,10 +26,11 @@ import java.util.stream.IntStream;
 record TraceExcerpt(Recording recording, Trace trace) {
     private static final int MOST_MESSAGES = 200;
     private static final int MOST_LINES = 30;
-    private static final int MOST_REMARKS = 10;
     private static final int MOST_VALUES = 40;
-    private static final int MOST_CHARS = 400;
+    private static final int MOST_CHARS = 600;
+    private static final int MAX_ACTION_CHARS = 520;
     private static final int MOST_NAME_CHARS = 40;
+    private static final int MAX_FIELD_NAME_CHARS = 400;
     private static final int MOST_SENTENCE_CHARS = 2_000;
 
     Traced frame(String testId, Violation violation, int schedule, ReplayOrder replay) {
@@ -55,8 +59,19 @@ record TraceExcerpt(Recording recording, Trace trace) {
         List<Recording.Message> messages = recording.messages();
         return causes.stream()
                 .skip(Math.max(0, causes.size() - Traced.MAX_FOLDED))
-                .map(event -> new Traced.Folded(event.id(), cut(line(event, messages), Traced.MAX_FOLDED_CHARS - 3)))
+                .map(event -> folded(event.id(), line(event, messages), event.remarks()))
                 .toList();
+    }
+
+    /** An event in one line, which ends with what it printed. */
+    static Traced.Folded folded(int id, String text, List<String> remarks) {
+        String printed = remarks.stream().map(line -> "; prints \"" + line + "\"").collect(Collectors.joining());
+        return new Traced.Folded(id, cut(text, Math.clamp(Traced.MAX_FOLDED_CHARS - 3 - printed.length(), 100, MOST_CHARS)) + printed);
+    }
+
+    Traced.FinalState finalState(Violation violation) {
+        FinalState state = FinalState.of(recording, violation, Traced.MAX_ROWS);
+        return new Traced.FinalState(values(state.rows()), state.omitted());
     }
 
     private String line(Recording.Event event, List<Recording.Message> messages) {
@@ -72,7 +87,7 @@ record TraceExcerpt(Recording recording, Trace trace) {
             }
         });
         event.actions().stream().filter(one -> !one.text().equals("asked by the tests"))
-                .forEach(one -> parts.add(one.locate(cut(one.text(), Traced.MAX_FOLDED_CHARS / 3))));
+                .forEach(one -> parts.add(one.locate(cut(one.text(), MOST_CHARS / 2))));
         if (!event.shownChanges().isEmpty()) {
             parts.add("now " + text(event.shownChanges()));
         }
@@ -156,9 +171,9 @@ record TraceExcerpt(Recording recording, Trace trace) {
                 },
                 cut(event.what(), MOST_CHARS),
                 event.message(),
-                lines(event.actions().stream().map(one -> one.locate(cut(one.text(), MOST_CHARS * 3 / 4))).toList(), MOST_LINES),
-                lines(event.remarks(), MOST_REMARKS),
-                values(event.changes().isEmpty() ? event.written() : event.changes()),
+                lines(event.actions().stream().map(one -> one.locate(cut(one.text(), MAX_ACTION_CHARS))).toList(), MOST_LINES),
+                event.remarks(),
+                values(event.changes().isEmpty() ? event.written() : event.changesWithin(MOST_CHARS / 2)),
                 event.isStruck());
     }
 
@@ -171,9 +186,12 @@ record TraceExcerpt(Recording recording, Trace trace) {
     }
 
     private static List<Traced.Value> values(List<Recording.Field> fields) {
-        return fields.stream()
+        // A row can be written twice in one event, and a trace's names must be unique.
+        Map<String, String> latest = new LinkedHashMap<>();
+        fields.forEach(field -> latest.put(cut(field.name(), MAX_FIELD_NAME_CHARS), cut(field.value(), MOST_CHARS)));
+        return latest.entrySet().stream()
                 .limit(MOST_VALUES)
-                .map(field -> new Traced.Value(cut(field.name(), MOST_CHARS), cut(field.value(), MOST_CHARS)))
+                .map(field -> new Traced.Value(field.getKey(), field.getValue()))
                 .toList();
     }
 

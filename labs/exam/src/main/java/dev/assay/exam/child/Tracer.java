@@ -1,14 +1,19 @@
 package dev.assay.exam.child;
 
 import dev.assay.exam.FailedSchedule;
+import dev.assay.exam.Schedules;
 import dev.assay.exam.protocol.FrameCodec;
 import dev.assay.exam.protocol.ReplayOrder;
+import dev.assay.exam.protocol.TestOutput;
 import dev.assay.exam.protocol.Traced;
 import dev.assay.simulator.Recording;
 import dev.assay.simulator.Shrinker;
 import dev.assay.simulator.Trace;
 import dev.assay.simulator.Violation;
+import dev.assay.simulator.text.PrintLog;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -28,6 +33,8 @@ final class Tracer {
     private static final int MOST_EVENTS = 40;
 
     private final long fuel;
+    private final Map<Recording, TestOutput> outputs = new HashMap<>();
+    private TestOutput output = TestOutput.NONE;
 
     /**
      * @param fuel how much all runs for one failure may use together, and the last one once more; at least 1
@@ -44,13 +51,35 @@ final class Tracer {
      * @return empty if it does not fail in this way again, if no small failure was found, or if nothing was simulated
      */
     Optional<Traced> trace(String testId, FailedSchedule failed, List<Long> workloadActs) {
-        return failed.smallest(new Shrinker.Limits(MOST_RUNS, MOST_RUN_EVENTS, MOST_FAILURES, fuel))
+        Optional<Shrinker.Failure> smallest = new FailedSchedule(
+                        failed.exploration(), keepingOutput(failed.body()), failed.schedule(), failed.index(), failed.violation())
+                .smallest(new Shrinker.Limits(MOST_RUNS, MOST_RUN_EVENTS, MOST_FAILURES, fuel));
+        smallest.ifPresent(one -> output = outputs.get(one.recording()));
+        return smallest
                 .flatMap(one -> frame(
                         testId,
                         Optional.of(one.violation()),
                         failed.index(),
                         one.recording(),
                         new ReplayOrder(one.seed(), Stream.concat(one.acts().stream(), workloadActs.stream()).toList())));
+    }
+
+    /** What the run of the last {@link #trace} has printed. */
+    TestOutput output() {
+        return output;
+    }
+
+    private Schedules.ScheduleBody keepingOutput(Schedules.ScheduleBody body) {
+        return schedule -> {
+            PrintLog.beginRun();
+            try {
+                body.run(schedule);
+            } finally {
+                if (schedule.trial().recording() != null) {
+                    outputs.put(schedule.trial().recording(), TestOutputs.current());
+                }
+            }
+        };
     }
 
     /**
@@ -69,10 +98,13 @@ final class Tracer {
         }
         Violation broken = violation.orElseGet(() -> new Violation("", ""));
         for (int most = MOST_EVENTS; most > 0; most /= 2) {
-            TraceExcerpt excerpt = new TraceExcerpt(recording, Trace.of(recording, broken, most));
+            // In a run that passes no event explains more than another, so a short one is shown completely.
+            boolean isWhole = violation.isEmpty() && recording.eventCount() <= 2 * most;
+            TraceExcerpt excerpt = new TraceExcerpt(
+                    recording, isWhole ? Trace.between(recording, 0, recording.eventCount()) : Trace.of(recording, broken, most));
             Traced traced = excerpt.frame(testId, broken, schedule, replay);
             if (FrameCodec.size(traced) <= Traced.MOST_BYTES) {
-                return Optional.of(traced.folding(excerpt.folded()));
+                return Optional.of(traced.folding(excerpt.folded()).endingIn(excerpt.finalState(broken)));
             }
         }
         return Optional.empty();

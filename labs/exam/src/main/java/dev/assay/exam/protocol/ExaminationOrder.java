@@ -23,7 +23,7 @@ import java.util.TreeMap;
  * @param hiddenJar path of the jar with the lab's hidden tests, for discovery; empty if there is none
  * @param submission the submission's classes by binary name ({@code raft.RaftServer$Vote})
  * @param reference the reference solution's classes, by the same names; empty if no test asks for it
- * @param withTraces whether failures are made small and recorded, which takes as long as many schedules
+ * @param traces which results come with a trace
  * @param replay the run that the tests make instead of their own schedules; for {@link Mode#REPLAY} only
  */
 public record ExaminationOrder(
@@ -40,7 +40,7 @@ public record ExaminationOrder(
         String hiddenJar,
         SortedMap<String, byte[]> submission,
         SortedMap<String, byte[]> reference,
-        boolean withTraces,
+        Tracing traces,
         Optional<ReplayOrder> replay)
         implements Frame {
 
@@ -106,14 +106,14 @@ public record ExaminationOrder(
             SortedMap<String, byte[]> reference) {
         this(
                 mode, labId, solutionType, entry, rootSeed, rootSeed, seedFactor, fuelPerTest, tests, publicJar,
-                hiddenJar, submission, reference, false, Optional.empty());
+                hiddenJar, submission, reference, Tracing.NONE, Optional.empty());
     }
 
     /** The same order with another seed for hidden tests. */
     public ExaminationOrder withHiddenSeed(long seed) {
         return new ExaminationOrder(
                 mode, labId, solutionType, entry, rootSeed, seed, seedFactor, fuelPerTest, tests, publicJar, hiddenJar,
-                submission, reference, withTraces, replay);
+                submission, reference, traces, replay);
     }
 
     /** The classes that a test runs on: the submission's, and for a student's own test those of such tests too. */
@@ -139,16 +139,26 @@ public record ExaminationOrder(
 
     /** The same order, and failures are to be made small and recorded. */
     public ExaminationOrder tracing() {
+        return tracing(Tracing.FAILURES);
+    }
+
+    /** The same order with traces of these results. */
+    public ExaminationOrder tracing(Tracing wanted) {
         return new ExaminationOrder(
                 mode, labId, solutionType, entry, rootSeed, hiddenRootSeed, seedFactor, fuelPerTest, tests, publicJar,
-                hiddenJar, submission, reference, true, replay);
+                hiddenJar, submission, reference, wanted, replay);
+    }
+
+    /** Whether failures are shrunk and recorded. */
+    public boolean withTraces() {
+        return traces != Tracing.NONE;
     }
 
     /** An order for the same tests to make this one run only. */
     public ExaminationOrder repeating(ReplayOrder run) {
         return new ExaminationOrder(
                 Mode.REPLAY, labId, solutionType, entry, rootSeed, hiddenRootSeed, seedFactor, fuelPerTest, tests,
-                publicJar, hiddenJar, submission, reference, withTraces, Optional.of(run));
+                publicJar, hiddenJar, submission, reference, traces, Optional.of(run));
     }
 
     /** Which data races fail a test. */

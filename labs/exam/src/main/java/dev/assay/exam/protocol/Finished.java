@@ -86,6 +86,11 @@ public record Finished(
                 change.apply(observations));
     }
 
+    /** The same verdict with this output. */
+    public Finished printing(TestOutput output) {
+        return observing(seen -> seen.printing(output));
+    }
+
     /** The same verdict, reached in the schedule with this index (-1 for none) after so many schedules. */
     public Finished inSchedule(int index, int begun) {
         return new Finished(
@@ -112,6 +117,6 @@ public record Finished(
 
     /** The same test, passed. */
     public Finished asPassed() {
-        return passed(testId, schedulesRun, fuelSpent);
+        return passed(testId, schedulesRun, fuelSpent).printing(observations.output());
     }
 }

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -52,7 +51,7 @@ public final class FrameCodec {
     public static void write(OutputStream out, Frame frame) throws IOException {
         ByteArrayOutputStream bytes = encoded(frame);
         int most = frame instanceof Traced ? Traced.MOST_BYTES : MOST_BYTES;
-        if ((frame instanceof Traced traced ? size(traced.folding(List.of())) : bytes.size()) > most) {
+        if ((frame instanceof Traced traced ? size(traced.stored()) : bytes.size()) > most) {
             throw new IllegalArgumentException(
                     "a frame of %d bytes is too long; at most %d".formatted(bytes.size(), most));
         }
@@ -87,7 +86,8 @@ public final class FrameCodec {
             case ChildFailed trouble -> sink.type(TROUBLE).text(trouble.text(), MOST_MESSAGE_CHARS);
             case Done done -> sink.type(DONE);
             case Working working -> sink.type(working == Working.TRACING ? TRACING : COMPUTING);
-            case Overrun overrun -> sink.type(OVERRUN).text(overrun.file(), MOST_NAME_CHARS).count(overrun.line());
+            case Overrun overrun -> output(
+                    sink.type(OVERRUN).text(overrun.file(), MOST_NAME_CHARS).count(overrun.line()), overrun.output());
             case Traced traced -> TracedCodec.write(sink.type(TRACED), traced);
         }
         return sink.bytes();
@@ -117,7 +117,7 @@ public final class FrameCodec {
                 .classes(order.submission())
                 .classes(order.reference())
                 .number(order.hiddenRootSeed())
-                .flag(order.withTraces())
+                .type(order.traces().ordinal())
                 .flag(order.replay().isPresent());
         order.replay().ifPresent(replay -> TracedCodec.write(sink, replay));
     }
@@ -147,6 +147,11 @@ public final class FrameCodec {
                         .list(one.points(), Measurement.MAX_POINTS, "points",
                                 (inner, point) -> inner.count(point.size()).number(point.count()))
                         .flag(one.isStopped()));
+        output(sink, finished.observations().output());
+    }
+
+    private static void output(FrameWriter sink, TestOutput output) {
+        sink.text(output.text(), TestOutput.MAX_CHARS).number(output.cutChars());
     }
 
     private static void discovered(FrameWriter sink, Discovered discovered) {
@@ -216,7 +221,7 @@ public final class FrameCodec {
             case COMPUTING -> Working.COMPUTING;
             case TRACING -> Working.TRACING;
             case DONE -> new Done();
-            case OVERRUN -> new Overrun(source.text(MOST_NAME_CHARS), source.count());
+            case OVERRUN -> new Overrun(source.text(MOST_NAME_CHARS), source.count(), output(source));
             case TRACED -> traced(source);
             default -> throw new MalformedFrame("there is no frame of type " + type);
         };
@@ -248,7 +253,7 @@ public final class FrameCodec {
                 source.classes(),
                 source.classes())
                 .withHiddenSeed(source.number());
-        ExaminationOrder traced = source.flag() ? order.tracing() : order;
+        ExaminationOrder traced = order.tracing(source.word(Tracing.values()));
         boolean hasReplay = source.flag();
         if (hasReplay != (mode == ExaminationOrder.Mode.REPLAY)) {
             throw new MalformedFrame("an order to repeat a run does not fit its mode");
@@ -276,7 +281,12 @@ public final class FrameCodec {
                         source.texts(Finished.MAX_STUBS, MOST_NAME_CHARS),
                         source.count(),
                         source.list(1, source::count).stream().mapToInt(Integer::intValue).findFirst(),
-                        source.list(1, () -> measurement(source)).stream().findFirst()));
+                        source.list(1, () -> measurement(source)).stream().findFirst(),
+                        output(source)));
+    }
+
+    private static TestOutput output(FrameReader source) throws MalformedFrame {
+        return new TestOutput(source.text(TestOutput.MAX_CHARS), Math.max(0, source.number()));
     }
 
     private static Measurement measurement(FrameReader source) throws MalformedFrame {
@@ -312,7 +322,7 @@ public final class FrameCodec {
 
     private static Traced traced(FrameReader source) throws MalformedFrame {
         Traced traced = TracedCodec.read(source);
-        int bytes = size(traced.folding(List.of()));
+        int bytes = size(traced.stored());
         if (bytes > Traced.MOST_BYTES) {
             throw new MalformedFrame("a trace of %d bytes is too long".formatted(bytes));
         }

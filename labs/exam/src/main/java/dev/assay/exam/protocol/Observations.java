@@ -14,6 +14,7 @@ import java.util.OptionalInt;
  * @param passedCases for a JUnit test that has passed, the number of its cases, such as sets of parameters; otherwise 0
  * @param timeoutPercent the largest part of a declared timeout that the test has used; it may exceed 100
  * @param measurement the counts with which an efficiency assertion has failed
+ * @param output what the reported run has printed; for a test that has passed, only on request
  */
 public record Observations(
         long elapsedNanos,
@@ -22,10 +23,11 @@ public record Observations(
         List<String> stubs,
         int passedCases,
         OptionalInt timeoutPercent,
-        Optional<Measurement> measurement) {
+        Optional<Measurement> measurement,
+        TestOutput output) {
     /** Nothing was noticed. */
-    public static final Observations NONE =
-            new Observations(0, false, Optional.empty(), List.of(), 0, OptionalInt.empty(), Optional.empty());
+    public static final Observations NONE = new Observations(
+            0, false, Optional.empty(), List.of(), 0, OptionalInt.empty(), Optional.empty(), TestOutput.NONE);
 
     /** Copies the list. */
     public Observations {
@@ -33,31 +35,42 @@ public record Observations(
     }
 
     public Observations lasting(long nanos) {
-        return new Observations(nanos, isInWorkload, toleratedRace, stubs, passedCases, timeoutPercent, measurement);
+        return new Observations(
+                nanos, isInWorkload, toleratedRace, stubs, passedCases, timeoutPercent, measurement, output);
     }
 
     public Observations inWorkload(boolean isIn) {
-        return new Observations(elapsedNanos, isIn, toleratedRace, stubs, passedCases, timeoutPercent, measurement);
+        return new Observations(
+                elapsedNanos, isIn, toleratedRace, stubs, passedCases, timeoutPercent, measurement, output);
     }
 
     public Observations tolerating(Optional<String> race) {
-        return new Observations(elapsedNanos, isInWorkload, race, stubs, passedCases, timeoutPercent, measurement);
+        return new Observations(
+                elapsedNanos, isInWorkload, race, stubs, passedCases, timeoutPercent, measurement, output);
     }
 
     public Observations reaching(List<String> reached) {
         return new Observations(
-                elapsedNanos, isInWorkload, toleratedRace, reached, passedCases, timeoutPercent, measurement);
+                elapsedNanos, isInWorkload, toleratedRace, reached, passedCases, timeoutPercent, measurement, output);
     }
 
     public Observations passing(int cases) {
-        return new Observations(elapsedNanos, isInWorkload, toleratedRace, stubs, cases, timeoutPercent, measurement);
+        return new Observations(
+                elapsedNanos, isInWorkload, toleratedRace, stubs, cases, timeoutPercent, measurement, output);
     }
 
     public Observations usingOfTimeout(OptionalInt percent) {
-        return new Observations(elapsedNanos, isInWorkload, toleratedRace, stubs, passedCases, percent, measurement);
+        return new Observations(
+                elapsedNanos, isInWorkload, toleratedRace, stubs, passedCases, percent, measurement, output);
+    }
+
+    public Observations printing(TestOutput printed) {
+        return new Observations(
+                elapsedNanos, isInWorkload, toleratedRace, stubs, passedCases, timeoutPercent, measurement, printed);
     }
 
     public Observations measuring(Optional<Measurement> counts) {
-        return new Observations(elapsedNanos, isInWorkload, toleratedRace, stubs, passedCases, timeoutPercent, counts);
+        return new Observations(
+                elapsedNanos, isInWorkload, toleratedRace, stubs, passedCases, timeoutPercent, counts, output);
     }
 }

@@ -6,5 +6,6 @@ package dev.assay.exam.protocol;
  *
  * @param file the student's file that was running ({@code raft/RaftServer.java}); empty if none was seen
  * @param line the line in that file, counted from 1; 0 if none was seen
+ * @param output what the running test has printed
  */
-public record Overrun(String file, int line) implements Frame {}
+public record Overrun(String file, int line, TestOutput output) implements Frame {}

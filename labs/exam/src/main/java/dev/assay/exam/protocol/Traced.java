@@ -20,7 +20,8 @@ import java.util.List;
  * @param steps how many events the run has
  * @param course which way it took, to compare it with another run
  * @param history operations of clients that show the broken rule; empty for most rules
- * @param folded the omitted events that those shown depend on, in order
+ * @param folded the omitted events that those shown depend on, and those that printed something, in order
+ * @param finalState what the services or nodes held when the run ended
  */
 public record Traced(
         String testId,
@@ -36,7 +37,8 @@ public record Traced(
         int steps,
         String course,
         List<Operation> history,
-        List<Folded> folded)
+        List<Folded> folded,
+        FinalState finalState)
         implements Frame {
 
     /** The longest frame of this kind, in bytes. */
@@ -46,7 +48,10 @@ public record Traced(
     public static final int MAX_FOLDED = 2_000;
 
     /** The longest text of a folded event, in characters. */
-    public static final int MAX_FOLDED_CHARS = 300;
+    public static final int MAX_FOLDED_CHARS = 1_000;
+
+    /** The final state has at most this many rows. They do not count toward {@link #MOST_BYTES}. */
+    public static final int MAX_ROWS = 40;
 
     /** So many take part at most. */
     public static final int MOST_LANES = 64;
@@ -72,13 +77,39 @@ public record Traced(
             List<Message> messages, List<Event> events, int omitted, ReplayOrder replay, int steps, String course,
             List<Operation> history) {
         this(testId, rule, message, schedule, failedAt, lanes, messages, events, omitted, replay, steps, course,
-                history, List.of());
+                history, List.of(), FinalState.NONE);
     }
 
     /** The same run with these folded events. */
     public Traced folding(List<Folded> causes) {
         return new Traced(testId, rule, message, schedule, failedAt, lanes, messages, events, omitted, replay, steps,
-                course, history, causes);
+                course, history, causes, finalState);
+    }
+
+    /** The same run with this final state. */
+    public Traced endingIn(FinalState state) {
+        return new Traced(testId, rule, message, schedule, failedAt, lanes, messages, events, omitted, replay, steps,
+                course, history, folded, state);
+    }
+
+    /** The part that a trace file stores, to which {@link #MOST_BYTES} applies. */
+    public Traced stored() {
+        return folding(List.of()).endingIn(FinalState.NONE);
+    }
+
+    /**
+     * Rows of services, or states of nodes.
+     *
+     * @param omitted how many further rows there are
+     */
+    public record FinalState(List<Value> rows, int omitted) {
+        /** Nothing is known. */
+        public static final FinalState NONE = new FinalState(List.of(), 0);
+
+        /** Copies the list. */
+        public FinalState {
+            rows = List.copyOf(rows);
+        }
     }
 
     /** An event in one line. */
@@ -184,7 +215,7 @@ public record Traced(
      * @param what the timer's name, or the fault in words; empty otherwise
      * @param message the message that it handles, or -1
      * @param journal what its handler did to the world, in order
-     * @param remarks what the student's code said about it
+     * @param remarks the lines that the student's code printed or traced in it
      * @param changes what was different in the node's state afterwards
      * @param isStruck whether a crash struck inside its handler
      */

@@ -32,7 +32,9 @@ final class TracedCodec {
                 .text(traced.course(), MOST_COURSE_CHARS)
                 .list(traced.history(), Traced.MOST_OPERATIONS, "operations", TracedCodec::operation)
                 .list(traced.folded(), Traced.MAX_FOLDED, "folded events",
-                        (out, one) -> out.count(one.id()).text(one.text(), Traced.MAX_FOLDED_CHARS));
+                        (out, one) -> out.count(one.id()).text(one.text(), Traced.MAX_FOLDED_CHARS))
+                .list(traced.finalState().rows(), Traced.MAX_ROWS, "rows", TracedCodec::value)
+                .count(traced.finalState().omitted());
     }
 
     static void write(FrameWriter sink, ReplayOrder replay) {
@@ -99,7 +101,8 @@ final class TracedCodec {
                 source.text(MOST_COURSE_CHARS),
                 source.list(Traced.MOST_OPERATIONS, () -> operation(source)),
                 source.list(Traced.MAX_FOLDED,
-                        () -> new Traced.Folded(source.count(), source.text(Traced.MAX_FOLDED_CHARS))));
+                        () -> new Traced.Folded(source.count(), source.text(Traced.MAX_FOLDED_CHARS))),
+                new Traced.FinalState(source.list(Traced.MAX_ROWS, () -> value(source)), source.atMost(Integer.MAX_VALUE)));
     }
 
     static ReplayOrder replay(FrameReader source) throws MalformedFrame {

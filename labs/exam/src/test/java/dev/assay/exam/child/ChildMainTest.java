@@ -17,6 +17,8 @@ import dev.assay.exam.protocol.FrameCodec;
 import dev.assay.exam.protocol.Printed;
 import dev.assay.exam.protocol.Ready;
 import dev.assay.exam.protocol.Skipped;
+import dev.assay.exam.protocol.TestOutput;
+import dev.assay.exam.protocol.Tracing;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -256,6 +258,43 @@ class ChildMainTest {
         assertEquals(Printed.MOST_CHARS, answer.printed().text().length());
         assertEquals(2 * 50_000L * 1_002 - Printed.MOST_CHARS, answer.printed().droppedChars());
         assertTrue(answer.printed().text().startsWith("x".repeat(999) + "\néA"));
+    }
+
+    private static TestOutput output(Answer answer, String testId) {
+        return answer.finished(testId).observations().output();
+    }
+
+    @Test
+    @DisplayName("reports the output of the run that failed, and none of a test that passed")
+    void outputOfFailures() throws Exception {
+        Answer answer = examine(
+                Pupil.solution("System.out.print(\"add \"); System.err.println(number);"
+                        + " return number == 2 ? -1 : (total += number);"),
+                "P1", "H1", "H10");
+        assertEquals(TestOutput.NONE, output(answer, "P1"));
+        assertTrue(answer.finished("H1").schedule() > 0, "earlier schedules must have printed too");
+        List<String> lines = output(answer, "H1").text().lines().toList();
+        assertTrue(lines.size() <= 10 && lines.getLast().equals("add 2"), lines::toString);
+        assertEquals("add 1\nadd 0\nadd 2\nadd 0\n", output(answer, "H10").text(), "nothing after the failing case");
+    }
+
+    @Test
+    @DisplayName("reports the output of a property's shrunk example")
+    void outputOfProperties() throws Exception {
+        Answer answer = examine(Pupil.solution("System.out.println(number); return total = number;"), "H3");
+        assertEquals("The order of 2 numbers matters.", answer.finished("H3").message());
+        assertEquals(List.of("0", "0", "1", "1"), output(answer, "H3").text().lines().sorted().toList());
+    }
+
+    @Test
+    @DisplayName("reports one run's output of a test that passed, if the order asks for it")
+    void outputOfPassedTests() throws Exception {
+        Answer answer = lasting.answer(child
+                .order(Pupil.solution("System.out.println(number); return total += number;"), "P1", "H1")
+                .tracing(Tracing.ALL));
+        assertEquals(new TestOutput("1\n1\n", 0), output(answer, "P1"));
+        assertEquals(10, output(answer, "H1").text().lines().count());
+        assertEquals(20, answer.finished("H1").schedulesRun());
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.assay.exam.protocol.Done;
 import dev.assay.exam.protocol.Overrun;
 import dev.assay.exam.protocol.Printed;
 import dev.assay.exam.protocol.Started;
+import dev.assay.exam.protocol.TestOutput;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +40,7 @@ class CpuBackstopTest {
         assertEquals(
                 List.of(
                         new Started("P1"),
-                        new Overrun("pupil/Solution.java", 9),
+                        new Overrun("pupil/Solution.java", 9, new TestOutput("started", 0)),
                         new Printed("started", 0),
                         new Done()),
                 answer.frames().subList(1, answer.frames().size()));

@@ -42,6 +42,23 @@ class ThreadTraceTest {
     }
 
     @Test
+    void printedTextBelongsToItsThreadAndIsNotInTheFingerprint() {
+        ThreadTrace trace = new ThreadTrace();
+        Site site = new Site(false, "Counter.java", 7, "add", "");
+        trace.accept(new ThreadStep(0, "Thread-0", 0, "acts", site, false));
+        trace.printed(0, "during\n");
+        trace.printed(1, "before its first step\n");
+        trace.accept(new ThreadStep(1, "Thread-1", 1, "acts", site, false));
+        trace.printed(0, "after its last step\n");
+        Finished result = new Finished("A1", Finished.Status.FAILED, "assertion", "wrong", "", 0, 0, 1, 0);
+        Traced traced = trace.frame(result, new ReplayOrder(1, List.of())).orElseThrow();
+        assertEquals(
+                List.of(List.of("during", "after its last step"), List.of("before its first step")),
+                traced.events().stream().map(Traced.Event::remarks).toList());
+        assertEquals(trace(2, 0).course(), traced.course());
+    }
+
+    @Test
     void whatIsShownDoesNotChangeTheFingerprint() {
         assertEquals(trace(100, 0).course(), trace(100, 3).course());
     }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.assay.exam.FailedSchedule;
 import dev.assay.exam.Schedules;
 import dev.assay.exam.protocol.FrameCodec;
+import dev.assay.exam.protocol.TestOutput;
 import dev.assay.exam.protocol.Traced;
 import dev.assay.kit.Context;
 import dev.assay.kit.Node;
@@ -27,6 +28,7 @@ import dev.assay.simulator.Trace;
 import dev.assay.simulator.Trial;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.text.PrintLog;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -194,6 +196,19 @@ class TracerTest {
                             throw new Violation("B1", "without a cluster");
                         },
                         FUEL));
+    }
+
+    @Test
+    @DisplayName("comes with the output of the shrunk run alone")
+    void output() {
+        Tracer tracer = new Tracer(FUEL);
+        FailedSchedule failed = failed(schedule -> {
+            PrintLog.print(0, "seed " + schedule.seed() + (schedule.trial().isRecorded() ? " recorded" : ""));
+            storm(schedule, 1, "hello");
+        });
+        PrintLog.beginTest();
+        Traced traced = tracer.trace("T1", failed, List.of()).orElseThrow();
+        assertEquals(new TestOutput("seed " + traced.replay().seed() + " recorded", 0), tracer.output());
     }
 
     @Test

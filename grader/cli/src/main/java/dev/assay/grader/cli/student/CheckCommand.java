@@ -10,11 +10,13 @@ import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.cli.terminal.ProgressLine;
+import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.report.Failures;
 import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestStatus;
@@ -34,6 +36,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Run the lab's public tests and your own tests on your project.",
             "The output has a line for each step of the lab, explains the first failure, and says what to do next.",
+            "What your code prints is shown under the failure. With --test, a test that passes also shows its output, and"
+                    + " a trace of one of its runs.",
             "Your own tests are those in src/test/java. The tests run in the same sandbox that is used for grading."
                     + " Any points shown are for practice and are not your grade."
         },
@@ -166,6 +170,7 @@ public final class CheckCommand extends LabCommand {
             case Graded.Verdict verdict -> {
                 requireNamedTests(verdict.card(), subject.lab());
                 tell(verdict.card(), subject);
+                pointToOutput(verdict, subject);
                 new FailurePage(terminal, folder, out, PAGE).write(verdict.card(), verdict.sources(), verdict.traces(), style(subject));
                 yield exitCode(verdict.card());
             }
@@ -200,8 +205,18 @@ public final class CheckCommand extends LabCommand {
         terminal.out().flush();
     }
 
+    /** Without this, a student whose println ran only in tests that are not shown would look for it in vain. */
+    private void pointToOutput(Graded.Verdict verdict, Subject subject) {
+        boolean hasPrinted = verdict.run().examined().orElse(null) instanceof ExaminationResult.Outcomes run
+                && !run.printed().isEmpty();
+        boolean isShown = Failures.of(verdict.card()).stream().limit(1).anyMatch(test -> !test.output().isEmpty());
+        if (hasPrinted && !isShown && selection.namedTests().isEmpty()) {
+            terminal.say("some tests printed output; `%s` shows that of one test".formatted(style(subject).checkOf("ID")));
+        }
+    }
+
     private TestChoice choice(OwnTests own, Lab lab) {
-        return new TestChoice(own, selection.testIds(lab.manifest().withPublicTests()));
+        return new TestChoice(own, selection.testIds(lab.manifest().withPublicTests()), !selection.namedTests().isEmpty());
     }
 
     private static int exitCode(Scorecard card) {

@@ -17,8 +17,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What {@code check} and {@code stress} leave behind: the traces of failures, and a page that draws them. A file that
- * cannot be written is reported and does not change the result.
+ * What {@code check} and {@code stress} leave behind: traces, and a page with their diagrams and the output. A file
+ * that cannot be written is reported and does not change the result.
  *
  * @param shown the folder as the user wrote it
  * @param name the page's file name
@@ -29,25 +29,34 @@ record FailurePage(Terminal terminal, OutputFolder folder, Path shown, String na
             Scorecard card, List<SourceFile> sources, SortedMap<String, TraceFile> traces, TerminalCard.Style origin) {
         List<String> ids = card.tests().stream().map(Scorecard.TestScore::id).toList();
         // A test that needs unwritten code has a trace too, but no failure to read.
-        boolean hasDiagram = card.tests().stream()
-                .filter(test -> traces.containsKey(test.id()) && !test.notStarted())
-                .anyMatch(test -> card.stepOf(test)
-                        .filter(step -> step.state() == StepProgress.State.WAITING)
-                        .isEmpty());
+        List<Scorecard.TestScore> shownTests = card.tests().stream()
+                .filter(test ->
+                        test.isShownPass() || (test.hasFailed() && !test.notStarted() && !isWaiting(card, test)))
+                .toList();
+        boolean hasDiagram = shownTests.stream().anyMatch(test -> traces.containsKey(test.id()));
+        boolean hasOutput = shownTests.stream().anyMatch(test -> !test.output().isEmpty());
         SortedMap<String, IOException> stuck = TraceFiles.renew(folder, ids, traces);
         try {
-            if (hasDiagram || !Failures.of(card).isEmpty()) {
+            if (!shownTests.isEmpty() || !Failures.of(card).isEmpty()) {
                 folder.write(name, HtmlReport.ofCheck(card, sources, traces, origin));
             } else {
                 folder.forget(name);
             }
-            if (hasDiagram) {
-                terminal.say("open %s to see a diagram of each failure".formatted(shown.resolve(name)));
+            if (hasDiagram || hasOutput) {
+                String what = !hasOutput ? "a diagram" : hasDiagram ? "the output and a diagram" : "the output";
+                String subject = shownTests.stream().allMatch(Scorecard.TestScore::hasFailed) ? "failure" : "test";
+                terminal.say("open %s to see %s of each %s".formatted(shown.resolve(name), what, subject));
             }
         } catch (IOException e) {
             stuck.put(name, e);
         }
         warn(stuck);
+    }
+
+    private static boolean isWaiting(Scorecard card, Scorecard.TestScore test) {
+        return card.stepOf(test)
+                .filter(step -> step.state() == StepProgress.State.WAITING)
+                .isPresent();
     }
 
     /** Deletes the page, and the traces of these tests. */

@@ -13,7 +13,9 @@ import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.report.OutputText;
 import dev.assay.grader.report.TraceText;
+import dev.assay.grader.report.WorkflowCommands;
 import dev.assay.grader.trace.FailedRun;
 import dev.assay.grader.trace.MalformedTrace;
 import dev.assay.grader.trace.ReplayAnswer;
@@ -34,14 +36,14 @@ import picocli.CommandLine.Parameters;
         name = "replay",
         description = {
             "Rerun a recorded failure, on the same code or on a newer version.",
-            "There are three results. FIXED means that this run no longer violates any rule. REPRODUCED means that it"
+            "FIXED means that this run no longer violates any rule. REPRODUCED means that it"
                     + " fails in the same way. DIVERGED means that it departs from the recording at some step but still"
-                    + " fails.",
+                    + " fails. If the recorded run passed and still passes, the result is HOLDS.",
             "FIXED applies to this one run only, so run `assay check` or `assay grade` afterwards."
         },
         exitCodeList = {
-            "0:The result is FIXED or HOLDS, or Assay only printed the steps. HOLDS means that a saved explore session"
-                    + " passed when it was saved and still passes.",
+            "0:The result is FIXED or HOLDS, or Assay only printed the steps. HOLDS means that a run or a saved explore"
+                    + " session passed when it was recorded and still passes.",
             "1:The result is REPRODUCED or DIVERGED.",
             "2:The trace or path does not exist, or the trace belongs to a lab that is not installed.",
             "3:The code does not compile, or uses something that is not allowed.",
@@ -85,7 +87,8 @@ public final class ReplayCommand extends LabCommand {
     @Option(
             names = "--all-steps",
             description = "Run the code, and print every step that the failure depends on, including those that"
-                    + " --steps omits.")
+                    + " --steps omits, and every step that printed something. The final state of the services or nodes"
+                    + " follows.")
     private boolean allSteps;
 
     @Option(
@@ -217,20 +220,21 @@ public final class ReplayCommand extends LabCommand {
             }
             case ReplayResult.Answer answer -> {
                 head(trace);
-                terminal.out().println(inWords(answer.answer()));
+                terminal.out().println(inWords(answer.answer(), trace.run().hasPassed()));
                 if (!answer.answer().message().isEmpty() && answer.answer().kind() == ReplayAnswer.Kind.DIVERGED) {
-                    terminal.out().println(answer.answer().message());
+                    terminal.out().println(WorkflowCommands.inert(answer.answer().message()));
                 }
                 if (steps) {
                     terminal.out().println();
                     answer.run().ifPresentOrElse(
                             this::print, () -> terminal.out().println("This run is too long to print."));
                 }
-                if (debug && !answer.printed().isEmpty()) {
+                if (!answer.output().isEmpty() && (!steps || debug || answer.run().isEmpty())) {
                     terminal.out().println();
-                    terminal.out().print(answer.printed());
+                    terminal.out().println("Output of this run:");
+                    OutputText.all(answer.output()).forEach(line -> terminal.out().println(WorkflowCommands.inert("  " + line)));
                 }
-                yield answer.answer().kind() == ReplayAnswer.Kind.FIXED ? ExitCode.HOLDS : ExitCode.DOES_NOT_HOLD;
+                yield answer.answer().rule().isEmpty() ? ExitCode.HOLDS : ExitCode.DOES_NOT_HOLD;
             }
         };
     }
@@ -240,18 +244,21 @@ public final class ReplayCommand extends LabCommand {
     }
 
     private void print(FailedRun run) {
-        terminal.out().print(TraceText.render(run, style(), allSteps));
+        terminal.out().print(TraceText.render(run, style(), allSteps) + TraceText.finalState(run));
     }
 
-    private static String inWords(ReplayAnswer answer) {
+    private static String inWords(ReplayAnswer answer, boolean hadPassed) {
         return switch (answer.kind()) {
             case REPRODUCED -> "REPRODUCED: it fails in the same way.";
             case FIXED -> answer.parting().isEmpty()
                     ? "FIXED: no rule is violated in this run."
                     : "FIXED: no rule is violated in this run. It differs from the recording from %s on."
                             .formatted(step(answer));
+            case HOLDS -> answer.parting().isEmpty()
+                    ? "HOLDS: it still passes."
+                    : "HOLDS: it still passes. It differs from the recording from %s on.".formatted(step(answer));
             case DIVERGED -> answer.parting().isEmpty()
-                    ? "DIVERGED: it fails in a different way."
+                    ? (hadPassed ? "DIVERGED: it fails now." : "DIVERGED: it fails in a different way.")
                     : "DIVERGED at %s: the run differs from the recording from there on, and it fails."
                             .formatted(step(answer));
         };

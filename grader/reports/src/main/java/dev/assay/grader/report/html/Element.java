@@ -87,7 +87,12 @@ public final class Element {
 
     /** Adds a text that may have several lines; at most 2,000 characters of it are kept. */
     public Element lines(String content) {
-        children.add(PrintableText.lines(content, MOST_CHARS));
+        return lines(content, MOST_CHARS);
+    }
+
+    /** Adds a text that may have several lines; at most {@code maxChars} characters of it are kept. */
+    Element lines(String content, int maxChars) {
+        children.add(PrintableText.lines(content, maxChars));
         return this;
     }
 

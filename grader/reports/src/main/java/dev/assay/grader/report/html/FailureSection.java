@@ -55,7 +55,7 @@ final class FailureSection {
         layout.events().forEach(row -> steps.add(step(row.event()).add(Element.of("svg", "strut")
                 .with("aria-hidden", "true").with("width", 0).with("height", row.bottom() - row.top()))));
         Element told = Element.of("div", "words").add(steps);
-        if (run.verdict().event().isEmpty()) {
+        if (run.verdict().event().isEmpty() && !run.hasPassed()) {
             told.add(verdict("fails after the last step"));
         }
         if (run.omitted() > 0) {
@@ -67,8 +67,8 @@ final class FailureSection {
         if (isOpen) {
             details.with("open", "");
         }
-        details.add(Element.of("summary").text("Trace of the failure (%d %s)"
-                .formatted(run.events().size(), run.events().size() == 1 ? "step" : "steps")));
+        details.add(Element.of("summary").text("Trace of %s (%d %s)".formatted(
+                run.hasPassed() ? "one run" : "the failure", run.events().size(), run.events().size() == 1 ? "step" : "steps")));
         if (!run.verdict().history().isEmpty()) {
             details.add(history(id + "_history"));
         }
@@ -78,8 +78,20 @@ final class FailureSection {
         if (!run.folded().isEmpty()) {
             details.add(folded());
         }
+        if (!run.finalState().rows().isEmpty()) {
+            details.add(finalState());
+        }
         lastLine().ifPresent(details::add);
         return details;
+    }
+
+    private Element finalState() {
+        FailedRun.FinalState state = run.finalState();
+        Element rows = Element.of("dl", "rows");
+        state.rows().forEach(row -> rows.add(
+                Element.of("dt").text("bdi", "", row.name()), Element.of("dd").text("bdi", "", row.value())));
+        Element details = Element.of("details", "final").text("summary", "", "State at the end of the run").add(rows);
+        return state.omitted() == 0 ? details : details.text("p", "quiet", "and %d more".formatted(state.omitted()));
     }
 
     private Element history(String id) {
@@ -103,9 +115,9 @@ final class FailureSection {
     private Element folded() {
         List<Element> stretches = new ArrayList<>();
         int room = MAX_FOLDED_CHARS;
-        for (int i = run.events().size() - 1; i >= 0; i--) {
-            Event event = run.events().get(i);
-            List<FailedRun.Folded> causes = run.foldedBefore(event);
+        int count = run.events().size();
+        for (int i = count; i >= 0; i--) {
+            List<FailedRun.Folded> causes = i == count ? run.foldedAtEnd() : run.foldedBefore(run.events().get(i));
             List<Element> lines = new ArrayList<>();
             for (FailedRun.Folded cause : causes.reversed()) {
                 room -= cause.text().length();
@@ -116,12 +128,14 @@ final class FailureSection {
                 lines.add(Element.of("li").text(cause.text()));
             }
             if (!lines.isEmpty()) {
-                stretches.add(Element.of("div").with("id", foldId(event)).text("p", "", "Before step " + (i + 1))
-                        .add(Element.of("ul", "journal").add(lines.reversed())));
+                Element stretch = i == count
+                        ? Element.of("div").text("p", "", "After the last step")
+                        : Element.of("div").with("id", foldId(run.events().get(i))).text("p", "", "Before step " + (i + 1));
+                stretches.add(stretch.add(Element.of("ul", "journal").add(lines.reversed())));
             }
         }
         return Element.of("details", "again")
-                .text("summary", "", "Folded events that the failure depends on (%d)".formatted(run.folded().size()))
+                .text("summary", "", "Folded events that these steps depend on, or that printed something (%d)".formatted(run.folded().size()))
                 .add(stretches.reversed());
     }
 
@@ -173,6 +187,8 @@ final class FailureSection {
 
     private void journal(Element step, Event event) {
         Element list = Element.of("ul", "journal");
+        event.remarks().forEach(remark ->
+                list.add(Element.of("li", "remark").text("prints: ").text("bdi", "", remark)));
         List<EventEffects.Deed> deeds = EventEffects.of(event, words);
         for (EventEffects.Deed deed : deeds.subList(0, Math.min(deeds.size(), MOST_DEEDS))) {
             Element item = Element.of("li").text(deed.text());
@@ -183,8 +199,6 @@ final class FailureSection {
         if (deeds.size() > MOST_DEEDS) {
             list.text("li", "", "and %d more".formatted(deeds.size() - MOST_DEEDS));
         }
-        event.remarks().forEach(remark ->
-                list.add(Element.of("li", "remark").text("your trace: ").text("bdi", "", remark)));
         if (!deeds.isEmpty() || !event.remarks().isEmpty()) {
             step.add(list);
         }

@@ -68,7 +68,7 @@ final class FailureSections {
         }
         TerminalCard.Style style = origin.orElse(TerminalCard.Style.DEFAULT.startedAs("./assay"));
         story.add(command("Replay it: ", style.replayOf(file)));
-        if (canExplore && !isHidden && !test.id().startsWith(ExaminationOrder.OWN_PREFIX)) {
+        if (canExplore && !isHidden && test.hasFailed() && !test.id().startsWith(ExaminationOrder.OWN_PREFIX)) {
             story.add(command("Step through it in the browser and try other schedules: ", style.exploreOf(file)));
         }
     }

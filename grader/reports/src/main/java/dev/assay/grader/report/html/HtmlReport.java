@@ -64,6 +64,7 @@ public final class HtmlReport {
         tests.toMend().ifPresent(main::add);
         tests.notRun().ifPresent(main::add);
         tests.notStarted().ifPresent(main::add);
+        tests.passed().ifPresent(main::add);
         new FindingsSection(card, new Excerpt(sources)).refusals().ifPresent(main::add);
         return PAGE.bytes(
                 "Check: " + card.lab().title(), Element.of("div", "page").add(new ReportHeader(card).ofCheck(), main));

@@ -2,11 +2,13 @@ package dev.assay.grader.report.html;
 
 import dev.assay.grader.report.Failures;
 import dev.assay.grader.report.NotStarted;
+import dev.assay.grader.report.OutputText;
 import dev.assay.grader.score.Points;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.PartScore;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,10 +19,13 @@ import java.util.stream.Collectors;
 
 /** All tests: first those to mend, in the order of the lab, then what was not run, then the whole list by parts. */
 final class Tests {
+    private static final int MAX_OUTPUT_CHARS = 32_000;
+
     private final Scorecard card;
     private final Excerpt excerpt;
     private final Function<TestScore, Optional<Element>> story;
     private final Map<String, TestScore> byId;
+    private int outputChars;
 
     /**
      * @param card the scorecard
@@ -68,9 +73,39 @@ final class Tests {
         });
         Failures.todo(test).ifPresent(todo -> fact(body, "To do", Element.of("bdi", "said").text(todo)));
         test.hint().ifPresent(hint -> fact(body, "Hint", Element.of("span", "hint").prose(hint)));
+        output(body, test);
         if (test.isHidden()) {
             fact(body, "Test", Element.of("span", "quiet").text("Hidden: this test is not in the student project."));
         }
+        return article(test, status, body);
+    }
+
+    /** The tests that have passed and have output or a trace, which only {@code check --test} asks for. */
+    Optional<Element> passed() {
+        List<Element> cards = new ArrayList<>();
+        for (TestScore test : card.tests()) {
+            if (test.isShownPass()) {
+                Element body = Element.of("dl", "facts");
+                output(body, test);
+                cards.add(article(test, Status.of(test), body));
+            }
+        }
+        return section("passed_tests", "Passed tests", cards);
+    }
+
+    /** The first tests get the room that the page has. After that, each keeps the end of its output. */
+    private void output(Element body, TestScore test) {
+        if (test.output().isEmpty()) {
+            return;
+        }
+        outputChars += test.output().text().length();
+        Element text = Element.of("pre", "code output").with("tabindex", "0");
+        (outputChars <= MAX_OUTPUT_CHARS ? OutputText.all(test.output()) : OutputText.brief(test.output()))
+                .forEach(line -> text.lines(line + "\n", Integer.MAX_VALUE));
+        fact(body, "Output", text);
+    }
+
+    private Element article(TestScore test, Status status, Element body) {
         Element article = Element.of("article", "failure " + status.style())
                 .with("id", Anchor.ofTest(test.id()))
                 .with("aria-labelledby", Anchor.ofTest(test.id()) + "_title")
