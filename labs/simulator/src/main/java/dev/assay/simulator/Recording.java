@@ -539,6 +539,8 @@ public final class Recording {
             events.get(event).rowsWritten.add(row);
             if (events.get(event).written.size() < MOST_JOURNAL_LINES) {
                 events.get(event).written.addAll(changes);
+            }
+            if (events.get(event).writtenAsCompared.size() < MOST_JOURNAL_LINES) {
                 events.get(event).writtenAsCompared.addAll(compared);
             }
         }
