@@ -49,7 +49,7 @@ final class ChatServer implements ChatService {
 
     // ------------------------------------------------------------------------------------------------ conversations
 
-    /** Complete as it is. */
+    /** This method is finished. You do not need to change it. */
     @Override
     public Reply create(String requestId, String creator, List<String> members) {
         if (!areNames(requestId, creator)
@@ -86,13 +86,21 @@ final class ChatServer implements ChatService {
 
     @Override
     public Reply add(String actor, String conversation, String user) {
-        // TODO Store the membership and its JOINED message in one transaction.
+        if (!areNames(actor, conversation, user)) {
+            return new Reply.Rejected(Code.INVALID);
+        }
+        // TODO In one transaction, check the actor and the group's size, start a new stay for the user, and
+        // store a JOINED message. Then hand that message to fanout.
         throw new UnsupportedOperationException("ChatServer.add");
     }
 
     @Override
     public Reply remove(String actor, String conversation, String user) {
-        // TODO
+        if (!areNames(actor, conversation, user)) {
+            return new Reply.Rejected(Code.INVALID);
+        }
+        // TODO In one transaction, check the actor, end the user's stay, and store a LEFT message. Then hand
+        // that message to fanout.
         throw new UnsupportedOperationException("ChatServer.remove");
     }
 
@@ -100,13 +108,24 @@ final class ChatServer implements ChatService {
 
     @Override
     public Reply send(String user, String device, String conversation, String clientMessageId, String body) {
-        // TODO How do you assign seq while other requests do the same? What if this message is a retry?
+        boolean isText = body != null && !body.isEmpty() && body.length() <= ports.config().maxBody();
+        if (!areNames(user, device, conversation, clientMessageId) || !isText) {
+            return new Reply.Rejected(Code.INVALID);
+        }
+        // TODO In one transaction, lock the conversation, look for an earlier send with this id, check
+        // membership, and store the message with the next seq. In step 2, also hand the committed message to
+        // fanout.
         throw new UnsupportedOperationException("ChatServer.send");
     }
 
     @Override
     public Reply sync(String user, String device, String conversation, long after) {
-        // TODO Which messages may this user see? What changes between two reads?
+        if (!areNames(user, device, conversation) || after < 0) {
+            return new Reply.Rejected(Code.INVALID);
+        }
+        // TODO Return a Page of the messages after `after` that this user may see, at most pageSize of them.
+        // In step 4, leave out messages outside the user's stays. What if the user is removed between two of
+        // your reads?
         throw new UnsupportedOperationException("ChatServer.sync");
     }
 
@@ -117,8 +136,9 @@ final class ChatServer implements ChatService {
         if (partition < 0 || partition >= ChatPorts.FANOUT.partitions()) {
             throw new IllegalArgumentException("there is no partition " + partition);
         }
-        // TODO In an endless loop: read new entries, push them to all who may see them, and save your
-        // position.
+        // TODO Loop forever: read new entries of this partition from the log, push each message to the open
+        // connections of all users who may see it, and then save your position. If a port throws, wait briefly
+        // and continue.
         throw new UnsupportedOperationException("ChatServer.fanout");
     }
 
@@ -126,13 +146,21 @@ final class ChatServer implements ChatService {
 
     @Override
     public Reply ack(String user, String device, String conversation, long upTo) {
-        // TODO
+        if (!isPosition(user, device, conversation, upTo)) {
+            return new Reply.Rejected(Code.INVALID);
+        }
+        // TODO Raise the user's delivered position to upTo, but not above the newest seq. Never lower it, even
+        // if two requests run at once.
         throw new UnsupportedOperationException("ChatServer.ack");
     }
 
     @Override
     public Reply read(String user, String device, String conversation, long upTo) {
-        // TODO
+        if (!isPosition(user, device, conversation, upTo)) {
+            return new Reply.Rejected(Code.INVALID);
+        }
+        // TODO Raise the user's read and delivered positions, as ack does. Then push ReadUpTo to the open
+        // connections of the user's other devices.
         throw new UnsupportedOperationException("ChatServer.read");
     }
 
@@ -142,7 +170,8 @@ final class ChatServer implements ChatService {
         if (seq < 0) {
             throw new IllegalArgumentException("a seq of " + seq);
         }
-        // TODO
+        // TODO Compare seq with the positions of every user who may see the message, except its sender, and
+        // return the Tick that all of them have reached.
         throw new UnsupportedOperationException("ChatServer.receipt");
     }
 
@@ -153,18 +182,19 @@ final class ChatServer implements ChatService {
         if (!areNames(user, device, connection)) {
             return new Reply.Rejected(Code.INVALID);
         }
-        // TODO Record that the device was seen now, and return its user's position in each conversation.
+        // TODO Record the connection as open with seen(), and return a Head for each conversation that the
+        // user is or was in. Which of the two must come first?
         throw new UnsupportedOperationException("ChatServer.beat");
     }
 
-    /** Complete as it is. */
+    /** This method is finished. You do not need to change it. */
     @Override
     public void connected(String user, String device, String connection) {
         requireNames(user, device, connection);
         seen(user, device, connection, true);
     }
 
-    /** Complete as it is. */
+    /** This method is finished. You do not need to change it. */
     @Override
     public void disconnected(String user, String device, String connection) {
         requireNames(user, device, connection);
@@ -187,7 +217,7 @@ final class ChatServer implements ChatService {
         }
     }
 
-    /** Complete as it is. */
+    /** This method is finished. You do not need to change it. */
     @Override
     public Presence presence(String user) {
         requireNames(user);
@@ -216,9 +246,13 @@ final class ChatServer implements ChatService {
         return true;
     }
 
+    private static boolean isPosition(String user, String device, String conversation, long upTo) {
+        return areNames(user, device, conversation) && upTo >= 0;
+    }
+
     private static void requireNames(String... texts) {
         if (!areNames(texts)) {
-            throw new IllegalArgumentException("no name: " + String.join(", ", texts));
+            throw new IllegalArgumentException("not a valid name: " + String.join(", ", texts));
         }
     }
 }

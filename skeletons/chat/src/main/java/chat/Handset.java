@@ -24,14 +24,15 @@ final class Handset implements ChatDevice {
     @Override
     public void boot(DeviceContext context) {
         ctx = context;
-        // TODO What did the user write that was not sent before the crash?
+        // TODO Load the messages that the user wrote before a crash and that no server has answered.
     }
 
     @Override
     public void onOnline() {
         isOnline = true;
-        calls.clear(); // those of the connection before
-        // TODO What was missed? What waits to be sent?
+        calls.clear(); // replies to calls on the previous connection are ignored
+        // TODO Send a heartbeat now and set a timer for the next one. Then repeat every request that still has
+        // no answer, since replies to the previous connection are ignored.
     }
 
     @Override
@@ -41,14 +42,16 @@ final class Handset implements ChatDevice {
 
     @Override
     public void onFrame(Frame frame) {
-        // TODO Is it the next one?
+        // TODO Show a delivered message if it is the next in its conversation, and ignore it if it is old. If
+        // it reveals a gap, fetch the missing messages with Request.Sync.
+        throw new UnsupportedOperationException("Handset.onFrame");
     }
 
-    /** Complete as it is. */
+    /** This method is finished. You do not need to change it. */
     @Override
     public void onReply(long id, Reply reply) {
         switch (calls.remove(id)) {
-            case null -> {} // of a connection before
+            case null -> {} // a call on the previous connection
             case Request.Send send -> sent(send, reply);
             case Request.Sync sync -> synced(sync, reply);
             case Request.Ack ack -> acked(ack, reply);
@@ -63,12 +66,12 @@ final class Handset implements ChatDevice {
         if (failed == null || !isOnline) {
             return;
         }
-        // TODO The request may or may not have taken effect.
+        // TODO Retry the failed request. It may have taken effect already, so a message must keep its id.
     }
 
     @Override
     public void onTimer(String name) {
-        // TODO
+        // TODO Send the next heartbeat if the device is online, and set the timer again.
     }
 
     @Override
@@ -76,7 +79,9 @@ final class Handset implements ChatDevice {
         if (!Names.isName(conversation) || text == null || text.isEmpty() || text.length() > ctx.config().maxBody()) {
             throw new IllegalArgumentException("a message to " + conversation + ": " + text);
         }
-        // TODO
+        // TODO Give the message an id from ctx.newId(), save it to disk, and send it with ask(). Keep at most
+        // one message per conversation in flight.
+        throw new UnsupportedOperationException("Handset.userSends");
     }
 
     @Override
@@ -84,10 +89,12 @@ final class Handset implements ChatDevice {
         if (!Names.isName(conversation) || upTo < 0) {
             throw new IllegalArgumentException(conversation + " is read up to " + upTo);
         }
-        // TODO
+        // TODO Remember how far the user has read, and report it with Request.Read: now if the device is
+        // online, and otherwise when it reconnects.
+        throw new UnsupportedOperationException("Handset.userReads");
     }
 
-    /** Asks the servers, and remembers what was asked. */
+    /** Sends a request to a server, and remembers it for onReply and onFailed. */
     private void ask(Request request) {
         calls.put(ctx.call(request), request);
     }
@@ -95,24 +102,26 @@ final class Handset implements ChatDevice {
     // ------------------------------------------------------------------------------------------------------- sending
 
     private void sent(Request.Send send, Reply reply) {
-        // TODO
+        // TODO The server accepted or rejected this message. Remove it from the disk in both cases, and send
+        // the next one of its conversation.
     }
 
     // ----------------------------------------------------------------------------------------------------- receiving
 
     private void synced(Request.Sync sync, Reply reply) {
-        // TODO
+        // TODO Show the messages of the page that are new. If the page has more, fetch the next one from its
+        // coveredUpTo.
     }
 
     private void acked(Request.Ack ack, Reply reply) {
-        // TODO
+        // A server has received this acknowledgement. If you track which ones to repeat, record that here.
     }
 
     private void told(Request.Read read, Reply reply) {
-        // TODO
+        // A server has received this read position. If you track which ones to repeat, record that here.
     }
 
     private void beaten(Reply reply) {
-        // TODO
+        // TODO Compare each head with what the device has shown, and fetch the messages that are missing.
     }
 }

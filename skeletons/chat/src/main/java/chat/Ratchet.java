@@ -25,7 +25,8 @@ final class Ratchet implements Session {
         requireKey("a shared secret", sharedSecret);
         requireKey("a public key", theirPublic);
         Ratchet ratchet = new Ratchet(crypto, keys, new RatchetState());
-        // TODO
+        // TODO Set the root key and both sides' keys in ratchet.state, derive the first sending chain, and
+        // return the ratchet. If crypto.dh refuses theirPublic, throw IllegalArgumentException.
         throw new UnsupportedOperationException("Ratchet.initiator");
     }
 
@@ -33,16 +34,17 @@ final class Ratchet implements Session {
         requireKey("a shared secret", sharedSecret);
         requireKey("a private key", ourPrivate);
         Ratchet ratchet = new Ratchet(crypto, keys, new RatchetState());
-        // TODO
+        // TODO Set the root key and our private key in ratchet.state, and return the ratchet. The responder
+        // has no chains until its first message arrives.
         throw new UnsupportedOperationException("Ratchet.responder");
     }
 
-    /** Complete as it is. */
+    /** This method is finished. You do not need to change it. */
     static Ratchet restored(Crypto crypto, byte[] saved, Supplier<byte[]> keys) {
         return new Ratchet(crypto, keys, RatchetState.restore(saved));
     }
 
-    /** Complete as it is. */
+    /** This method is finished. You do not need to change it. */
     @Override
     public byte[] save() {
         return state.save();
@@ -53,7 +55,11 @@ final class Ratchet implements Session {
         if (plaintext == null || ad == null) {
             throw new IllegalArgumentException("a plaintext or associated data is null");
         }
-        // TODO
+        if (state.sendingChain == null) {
+            throw new IllegalStateException("the responder cannot encrypt before it has decrypted a message");
+        }
+        // TODO Derive a message key from the sending chain, advance the chain, and seal the plaintext as
+        // Session specifies.
         throw new UnsupportedOperationException("Ratchet.encrypt");
     }
 
@@ -62,7 +68,13 @@ final class Ratchet implements Session {
         if (envelope == null || ad == null) {
             throw new IllegalArgumentException("an envelope or associated data is null");
         }
-        // TODO If anything fails, nothing may have changed.
+        boolean hasKey = envelope.ratchetKey() != null && envelope.ratchetKey().length == Crypto.KEY_BYTES;
+        if (!hasKey || envelope.previousCount() < 0 || envelope.number() < 0 || envelope.ciphertext() == null) {
+            throw new BadMessage("this is no envelope");
+        }
+        // TODO Work on state.copy(): use a skipped key if there is one; otherwise take a DH step if the
+        // ratchetKey is new, and store the keys of the messages that you skip. Keep the copy only if the
+        // ciphertext opens.
         throw new UnsupportedOperationException("Ratchet.decrypt");
     }
 

@@ -56,7 +56,7 @@ final class ChatServer implements ChatService {
 
     // ------------------------------------------------------------------------------------------------ conversations
 
-    /** Complete as it is. */
+    /** This method is finished. You do not need to change it. */
     @Override
     public Reply create(String requestId, String creator, List<String> members) {
         if (!areNames(requestId, creator)
@@ -93,12 +93,13 @@ final class ChatServer implements ChatService {
 
     @Override
     public Reply add(String actor, String conversation, String user) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Store the membership and its JOINED message in one transaction.
-        // STUB: throw new UnsupportedOperationException("ChatServer.add");
         if (!areNames(actor, conversation, user)) {
             return new Reply.Rejected(Code.INVALID);
         }
+        // BEGIN SOLUTION
+        // STUB: // TODO In one transaction, check the actor and the group's size, start a new stay for the user, and
+        // STUB: // store a JOINED message. Then hand that message to fanout.
+        // STUB: throw new UnsupportedOperationException("ChatServer.add");
         long seq;
         try (Tx tx = ports.store().begin()) {
             Row<Conversation> row = tx.lock(CONVERSATIONS, conversation);
@@ -143,12 +144,13 @@ final class ChatServer implements ChatService {
 
     @Override
     public Reply remove(String actor, String conversation, String user) {
-        // BEGIN SOLUTION
-        // STUB: // TODO
-        // STUB: throw new UnsupportedOperationException("ChatServer.remove");
         if (!areNames(actor, conversation, user)) {
             return new Reply.Rejected(Code.INVALID);
         }
+        // BEGIN SOLUTION
+        // STUB: // TODO In one transaction, check the actor, end the user's stay, and store a LEFT message. Then hand
+        // STUB: // that message to fanout.
+        // STUB: throw new UnsupportedOperationException("ChatServer.remove");
         long seq;
         try (Tx tx = ports.store().begin()) {
             Row<Conversation> row = tx.lock(CONVERSATIONS, conversation);
@@ -205,13 +207,15 @@ final class ChatServer implements ChatService {
 
     @Override
     public Reply send(String user, String device, String conversation, String clientMessageId, String body) {
-        // BEGIN SOLUTION
-        // STUB: // TODO How do you assign seq while other requests do the same? What if this message is a retry?
-        // STUB: throw new UnsupportedOperationException("ChatServer.send");
         boolean isText = body != null && !body.isEmpty() && body.length() <= ports.config().maxBody();
         if (!areNames(user, device, conversation, clientMessageId) || !isText) {
             return new Reply.Rejected(Code.INVALID);
         }
+        // BEGIN SOLUTION
+        // STUB: // TODO In one transaction, lock the conversation, look for an earlier send with this id, check
+        // STUB: // membership, and store the message with the next seq. In step 2, also hand the committed message to
+        // STUB: // fanout.
+        // STUB: throw new UnsupportedOperationException("ChatServer.send");
         long seq;
         long now = ports.time().now();
         try (Tx tx = ports.store().begin()) {
@@ -254,12 +258,14 @@ final class ChatServer implements ChatService {
     // END SOLUTION
     @Override
     public Reply sync(String user, String device, String conversation, long after) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Which messages may this user see? What changes between two reads?
-        // STUB: throw new UnsupportedOperationException("ChatServer.sync");
         if (!areNames(user, device, conversation) || after < 0) {
             return new Reply.Rejected(Code.INVALID);
         }
+        // BEGIN SOLUTION
+        // STUB: // TODO Return a Page of the messages after `after` that this user may see, at most pageSize of them.
+        // STUB: // In step 4, leave out messages outside the user's stays. What if the user is removed between two of
+        // STUB: // your reads?
+        // STUB: throw new UnsupportedOperationException("ChatServer.sync");
         // In this order: a stay that ends in between is known to have ended, and what comes in between is left for the
         // next page.
         Row<Conversation> row = ports.store().get(CONVERSATIONS, conversation);
@@ -303,8 +309,9 @@ final class ChatServer implements ChatService {
             throw new IllegalArgumentException("there is no partition " + partition);
         }
         // BEGIN SOLUTION
-        // STUB: // TODO In an endless loop: read new entries, push them to all who may see them, and save your
-        // STUB: // position.
+        // STUB: // TODO Loop forever: read new entries of this partition from the log, push each message to the open
+        // STUB: // connections of all users who may see it, and then save your position. If a port throws, wait briefly
+        // STUB: // and continue.
         // STUB: throw new UnsupportedOperationException("ChatServer.fanout");
         long next = -1;
         while (true) {
@@ -365,8 +372,12 @@ final class ChatServer implements ChatService {
 
     @Override
     public Reply ack(String user, String device, String conversation, long upTo) {
+        if (!isPosition(user, device, conversation, upTo)) {
+            return new Reply.Rejected(Code.INVALID);
+        }
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Raise the user's delivered position to upTo, but not above the newest seq. Never lower it, even
+        // STUB: // if two requests run at once.
         // STUB: throw new UnsupportedOperationException("ChatServer.ack");
         return mark(user, device, conversation, upTo, false);
         // END SOLUTION
@@ -374,8 +385,12 @@ final class ChatServer implements ChatService {
 
     @Override
     public Reply read(String user, String device, String conversation, long upTo) {
+        if (!isPosition(user, device, conversation, upTo)) {
+            return new Reply.Rejected(Code.INVALID);
+        }
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Raise the user's read and delivered positions, as ack does. Then push ReadUpTo to the open
+        // STUB: // connections of the user's other devices.
         // STUB: throw new UnsupportedOperationException("ChatServer.read");
         Reply reply = mark(user, device, conversation, upTo, true);
         if (reply instanceof Reply.Done) {
@@ -388,9 +403,6 @@ final class ChatServer implements ChatService {
 
     // BEGIN SOLUTION
     private Reply mark(String user, String device, String conversation, long upTo, boolean isRead) {
-        if (!areNames(user, device, conversation) || upTo < 0) {
-            return new Reply.Rejected(Code.INVALID);
-        }
         Row<Conversation> row = ports.store().get(CONVERSATIONS, conversation);
         if (row == null) {
             return new Reply.Rejected(Code.NO_SUCH_CONVERSATION);
@@ -420,7 +432,8 @@ final class ChatServer implements ChatService {
             throw new IllegalArgumentException("a seq of " + seq);
         }
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Compare seq with the positions of every user who may see the message, except its sender, and
+        // STUB: // return the Tick that all of them have reached.
         // STUB: throw new UnsupportedOperationException("ChatServer.receipt");
         Row<Message> message = ports.store().get(MESSAGES, Tables.message(conversation, seq));
         if (message == null) {
@@ -458,7 +471,8 @@ final class ChatServer implements ChatService {
             return new Reply.Rejected(Code.INVALID);
         }
         // BEGIN SOLUTION
-        // STUB: // TODO Record that the device was seen now, and return its user's position in each conversation.
+        // STUB: // TODO Record the connection as open with seen(), and return a Head for each conversation that the
+        // STUB: // user is or was in. Which of the two must come first?
         // STUB: throw new UnsupportedOperationException("ChatServer.beat");
         seen(user, device, connection, true);
         List<Reply.Head> heads = new ArrayList<>();
@@ -482,14 +496,14 @@ final class ChatServer implements ChatService {
         // END SOLUTION
     }
 
-    /** Complete as it is. */
+    /** This method is finished. You do not need to change it. */
     @Override
     public void connected(String user, String device, String connection) {
         requireNames(user, device, connection);
         seen(user, device, connection, true);
     }
 
-    /** Complete as it is. */
+    /** This method is finished. You do not need to change it. */
     @Override
     public void disconnected(String user, String device, String connection) {
         requireNames(user, device, connection);
@@ -512,7 +526,7 @@ final class ChatServer implements ChatService {
         }
     }
 
-    /** Complete as it is. */
+    /** This method is finished. You do not need to change it. */
     @Override
     public Presence presence(String user) {
         requireNames(user);
@@ -541,9 +555,13 @@ final class ChatServer implements ChatService {
         return true;
     }
 
+    private static boolean isPosition(String user, String device, String conversation, long upTo) {
+        return areNames(user, device, conversation) && upTo >= 0;
+    }
+
     private static void requireNames(String... texts) {
         if (!areNames(texts)) {
-            throw new IllegalArgumentException("no name: " + String.join(", ", texts));
+            throw new IllegalArgumentException("not a valid name: " + String.join(", ", texts));
         }
     }
 }

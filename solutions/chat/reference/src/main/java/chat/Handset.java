@@ -64,7 +64,7 @@ final class Handset implements ChatDevice {
     public void boot(DeviceContext context) {
         ctx = context;
         // BEGIN SOLUTION
-        // STUB: // TODO What did the user write that was not sent before the crash?
+        // STUB: // TODO Load the messages that the user wrote before a crash and that no server has answered.
         for (String name : ctx.load(UNSENT)) {
             of(name).unsent.addAll(ctx.load(UNSENT + " " + name));
         }
@@ -74,9 +74,10 @@ final class Handset implements ChatDevice {
     @Override
     public void onOnline() {
         isOnline = true;
-        calls.clear(); // those of the connection before
+        calls.clear(); // replies to calls on the previous connection are ignored
         // BEGIN SOLUTION
-        // STUB: // TODO What was missed? What waits to be sent?
+        // STUB: // TODO Send a heartbeat now and set a timer for the next one. Then repeat every request that still has
+        // STUB: // no answer, since replies to the previous connection are ignored.
         for (Conversation conversation : conversations.values()) {
             conversation.isSyncing = false;
             conversation.isSending = false;
@@ -97,7 +98,9 @@ final class Handset implements ChatDevice {
     @Override
     public void onFrame(Frame frame) {
         // BEGIN SOLUTION
-        // STUB: // TODO Is it the next one?
+        // STUB: // TODO Show a delivered message if it is the next in its conversation, and ignore it if it is old. If
+        // STUB: // it reveals a gap, fetch the missing messages with Request.Sync.
+        // STUB: throw new UnsupportedOperationException("Handset.onFrame");
         if (frame instanceof Frame.Deliver deliver) {
             Message message = deliver.message();
             Conversation conversation = of(message.conversation());
@@ -109,11 +112,11 @@ final class Handset implements ChatDevice {
         // END SOLUTION
     }
 
-    /** Complete as it is. */
+    /** This method is finished. You do not need to change it. */
     @Override
     public void onReply(long id, Reply reply) {
         switch (calls.remove(id)) {
-            case null -> {} // of a connection before
+            case null -> {} // a call on the previous connection
             case Request.Send send -> sent(send, reply);
             case Request.Sync sync -> synced(sync, reply);
             case Request.Ack ack -> acked(ack, reply);
@@ -129,7 +132,7 @@ final class Handset implements ChatDevice {
             return;
         }
         // BEGIN SOLUTION
-        // STUB: // TODO The request may or may not have taken effect.
+        // STUB: // TODO Retry the failed request. It may have taken effect already, so a message must keep its id.
         if (failed instanceof Request.Beat) {
             beat();
         } else {
@@ -141,7 +144,7 @@ final class Handset implements ChatDevice {
     @Override
     public void onTimer(String name) {
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Send the next heartbeat if the device is online, and set the timer again.
         if (isOnline && name.equals(BEAT)) {
             beat();
         }
@@ -154,7 +157,9 @@ final class Handset implements ChatDevice {
             throw new IllegalArgumentException("a message to " + conversation + ": " + text);
         }
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Give the message an id from ctx.newId(), save it to disk, and send it with ask(). Keep at most
+        // STUB: // one message per conversation in flight.
+        // STUB: throw new UnsupportedOperationException("Handset.userSends");
         Conversation there = of(conversation);
         there.unsent.add(ctx.newId());
         there.unsent.add(text);
@@ -169,14 +174,16 @@ final class Handset implements ChatDevice {
             throw new IllegalArgumentException(conversation + " is read up to " + upTo);
         }
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Remember how far the user has read, and report it with Request.Read: now if the device is
+        // STUB: // online, and otherwise when it reconnects.
+        // STUB: throw new UnsupportedOperationException("Handset.userReads");
         Conversation there = of(conversation);
         there.read = Math.max(there.read, upTo);
         tellRead(there);
         // END SOLUTION
     }
 
-    /** Asks the servers, and remembers what was asked. */
+    /** Sends a request to a server, and remembers it for onReply and onFailed. */
     private void ask(Request request) {
         calls.put(ctx.call(request), request);
     }
@@ -205,7 +212,8 @@ final class Handset implements ChatDevice {
     // END SOLUTION
     private void sent(Request.Send send, Reply reply) {
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO The server accepted or rejected this message. Remove it from the disk in both cases, and send
+        // STUB: // the next one of its conversation.
         Conversation conversation = of(send.conversation());
         conversation.isSending = false;
         if (!conversation.unsent.isEmpty() && conversation.unsent.getFirst().equals(send.clientMessageId())) {
@@ -242,7 +250,8 @@ final class Handset implements ChatDevice {
     // END SOLUTION
     private void synced(Request.Sync sync, Reply reply) {
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Show the messages of the page that are new. If the page has more, fetch the next one from its
+        // STUB: // coveredUpTo.
         Conversation conversation = of(sync.conversation());
         conversation.isSyncing = false;
         if (reply instanceof Reply.Page page) {
@@ -272,7 +281,7 @@ final class Handset implements ChatDevice {
     // END SOLUTION
     private void acked(Request.Ack ack, Reply reply) {
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // A server has received this acknowledgement. If you track which ones to repeat, record that here.
         Conversation conversation = of(ack.conversation());
         conversation.isAcking = false;
         conversation.acked = Math.max(conversation.acked, ack.upTo());
@@ -291,7 +300,7 @@ final class Handset implements ChatDevice {
     // END SOLUTION
     private void told(Request.Read read, Reply reply) {
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // A server has received this read position. If you track which ones to repeat, record that here.
         Conversation conversation = of(read.conversation());
         conversation.isReading = false;
         conversation.toldRead = Math.max(conversation.toldRead, read.upTo());
@@ -308,7 +317,7 @@ final class Handset implements ChatDevice {
     // END SOLUTION
     private void beaten(Reply reply) {
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Compare each head with what the device has shown, and fetch the messages that are missing.
         if (reply instanceof Reply.Heads heads) {
             for (Reply.Head head : heads.heads()) {
                 Conversation conversation = of(head.conversation());

@@ -27,7 +27,8 @@ final class Ratchet implements Session {
         requireKey("a public key", theirPublic);
         Ratchet ratchet = new Ratchet(crypto, keys, new RatchetState());
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Set the root key and both sides' keys in ratchet.state, derive the first sending chain, and
+        // STUB: // return the ratchet. If crypto.dh refuses theirPublic, throw IllegalArgumentException.
         // STUB: throw new UnsupportedOperationException("Ratchet.initiator");
         RatchetState first = ratchet.state;
         first.root = sharedSecret.clone();
@@ -47,7 +48,8 @@ final class Ratchet implements Session {
         requireKey("a private key", ourPrivate);
         Ratchet ratchet = new Ratchet(crypto, keys, new RatchetState());
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Set the root key and our private key in ratchet.state, and return the ratchet. The responder
+        // STUB: // has no chains until its first message arrives.
         // STUB: throw new UnsupportedOperationException("Ratchet.responder");
         ratchet.state.root = sharedSecret.clone();
         ratchet.state.ourPrivate = ourPrivate.clone();
@@ -55,12 +57,12 @@ final class Ratchet implements Session {
         // END SOLUTION
     }
 
-    /** Complete as it is. */
+    /** This method is finished. You do not need to change it. */
     static Ratchet restored(Crypto crypto, byte[] saved, Supplier<byte[]> keys) {
         return new Ratchet(crypto, keys, RatchetState.restore(saved));
     }
 
-    /** Complete as it is. */
+    /** This method is finished. You do not need to change it. */
     @Override
     public byte[] save() {
         return state.save();
@@ -71,12 +73,13 @@ final class Ratchet implements Session {
         if (plaintext == null || ad == null) {
             throw new IllegalArgumentException("a plaintext or associated data is null");
         }
-        // BEGIN SOLUTION
-        // STUB: // TODO
-        // STUB: throw new UnsupportedOperationException("Ratchet.encrypt");
         if (state.sendingChain == null) {
-            throw new IllegalStateException("the responder has not heard of the initiator");
+            throw new IllegalStateException("the responder cannot encrypt before it has decrypted a message");
         }
+        // BEGIN SOLUTION
+        // STUB: // TODO Derive a message key from the sending chain, advance the chain, and seal the plaintext as
+        // STUB: // Session specifies.
+        // STUB: throw new UnsupportedOperationException("Ratchet.encrypt");
         byte[] messageKey = messageKey(state.sendingChain);
         state.sendingChain = nextChain(state.sendingChain);
         Envelope header =
@@ -92,13 +95,15 @@ final class Ratchet implements Session {
         if (envelope == null || ad == null) {
             throw new IllegalArgumentException("an envelope or associated data is null");
         }
-        // BEGIN SOLUTION
-        // STUB: // TODO If anything fails, nothing may have changed.
-        // STUB: throw new UnsupportedOperationException("Ratchet.decrypt");
         boolean hasKey = envelope.ratchetKey() != null && envelope.ratchetKey().length == Crypto.KEY_BYTES;
         if (!hasKey || envelope.previousCount() < 0 || envelope.number() < 0 || envelope.ciphertext() == null) {
             throw new BadMessage("this is no envelope");
         }
+        // BEGIN SOLUTION
+        // STUB: // TODO Work on state.copy(): use a skipped key if there is one; otherwise take a DH step if the
+        // STUB: // ratchetKey is new, and store the keys of the messages that you skip. Keep the copy only if the
+        // STUB: // ciphertext opens.
+        // STUB: throw new UnsupportedOperationException("Ratchet.decrypt");
         RatchetState next = state.copy();
         byte[] plaintext = open(next, envelope, ad);
         state = next;

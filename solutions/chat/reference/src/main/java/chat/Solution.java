@@ -9,7 +9,7 @@ import dev.assay.labs.chat.Estimates;
 import dev.assay.labs.chat.Session;
 import java.util.function.Supplier;
 
-/** How the tests reach your classes. Complete as it is. */
+/** How the tests reach your classes. This file is finished. You do not need to change it. */
 public final class Solution implements ChatSolution {
     @Override
     public ChatService service(ChatPorts ports) {

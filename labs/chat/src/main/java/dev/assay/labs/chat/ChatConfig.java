@@ -10,7 +10,7 @@ package dev.assay.labs.chat;
  * @param maxBody the maximum number of characters in a message
  */
 public record ChatConfig(int maxMembers, int pageSize, long beatMillis, long offlineMillis, int maxBody) {
-    /** The usual ones. Tests use others, too. */
+    /** The default settings. Tests also use other values, so read them from the configuration. */
     public static ChatConfig standard() {
         return new ChatConfig(100, 50, 30_000, 60_000, 4_096);
     }

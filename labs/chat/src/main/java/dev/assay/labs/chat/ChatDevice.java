@@ -5,14 +5,18 @@ package dev.assay.labs.chat;
  * its memory, and a new object is then created and booted.
  *
  * <p><b>History.</b> The device shows the messages of a conversation in increasing order of seq. Eventually it shows
- * every message that its user may see, once.
+ * every message that its user may see, once. This includes the messages that it sent itself, exactly as the server
+ * stored them. Messages that the user may not see leave permanent gaps, which {@link Reply.Page#coveredUpTo} lets the
+ * device skip.
  *
  * <p><b>Sending.</b> A message that the user sent survives a crash, reaches the server in the user's order within each
- * conversation, and keeps one clientMessageId forever. An offline device sends when it is online again.
+ * conversation, and keeps one clientMessageId forever. An offline device sends when it is online again. Its text may
+ * contain any character. A message that the server rejects must not hold up other messages.
  *
  * <p><b>Heartbeats and receipts.</b> While it is online it sends a heartbeat every beatMillis. It acknowledges what it
- * has shown, and reports what its user has read, within 2,000 ms, and repeats this until a server has received it. It
- * retries a failed call within 2,000 ms.
+ * has shown, and reports what its user has read, within 2,000 ms, and repeats this until a server has received it, also
+ * after a reconnect. Acknowledgements must also survive a crash. The device never acknowledges a message that it has
+ * yet to show. It retries a failed call within 2,000 ms.
  *
  * <p><b>Latency,</b> when nothing else goes wrong: an online device shows a message within 500 ms after it was
  * accepted. If a push is lost, the message is shown within 2,000 ms after the next push of that conversation, or within

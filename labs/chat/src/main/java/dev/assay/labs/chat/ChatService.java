@@ -29,7 +29,7 @@ public interface ChatService extends Service {
 
     /**
      * Adds a user to a conversation, and atomically stores a message of kind {@link Kind#JOINED}. If the user is
-     * already a member, the reply is {@code Done} and nothing changes.
+     * already a member, the reply is {@code Done} and nothing changes, even if the conversation is full.
      *
      * @param actor the member who adds the user
      * @return Done, or INVALID, NO_SUCH_CONVERSATION, NOT_A_MEMBER (the actor), TOO_MANY_MEMBERS
@@ -114,7 +114,10 @@ public interface ChatService extends Service {
     /**
      * Pushes {@link Frame.Deliver} for every stored message to all open connections of all users who may see it. This
      * includes the sender's devices and a user who was just removed. If a user has already left when an earlier message
-     * is pushed, that push may be skipped; the device fetches the message when it receives the {@link Kind#LEFT}.
+     * is pushed, that push may be skipped; the device fetches the message when it receives the {@link Kind#LEFT}. The
+     * push may also be missing if the request that stored the message met a fault or a crash after its commit, and a
+     * repeated request need not cause another push. Without faults, a device must be able to show a message within 500
+     * ms after it was accepted.
      *
      * <p>Runs forever, on a fiber of its own; no port's exception may end it. For each partition of
      * {@link ChatPorts#FANOUT}, one server calls this method every time it starts. Makes at most 2 + 2 * members + open

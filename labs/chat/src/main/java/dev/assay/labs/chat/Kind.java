@@ -2,7 +2,7 @@ package dev.assay.labs.chat;
 
 /** What a message is about. */
 public enum Kind {
-    /** Somebody wrote it. */
+    /** A user wrote it. */
     TEXT,
     /** A user was added. */
     JOINED,

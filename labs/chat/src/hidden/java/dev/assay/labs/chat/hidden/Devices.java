@@ -61,8 +61,9 @@ final class Devices {
             title = "Devices disconnect and reconnect three times, half of the time without notice",
             points = 5,
             schedules = 24,
-            hint = "An earlier frame may have been lost. Show the next message, buffer early ones, fetch missing ones,"
-                    + " and acknowledge. New events must not postpone a timer that is already running.")
+            hint = "Report what was shown and read within 2,000 ms, and repeat it after a reconnect. New events must"
+                    + " not postpone a timer that is already running.",
+            hintFor = {"ack", "read"})
     void onAndOff(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("talk");
@@ -127,8 +128,8 @@ final class Devices {
         messenger.calm();
         phone.online();
         messenger.world().runFor(REST_MILLIS);
-        complete(phone, g, 4, "reconnect", "A fresh connection opened while calls had no answer. The number of messages"
-                + " that the phone shows long after");
+        complete(phone, g, 4, "reconnect", "A phone reconnected while its requests got no answer. Long afterwards,"
+                + " the number of messages that it shows");
         Require.equal("reconnect", "A phone reconnected while its requests got no answer. Long afterwards, receipt()"
                 + " for a message that was read before the reconnection", Tick.READ, tick(messenger, g, 1));
         Require.equal("reconnect", "A phone reconnected while its requests got no answer. Long afterwards, receipt()"
@@ -158,7 +159,7 @@ final class Devices {
             seed(messenger, g, size, size + 1);
             messenger.world().runFor(130);
         }
-        Require.equal("ack", "Messages come seven times a second. receipt() for the first one after " + IN_TIME_MILLIS
+        Require.equal("ack", "Seven messages arrive per second. receipt() for the first one after " + IN_TIME_MILLIS
                 + " ms", Tick.DELIVERED, tick(messenger, g, 1));
         long read = 0;
         for (long end = messenger.world().nowMillis() + IN_TIME_MILLIS; messenger.world().nowMillis() < end; ) {
@@ -182,9 +183,7 @@ final class Devices {
             id = "B2",
             title = "The last message arrives while the device is connecting",
             points = 4,
-            schedules = 40,
-            hint = "A device can be online at the lookup and offline at the push. Use the reply to a heartbeat to find"
-                    + " missed messages.")
+            schedules = 40)
     void lastMessage(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("talk");
@@ -216,7 +215,7 @@ final class Devices {
                     g,
                     size,
                     "I5",
-                    "A message was stored while a phone connected, and no later one came. The number of"
+                    "A message was stored while a phone connected, and no later message followed. The number of"
                             + " messages that it shows one heartbeat and 6 s later");
             messenger.audit().settle(g, "u0", true);
         });
@@ -228,8 +227,6 @@ final class Devices {
             title = "Two users with three devices each: your servers and your devices together",
             points = 4,
             schedules = 12,
-            hint = "A connection belongs to a device, not to a user. The sender's other devices must show the message"
-                    + " too. Each time the user reads on one device, notify the others.",
             keeps = "several servers and several devices at once, where the parts have to fit together")
     void devices(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -265,9 +262,9 @@ final class Devices {
             for (Phone phone : messenger.phones()) {
                 boolean isOther = phone.user().equals("u1") && phone != online.get(2);
                 Require.equal("read",
-                        "After a user read on one device, the set of devices that were told of it",
-                        "After " + online.get(2).name() + " has read up to 3, that " + phone.name()
-                        + " is told of it", isOther,
+                        "After a user read on one device, the set of devices that were pushed ReadUpTo",
+                        "After userReads up to seq 3 on " + online.get(2).name() + ", whether ReadUpTo was pushed"
+                                + " to " + phone.name(), isOther,
                         phone.frames().contains(told));
             }
         });
@@ -279,8 +276,8 @@ final class Devices {
             title = "Devices crash at any step, and the network loses a tenth of the traffic",
             points = 5,
             schedules = 40,
-            hint = "What must be on disk before you take a step that cannot be undone? The history itself tells you"
-                    + " the last message that was shown.")
+            hint = "Repeat an acknowledgement until a server has answered it, also after a lost request or a restart.",
+            hintFor = "ack")
     @AlsoRuns(stress = "EndToEndStress#conversations", schedules = 4, submitted = "device")
     void crashes(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -294,7 +291,7 @@ final class Devices {
             messenger.lose(100);
             phones.getFirst().write("c-nobody", "there is no such conversation");
             phones.getFirst().write(h, "x".repeat(1_000));
-            phones.getFirst().refuses("userSends of nothing", there -> there.userSends(g, ""));
+            phones.getFirst().refuses("userSends of an empty text", there -> there.userSends(g, ""));
             phones.getFirst().refuses("userSends of 1,001 characters", there -> there.userSends(g, "x".repeat(1_001)));
             phones.getFirst().refuses("userSends to an invalid name", there -> there.userSends("c/g", "hello"));
             phones.getFirst().refuses("userReads of message -1", there -> there.userReads(g, -1));
@@ -370,8 +367,9 @@ final class Devices {
             title = "A device catches up on 137 missed messages within five seconds, page by page",
             points = 3,
             schedules = 6,
-            hint = "A page reports whether there are more messages and where to continue. Messages that the user may"
-                    + " not see leave a permanent gap.",
+            hint = "A heartbeat's reply lists every conversation. Fetch each one page by page, continuing from"
+                    + " coveredUpTo: messages that the user may not see leave a permanent gap.",
+            hintFor = {"catch-up", "stays"},
             keeps = "the length of a catch-up page by page, which no other test states")
     void catchUp(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -419,7 +417,7 @@ final class Devices {
             messenger.now("add", service -> service.add("u0", g, "u1"));
             messenger.world().runFor(2_100);
             complete(phone, g, size + 2, "stays", "The number of messages that a phone shows 2 s after its user was"
-                    + " removed and has come back");
+                    + " removed and added again");
             messenger.audit().settle(g, "u0", true);
         });
         emptyPage(solution);
@@ -436,8 +434,8 @@ final class Devices {
                 request instanceof Request.Sync sync && sync.after() < 2 ? new Reply.Page(List.of(), 2, true) : reply);
         Phone phone = messenger.phone("u1", "d0").online();
         messenger.world().runFor(5_000);
-        complete(phone, g, 1, "catch-up", "The first page has no message, and says how far it covers and that there is"
-                + " more. The number of messages that the phone shows 5 s after coming online");
+        complete(phone, g, 1, "catch-up", "The first page is empty, but advances coveredUpTo and has more = true. The"
+                + " number of messages that the phone shows 5 s after coming online");
     }
 
     @Test
@@ -446,7 +444,9 @@ final class Devices {
             title = "Catching up while 40 % of all requests and replies are lost",
             points = 4,
             schedules = 24,
-            hint = "onFailed means that no reply arrived. Retry the request, whatever its type, and do not let later failures postpone that retry.")
+            hint = "Send each message, acknowledgement and read position within the time limit. If onFailed reports"
+                    + " no reply, retry the request, and do not let later failures postpone that retry.",
+            hintFor = "retry")
     void lossyCatchUp(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("talk");
@@ -507,7 +507,7 @@ final class Devices {
         messenger.calm(); // just before the first of them has failed
         messenger.world().runFor(4_200);
         Require.equal("retry", "Twelve messages were lost, one every 400 ms. The number of messages in the first one's"
-                + " conversation, 4 s after the phone knew that this one had no answer", 1,
+                + " conversation, 4 s after onFailed reported its loss", 1,
                 messenger.audit().transcript(conversations.getFirst(), "u1").size());
     }
 
@@ -518,7 +518,8 @@ final class Devices {
             points = 2,
             schedules = 12,
             hint = "Connection names increase, and only the newest connection of a device counts. A closed connection"
-                    + " never reopens.")
+                    + " never reopens.",
+            hintFor = "closed")
     void oldConnections(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("talk");
@@ -583,7 +584,8 @@ final class Devices {
                             "beat did not answer with Heads for an older connection.",
                             "beat of an old connection answers " + reply + ".");
                 }
-                Require.equal("heads", "The number of heads for an old connection", 1, heads.heads().size());
+                Require.equal("heads", "The number of heads that beat returns for an old connection", 1,
+                        heads.heads().size());
             }
         }
     }
@@ -600,7 +602,8 @@ final class Devices {
             points = 3,
             schedules = 24,
             hint = "The next frame reveals a gap. Fetch the missing messages immediately, and show no later message"
-                    + " until the gap is filled.")
+                    + " until the gap is filled.",
+            hintFor = "gap")
     void onePushLost(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("talk");
@@ -641,8 +644,8 @@ final class Devices {
             }
             isLost[0] = false;
             messenger.world().runFor(2_100);
-            complete(phone, g, transcript.size(), "gap", "The number of messages that a phone shows 2 s after frames in"
-                    + " a wrong order");
+            complete(phone, g, transcript.size(), "gap", "The number of messages that a phone shows 2 s after frames"
+                    + " arrived out of order");
             String fresh = messenger.conversation("fresh", "u0", "u1");
             seed(messenger, fresh, 930, 931);
             messenger.world().runFor(600);

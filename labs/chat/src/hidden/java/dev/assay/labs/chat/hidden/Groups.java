@@ -62,8 +62,9 @@ final class Groups {
             title = "Users join, leave and rejoin while others write, and see only the messages of their stays",
             points = 6,
             schedules = 30,
-            hint = "A user sees the messages from the JOINED to the LEFT of each stay, including both. This applies to"
-                    + " pages, frames and heads, even for a phone that was offline in the meantime.")
+            hint = "A head reports the newest message that the user may see. For a former member, that is the LEFT of"
+                    + " the last stay.",
+            hintFor = "heads")
     void comeAndGo(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("talk");
@@ -168,7 +169,7 @@ final class Groups {
             messenger.now("remove", service -> service.remove("u0", g, "u1"));
         }
         List<Message> transcript = messenger.audit().transcript(g, "u0");
-        Require.equal("membership", "The number of messages after a user has come and gone three times", 6,
+        Require.equal("membership", "The number of messages after a user was added and removed three times", 6,
                 transcript.size());
         pages(messenger, "u1", g, transcript);
     }
@@ -181,7 +182,7 @@ final class Groups {
         messenger.now("send", service -> service.send("u0", "d0", g, "x1", "u1"));
         messenger.world().runFor(2_000);
         Require.that("I6", !isPushed(phone, "x1"),
-                "A message whose text is a user's name was pushed to this user, who is no member.");
+                "A message whose text is a user's name was pushed to this user, who is not a member.");
         messenger.now("add", service -> service.add("u0", g, "u1"));
         messenger.world().runFor(2_000);
         heads(messenger, "u1", g, 2);
@@ -203,7 +204,7 @@ final class Groups {
             int most = messenger.config().pageSize();
             Require.that("page", page.messages().size() <= most,
                     "A page had more than pageSize messages.",
-                    "A page has " + page.messages().size() + " messages; at most " + most + " are agreed on.");
+                    "A page has " + page.messages().size() + " messages, but pageSize is " + most + ".");
             long covered = page.coveredUpTo();
             List<Message> wanted = visible.stream()
                     .filter(message -> message.seq() > after && message.seq() <= covered)
@@ -212,7 +213,8 @@ final class Groups {
                     "A page for a user who had joined and left did not contain exactly the messages that the user may"
                             + " see up to coveredUpTo.",
                     "A page for " + user + " after " + after
-                    + ", covered up to " + covered + ", has not just what the user may see there.");
+                    + ", covered up to " + covered + ", does not contain exactly the messages that the user may see"
+                    + " in that range.");
             Require.equal("page",
                     "For a user who had joined and left, the 'more' flag of a page",
                     "'more' of a page for " + user + " after " + after + ", covered up to " + covered
@@ -238,7 +240,8 @@ final class Groups {
         Require.equal(
                 "heads",
                 "After users had joined and left, the list of heads that beat returned",
-                "What beat says to " + user, List.of(new Reply.Head(conversation, lastSeq, 0)), heads.heads());
+                "The heads that beat returns to " + user, List.of(new Reply.Head(conversation, lastSeq, 0)),
+                        heads.heads());
     }
 
     /** A page is read while its reader is removed and others go on. */
@@ -268,8 +271,8 @@ final class Groups {
             boolean isPushed = messenger.world().calls().stream().anyMatch(
                     call -> call.port().equals("push") && call.operation().equals("send u1d0-1"));
             Require.that("fan-out", isPushed || lastSeq(reply) > SENT_BEFORE, "While a heartbeat opened a connection, a"
-                    + " message was stored: it was not pushed to this connection, and the heartbeat's heads do not tell"
-                    + " of it.");
+                    + " message was stored: it was not pushed to this connection, and the heads that beat returned do"
+                    + " not include it.");
         });
         atEveryCall(solution, beat, Groups::goneAndSecrets, (messenger, reply) ->
                 Require.that("heads", lastSeq(reply) <= SENT_BEFORE + 1,
@@ -354,9 +357,9 @@ final class Groups {
                     + " push",
             points = 3,
             schedules = 2,
-            hint = "send writes only a few rows, however large the group is. The fanout worker does the pushing, and"
-                    + " catches up after an outage. A device that connects in the meantime must get a push or find the"
-                    + " message in the heads.")
+            hint = "The Javadoc of send, sync and fanout gives each limit. Leave the pushing to fanout, and read a"
+                    + " range of rows with one scan.",
+            hintFor = "calls")
     void sixty(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Messenger messenger = new Messenger(setup(solution).withServers(0L, 0L, 0L, 0L, 0L), schedule);
@@ -508,8 +511,7 @@ final class Groups {
             id = "C3",
             title = "Repeated creation of a group, the 101st member, and requests from non-members",
             points = 3,
-            schedules = 8,
-            hint = "A repeated request gets the same reply. The contract lists the rules for each method.")
+            schedules = 8)
     @AlsoRuns(stress = "ServiceStress#requests", schedules = 6, submitted = "service")
     void rules(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -533,12 +535,12 @@ final class Groups {
                     both.getLast().value());
             reply(
                     messenger,
-                    "The reply to create with other members",
+                    "The reply to create with a used id and different members",
                     new Reply.Rejected(Reply.Code.ID_REUSED),
                     service -> service.create("g", "u0", List.of("u1")));
             reply(
                     messenger,
-                    "The reply to create by another",
+                    "The reply to create with a used id and a different creator",
                     new Reply.Rejected(Reply.Code.ID_REUSED),
                     service -> service.create("g", "u1", List.of("u0", "u2")));
             reply(
@@ -585,7 +587,8 @@ final class Groups {
                     taken == 1 && refused == 1,
                     "Two users were added at the same moment to a group with room for one. Exactly one had to get"
                             + " Done and the other TOO_MANY_MEMBERS.",
-                    "Two members are added at once where there is room for one: "
+                    "Two concurrent adds to a group with room for one must return Done and TOO_MANY_MEMBERS, but"
+                            + " returned "
                             + two.getFirst().value() + " and " + two.getLast().value() + ".");
             reply(
                     messenger,
@@ -599,22 +602,22 @@ final class Groups {
             String g = "c-g";
             reply(
                     messenger,
-                    "The reply to add by a stranger",
+                    "The reply to add by an actor who is not a member",
                     new Reply.Rejected(Reply.Code.NOT_A_MEMBER),
                     service -> service.add("u7", g, "u7"));
             reply(
                     messenger,
-                    "The reply to remove by a stranger",
+                    "The reply to remove by an actor who is not a member",
                     new Reply.Rejected(Reply.Code.NOT_A_MEMBER),
                     service -> service.remove("u7", g, "u0"));
             reply(
                     messenger,
-                    "The reply to add to no conversation",
+                    "The reply to add to a conversation that does not exist",
                     new Reply.Rejected(Reply.Code.NO_SUCH_CONVERSATION),
                     service -> service.add("u0", "c-k", "u7"));
             reply(
                     messenger,
-                    "The reply to remove from no conversation",
+                    "The reply to remove from a conversation that does not exist",
                     new Reply.Rejected(Reply.Code.NO_SUCH_CONVERSATION),
                     service -> service.remove("u0", "c-k", "u7"));
             reply(
@@ -636,8 +639,9 @@ final class Groups {
             }
             reply(messenger, "The reply to create by an invalid name", new Reply.Rejected(Reply.Code.INVALID),
                     service -> service.create("k", "u/0", List.of("u1")));
-            reply(messenger, "The reply to add of a member", new Reply.Done(), service -> service.add("u0", g, "u1"));
-            reply(messenger, "The reply to remove of a stranger", new Reply.Done(),
+            reply(messenger, "The reply to add of a user who is already a member", new Reply.Done(),
+                    service -> service.add("u0", g, "u1"));
+            reply(messenger, "The reply to remove of a user who is not a member", new Reply.Done(),
                     service -> service.remove("u0", g, "u7"));
             Reply sent = messenger.now("send", service -> service.send("u2", "d0", g, "x1", "hello"));
             Require.that(
@@ -647,7 +651,8 @@ final class Groups {
                             + " Neither may store a message.",
                     "The first message, after adding a member and removing " + "a stranger, which change nothing: "
                             + sent + ".");
-            reply(messenger, "The reply to remove of u2", new Reply.Done(), service -> service.remove("u1", g, "u2"));
+            reply(messenger, "The reply to remove of a member by another member", new Reply.Done(),
+                    service -> service.remove("u1", g, "u2"));
             leavesAgain(messenger, g);
             reply(
                     messenger,
@@ -675,9 +680,11 @@ final class Groups {
                     first,
                     service -> service.create("g", "u0", List.of("u1", "u2")));
             long begin = messenger.world().nowMillis();
-            reply(messenger, "The reply to add of u2 by u0", new Reply.Done(), service -> service.add("u0", g, "u2"));
+            reply(messenger, "The reply to add of a former member", new Reply.Done(), service -> service.add("u0", g,
+                    "u2"));
             List<Message> transcript = messenger.audit().transcript(g, "u0");
-            Require.equal("I1", "The number of messages", 3, transcript.size());
+            Require.equal("I1", "After one send, one remove and one add, the number of stored messages", 3,
+                    transcript.size());
             Message left = transcript.get(1);
             Message wanted = new Message(g, 2, "u1", "", "", Kind.LEFT, "u2", left.at());
             Require.equal("membership", "The LEFT message for a removed member", wanted, left);
@@ -690,10 +697,12 @@ final class Groups {
                     again instanceof Reply.Accepted accepted && accepted.seq() == 4,
                     "A send that was refused while its sender was not a member was not accepted with the next seq"
                             + " after the sender had joined again.",
-                    "A send that was refused while u2 was no member, sent again now that u2 is one: " + again + ".");
+                    "send refused a message while u2 was not a member. It must accept the same message with seq 4"
+                            + " after u2 has rejoined, but returned " + again + ".");
             Require.that("at", begin <= joined.at() && left.at() <= begin && left.at() > 0,
                     "A JOINED or LEFT message did not carry the time at which it was accepted.",
-                    "u2 was removed before " + begin + " ms and added after it; their messages say " + left.at()
+                    "u2 was removed before " + begin + " ms and added after that time, but the times in the LEFT and"
+                            + " JOINED messages are " + left.at()
                             + " and " + joined.at() + ".");
         });
         atTheLimits(solution);
@@ -707,7 +716,8 @@ final class Groups {
         Reply made = messenger.now("create", service -> service.create(id, "u0", List.of("u1")));
         Require.that("create", made instanceof Reply.Accepted,
                 "create did not accept an id of 50 characters with exactly maxMembers members.",
-                "create with an id of 50 characters and just maxMembers members answers " + made + ".");
+                "create must accept an id of 50 characters with exactly maxMembers members, but returned " + made
+                        + ".");
         Reply tooMany = new Reply.Rejected(Reply.Code.TOO_MANY_MEMBERS);
         reply(messenger, "The reply to add of a third member where maxMembers is 2", tooMany,
                 service -> service.add("u0", "c-" + id, "u2"));

@@ -20,14 +20,16 @@ final class Quiz {
             id = "Q1",
             title = "Messages per second",
             points = 1,
-            hint = "A day has 86,400 seconds, and the peak is three times the average.")
+            hint = "A day has 86,400 seconds, and the peak is three times the average.",
+            hintFor = "estimate")
     void messages(ChatSolution solution) {
         about("averageMessagesPerSecond", 173_611, solution.estimates().averageMessagesPerSecond());
         about("peakMessagesPerSecond", 520_833, solution.estimates().peakMessagesPerSecond());
     }
 
     @Test
-    @Check(id = "Q2", title = "Storage", points = 1, hint = "A terabyte is 10^12 bytes here, and a petabyte 10^15.")
+    @Check(id = "Q2", title = "Storage", points = 1, hint = "A terabyte is 10^12 bytes here, and a petabyte 10^15.",
+            hintFor = "estimate")
     void storage(ChatSolution solution) {
         about("terabytesPerDay", 750, solution.estimates().terabytesPerDay());
         about("petabytesPerMonth", 22.5, solution.estimates().petabytesPerMonth());
@@ -38,7 +40,8 @@ final class Quiz {
             id = "Q3",
             title = "Connections and heartbeats",
             points = 1,
-            hint = "50 million are connected at the same moment, and each of them sends a heartbeat every 30 s.")
+            hint = "50 million are connected at the same moment, and each of them sends a heartbeat every 30 s.",
+            hintFor = "estimate")
     void connections(ChatSolution solution) {
         about("connectionServers", 1_000, solution.estimates().connectionServers());
         about("heartbeatsPerSecond", 1_666_667, solution.estimates().heartbeatsPerSecond());
@@ -51,7 +54,8 @@ final class Quiz {
             points = 1,
             hint = "100 users with 5 devices each are 500 inboxes. With cursors a message is written once. A device"
                     + " does"
-                    + " not encrypt to itself.")
+                    + " not encrypt to itself.",
+            hintFor = "estimate")
     void copies(ChatSolution solution) {
         about("inboxRowsPerMessage", 500, solution.estimates().inboxRowsPerMessage());
         about("inboxTransactionsPerMessage", 5, solution.estimates().inboxTransactionsPerMessage());

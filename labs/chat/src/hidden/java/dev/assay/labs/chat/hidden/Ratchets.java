@@ -59,7 +59,7 @@ final class Ratchets {
         }
 
         void open(int side, Sealed sealed) {
-            opens(sides.get(side), sealed, "The result of decrypt for a message");
+            opens(sides.get(side), sealed, "The result of decrypt for a genuine message");
         }
 
         /** A few messages there and back, so that chains of their own are under way. */
@@ -184,15 +184,16 @@ final class Ratchets {
             id = "E1",
             title = "Twelve envelopes, byte for byte",
             points = 3,
-            hint = "The contract specifies every byte: the labels, the salts, the order of root key and chain key, and"
-                    + " the associated data.")
+            hint = "The Javadoc of Session specifies every byte: the labels, the salts, the counters, when a new key"
+                    + " pair is made, and the associated data.",
+            hintFor = "vector")
     void vectors(ChatSolution solution) {
         byte[] secret = plainSecret();
         byte[] bobs = plainKey(9, 0);
         Session alice = made(solution.initiator(CRYPTO, secret, CRYPTO.publicKey(bobs), plainKeys(1)));
         Session bob = made(solution.responder(CRYPTO, secret, bobs, plainKeys(2)));
         Require.refused(
-                "encrypt of a responder that has heard of nobody",
+                "encrypt of a responder that has not decrypted a message",
                 IllegalStateException.class,
                 () -> bob.encrypt(new byte[1], AD));
         Require.refused("encrypt of null", IllegalArgumentException.class, () -> alice.encrypt(null, AD));
@@ -204,13 +205,13 @@ final class Ratchets {
         needsBoth("an initiator", (crypto, keys) -> solution.initiator(crypto, secret, bobsPublic, keys));
         needsBoth("a responder", (crypto, keys) -> solution.responder(crypto, secret, bobs, keys));
         for (byte[] wrong : Arrays.asList(null, new byte[31], new byte[33])) {
-            Require.refused("a responder whose shared secret has not 32 bytes", IllegalArgumentException.class,
+            Require.refused("a responder whose shared secret does not have 32 bytes", IllegalArgumentException.class,
                     () -> solution.responder(CRYPTO, wrong, bobs, plainKeys(2)));
-            Require.refused("a responder whose private key has not 32 bytes", IllegalArgumentException.class,
+            Require.refused("a responder whose private key does not have 32 bytes", IllegalArgumentException.class,
                     () -> solution.responder(CRYPTO, secret, wrong, plainKeys(2)));
-            Require.refused("an initiator whose shared secret has not 32 bytes", IllegalArgumentException.class,
+            Require.refused("an initiator whose shared secret does not have 32 bytes", IllegalArgumentException.class,
                     () -> solution.initiator(CRYPTO, wrong, bobsPublic, plainKeys(1)));
-            Require.refused("an initiator for a public key that has not 32 bytes", IllegalArgumentException.class,
+            Require.refused("an initiator for a public key that does not have 32 bytes", IllegalArgumentException.class,
                     () -> solution.initiator(CRYPTO, secret, wrong, plainKeys(1)));
         }
         Require.refused("an initiator for a public key of zeros", IllegalArgumentException.class,
@@ -223,7 +224,7 @@ final class Ratchets {
                 sent++;
             } else {
                 int number = Integer.parseInt(step.substring(1));
-                opens(session, vector(number), "The result of decrypt for one of twelve envelopes that are known");
+                opens(session, vector(number), "The result of decrypt for a genuine envelope of a known conversation");
             }
         }
     }
@@ -266,11 +267,11 @@ final class Ratchets {
         Require.that(
                 "vector", Arrays.equals(expected.ratchetKey(), actual.ratchetKey()),
                 "In a known conversation, an envelope had the wrong ratchetKey.",
-                which + "ratchetKey is another.");
+                which + "ratchetKey differs from the expected one.");
         Require.that("vector", Arrays.equals(expected.ciphertext(), actual.ciphertext()),
                 "In a known conversation, an envelope had the right header but the wrong ciphertext.",
                 which
-                + "the header is right, the ciphertext is another.");
+                + "the header is right, but the ciphertext differs from the expected one.");
     }
 
     // ----------------------------------------------------------------------------------------------- conversations
@@ -283,6 +284,7 @@ final class Ratchets {
             schedules = 6,
             hint = "Two sessions with the same bug can still talk to each other. Compare your code with the contract"
                     + " line by line.",
+            hintFor = {"vector", "opens"},
             keeps = "the wire format, against messages that the solution has not made itself")
     @AlsoRuns(stress = "RatchetStress#conversation", schedules = 2)
     void another(ChatSolution solution, Schedules schedules) {
@@ -333,8 +335,6 @@ final class Ratchets {
             title = "Messages arrive in any order, and some never arrive",
             points = 3,
             schedules = 5,
-            hint = "Keep the keys of missing messages, both of the current chain and, when a new chain starts, of the"
-                    + " previous one.",
             keeps = "skipped keys by themselves, before anybody attacks")
     void anyOrder(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -368,9 +368,7 @@ final class Ratchets {
             id = "E4",
             title = "Forged messages are rejected and do not change the session",
             points = 4,
-            schedules = 5,
-            hint = "Work on a copy of the state, and keep the copy only if the tag is valid. This also applies to the"
-                    + " keys of skipped messages.")
+            schedules = 5)
     void forged(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Pair pair = new Pair(solution, solution, schedule);
@@ -378,7 +376,7 @@ final class Ratchets {
                     pair.sides.get(0),
                     new Envelope(pair.bobsPublic, 0, 0, new byte[40]),
                     AD,
-                    "A forgery of an answer is opened.");
+                    "decrypt must throw BadMessage for a forged reply, but returned a plaintext.");
             attack(pair, 1, pair.seal(0), "The result of decrypt for a forgery of the first message");
             pair.warmUp(1);
             attack(pair, 1, pair.seal(0), "The result of decrypt for a forgery of the first message of a chain");
@@ -437,7 +435,8 @@ final class Ratchets {
             Require.equal("refuses", what, "BadMessage", isOpened(session, forgery, AD) ? "a plaintext" : "BadMessage");
         }
         byte[] otherAd = "u0d0>u2d0".getBytes(StandardCharsets.US_ASCII);
-        refuses(session, real, otherAd, "A message is opened with other associated data than it was encrypted with.");
+        refuses(session, real, otherAd, "decrypt must throw BadMessage if the associated data differs from that of"
+                + " encrypt, but returned a plaintext.");
         opens(session, sealed, "The result of decrypt for a message after forgeries of it were refused");
     }
 
@@ -447,9 +446,9 @@ final class Ratchets {
             title = "Replays are rejected, and so is a message that skips too many others",
             points = 2,
             schedules = 4,
-            hint = "Delete a key once it has decrypted its message. An attacker must not be able to make you compute a"
-                    + " million keys: MAX_SKIP messages may be missing before a message, but not one more. The limit"
-                    + " applies to each chain separately.")
+            hint = "Delete a key once it has decrypted its message. At most MAX_SKIP messages may be missing before a"
+                    + " message, in its own chain and at the end of the previous one.",
+            hintFor = "refuses")
     void replay(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Pair pair = new Pair(solution, solution, schedule);
@@ -465,8 +464,10 @@ final class Ratchets {
             for (int round = 0; round < 2; round++) {
                 for (Sealed old : opened) {
                     refuses(pair.sides.get(1), old.envelope(), AD, round == 0
-                            ? "A message is opened a second time."
-                            : "A message is opened a second time, a few chains later.");
+                            ? "decrypt must throw BadMessage for a message that it has already decrypted, but"
+                                    + " returned a plaintext."
+                            : "decrypt must throw BadMessage for a replay from an earlier chain, but returned a"
+                                    + " plaintext.");
                 }
                 pair.open(0, pair.seal(1));
                 pair.warmUp(1);
@@ -481,7 +482,8 @@ final class Ratchets {
                     pair.sides.get(1),
                     chain.get(Session.MAX_SKIP + 1).envelope(),
                     AD,
-                    "A message is opened although " + (Session.MAX_SKIP + 1) + " before it are missing.");
+                    "decrypt must throw BadMessage if " + (Session.MAX_SKIP + 1) + " messages before this one are"
+                            + " missing, but returned a plaintext.");
             opens(pair.sides.get(1), chain.get(Session.MAX_SKIP), "The result of decrypt for a message with"
                     + " " + Session.MAX_SKIP + " missing before it");
             opens(pair.sides.get(1), chain.get(0), "The result of decrypt for a message that comes late, after 100"
@@ -531,7 +533,8 @@ final class Ratchets {
             points = 2,
             schedules = 4,
             hint = "Forward secrecy requires deleting used message keys, chain keys and root keys. The history is"
-                    + " stored as text, so it needs no keys.")
+                    + " stored as text, so it needs no keys.",
+            hintFor = "refuses")
     void stolen(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Pair pair = new Pair(solution, solution, schedule);
@@ -551,21 +554,23 @@ final class Ratchets {
             pair.open(0, pair.seal(1));
             byte[] saved = pair.sides.get(1).save();
             Require.that("API", saved != null, "save() returned null instead of the session's state.");
-            Require.refused("a saved session of 3 bytes", IllegalArgumentException.class,
+            Require.refused("restored with three arbitrary bytes", IllegalArgumentException.class,
                     () -> solution.restored(CRYPTO, new byte[3], keys(schedule, "nobody")));
-            Require.refused("a saved session that is null", IllegalArgumentException.class,
+            Require.refused("restored with null", IllegalArgumentException.class,
                     () -> solution.restored(CRYPTO, null, keys(schedule, "nobody")));
-            Require.refused("the first 20 bytes of a saved session", IllegalArgumentException.class,
+            Require.refused("restored with the first 20 bytes of a saved session", IllegalArgumentException.class,
                     () -> solution.restored(CRYPTO, Arrays.copyOf(saved, 20), keys(schedule, "nobody")));
             needsBoth("a restored session", (crypto, keys) -> solution.restored(crypto, saved.clone(), keys));
             for (Sealed one : old) {
                 Session thief = made(solution.restored(CRYPTO, saved.clone(), keys(schedule, "thief")));
-                refuses(thief, one.envelope(), AD, "A stolen state opens an old message.");
+                refuses(thief, one.envelope(), AD, "A session restored from save() decrypted a message that had"
+                        + " already been decrypted. Its key must be deleted.");
             }
             // It is the whole state all the same: what is missing can be opened, and life goes on.
             pair.sides.set(1, made(solution.restored(CRYPTO, saved.clone(), keys(schedule, "bob, again"))));
             opens(pair.sides.get(1), missing, "A restored session's result for a message that was missing");
-            refuses(pair.sides.get(1), missing.envelope(), AD, "A replay is accepted by a restored session.");
+            refuses(pair.sides.get(1), missing.envelope(), AD, "A restored session decrypted the same message twice."
+                    + " decrypt must throw BadMessage for a replay.");
             pair.open(0, pair.seal(1));
             pair.warmUp(2);
             pair.sides.set(
@@ -603,6 +608,7 @@ final class Ratchets {
             points = 1,
             schedules = 3,
             hint = "Generate a new key pair for every step of the DH ratchet.",
+            hintFor = "refuses",
             keeps = "post-compromise security has no other test that states it")
     void healed(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -619,7 +625,8 @@ final class Ratchets {
                             thief,
                             sealed.envelope(),
                             AD,
-                            "A stolen state opens a message that was written after a whole round trip.");
+                            "A stolen copy of a session decrypted a message that was written a whole round trip"
+                                    + " later.");
                 }
                 pair.open(0, pair.seal(1));
             }

@@ -122,8 +122,10 @@ final class Receipts {
             title = "Ticks show whether all recipients have received or read a message",
             points = 4,
             schedules = 12,
-            hint = "Keep one position per user. It only increases and never exceeds the newest seq. Lock its row while"
-                    + " you change it. Users who may not see the message do not count.")
+            hint = "Keep a delivered and a read position per user. They only increase, even under concurrent requests"
+                    + " or a rejoin, and never exceed the newest seq. Every other user who may see the message"
+                    + " counts, and nobody else.",
+            hintFor = "tick")
     @AlsoRuns(stress = "ServiceStress#requests", schedules = 6, submitted = "service")
     void ticks(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -207,9 +209,9 @@ final class Receipts {
         crowd(solution);
         newcomer(new Messenger(setup(solution), Schedule.of(4)));
         acknowledgedDuring(solution, service -> service.ack("u1", "d0", "c-g", 1),
-                "The tick of a message that was acknowledged while an older ack of the same user was being stored");
+                "receipt() for a message that was acknowledged while an older ack of the same user was being stored");
         acknowledgedDuring(solution, service -> service.remove("u0", "c-g", "u1"),
-                "The tick of a message that was acknowledged while its reader was being removed");
+                "receipt() for a message that was acknowledged while its reader was being removed");
     }
 
     /** A newcomer has nothing, and who comes back has what was read before. */
@@ -221,7 +223,7 @@ final class Receipts {
         marked(messenger, g, "u1", "d0", 1, true);
         messenger.now("remove", service -> service.remove("u0", g, "u1"));
         messenger.now("add", service -> service.add("u0", g, "u1"));
-        Require.equal("tick", "receipt() for a message whose reader has left and come back", Tick.READ,
+        Require.equal("tick", "receipt() for a message whose reader was removed and added again", Tick.READ,
                 tick(messenger, g, 1));
     }
 
@@ -341,7 +343,9 @@ final class Receipts {
             title = "Reading on one device marks the messages as read on the others",
             points = 2,
             schedules = 10,
-            hint = "Connected devices get a frame. The others find the read position in the heads.")
+            hint = "read pushes the user's stored read position to the open connections of that user's other devices,"
+                    + " and to nobody else.",
+            hintFor = "read")
     void readOnOne(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("read");
@@ -372,7 +376,7 @@ final class Receipts {
                 Require.equal(
                         "read",
                         "After a user read on one device, the set of devices that were pushed ReadUpTo",
-                        "That " + phone.name() + " is pushed what " + reader.name() + " has read",
+                        "After a read on " + reader.name() + ", whether ReadUpTo was pushed to " + phone.name(),
                         isOther,
                         isTold);
                 Require.that(
@@ -483,7 +487,8 @@ final class Receipts {
             points = 4,
             schedules = 8,
             hint = "A user is online while at least one device is connected and was heard from less than offlineMillis"
-                    + " ago. Requests from a closed or older connection do not count as activity.")
+                    + " ago. Requests from a closed or older connection do not count as activity.",
+            hintFor = "presence")
     void presence(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("beats");
@@ -497,27 +502,28 @@ final class Receipts {
             connect(messenger, quiet, "a1");
             messenger.world().runFor(random.nextInt(3_000));
             Moment seen = connect(messenger, talker, "b1");
-            online(messenger, true, "The online flag of u0, connected with two devices,");
+            online(messenger, true, "presence(u0).online, connected with two devices,");
             lastSeen(messenger, seen);
             for (int i = 0; i < 3; i++) {
                 messenger.world().runFor(29_000 + random.nextInt(1_000));
                 seen = beat(messenger, talker, "b1");
-                online(messenger, true, "The online flag of u0, one of two devices heard of just now,");
+                online(messenger, true, "presence(u0).online, right after a heartbeat of one of two devices,");
                 lastSeen(messenger, seen);
             }
             messenger.now("disconnected", service -> {
                 service.disconnected("u0", quiet, "a1");
                 return true;
             });
-            online(messenger, true, "The online flag of u0, one device closed, the other heard of just now,");
+            online(messenger, true, "presence(u0).online, after one device disconnected and the other sent a"
+                    + " heartbeat,");
             lastSeen(messenger, seen);
             messenger.world().runFor(seen.from() + offlineMillis - 100 - messenger.world().nowMillis());
-            online(messenger, true, "The online flag of u0, just under offlineMillis after the last heartbeat,");
+            online(messenger, true, "presence(u0).online, just under offlineMillis after the last heartbeat,");
             messenger.world().runFor(seen.to() + offlineMillis + 1 - messenger.world().nowMillis());
-            online(messenger, false, "The online flag of u0, offlineMillis after the last heartbeat,");
+            online(messenger, false, "presence(u0).online, offlineMillis after the last heartbeat,");
             lastSeen(messenger, seen);
             seen = beat(messenger, talker, "b1");
-            online(messenger, true, "The online flag of u0, heard of again on the same connection,");
+            online(messenger, true, "presence(u0).online, after a new heartbeat on the same connection,");
             lastSeen(messenger, seen);
             messenger.world().runFor(5_000);
             connect(messenger, quiet, "a2");
@@ -527,14 +533,14 @@ final class Receipts {
                 service.disconnected("u0", talker, "b1");
                 return true;
             });
-            online(messenger, true, "The online flag of u0, one device closed, the other connected a second"
-                    + " before it was last heard of,");
+            online(messenger, true, "presence(u0).online, after the most recently active device disconnected while"
+                    + " the other is still connected,");
             lastSeen(messenger, seen);
             messenger.now("disconnected", service -> {
                 service.disconnected("u0", quiet, "a2");
                 return true;
             });
-            online(messenger, false, "The online flag of u0, both devices closed,");
+            online(messenger, false, "presence(u0).online, after both devices disconnected,");
             lastSeen(messenger, seen);
             messenger.world().runFor(1_000);
             beat(messenger, quiet, "a1");
@@ -543,12 +549,12 @@ final class Receipts {
                 service.connected("u01", "d0", "c1");
                 return true;
             });
-            online(messenger, false, "The online flag of u0, both devices closed, after late heartbeats, and u01"
-                    + " connected,");
+            online(messenger, false, "presence(u0).online, after both devices disconnected, their late heartbeats"
+                    + " arrived, and the user u01 connected,");
             lastSeen(messenger, seen);
             seen = beat(messenger, talker, "b2");
-            online(messenger, true, "The online flag of u0, heard of on a new connection, before anybody has told"
-                    + " of it,");
+            online(messenger, true, "presence(u0).online, after a heartbeat on a new connection whose connected call"
+                    + " has not arrived,");
             lastSeen(messenger, seen);
             refused(messenger, "presence of an invalid name", service -> service.presence("u/0"));
             refused(messenger, "connected of an invalid name", service -> service.connected("u/0", "d0", "a1"));
@@ -575,7 +581,7 @@ final class Receipts {
                 presence(messenger));
         connect(messenger, "d0", "a2");
         refused(messenger, "disconnected of an invalid name", service -> service.disconnected("u0", "d0", "no name"));
-        online(messenger, true, "The online flag of u0, connected, after a disconnected that was refused,");
+        online(messenger, true, "presence(u0).online, connected, after a disconnected that was refused,");
     }
 
     /**
@@ -617,8 +623,9 @@ final class Receipts {
             title = "Presence is stable despite two seconds of clock skew, lost heartbeats and a server restart",
             points = 2,
             schedules = 8,
-            hint = "Every server must report a user as online for up to 55 s of silence, and as offline after 65 s. A"
-                    + " server loses its memory when it restarts.",
+            hint = "Any server must be able to answer from the store, because a server loses its memory when it"
+                    + " restarts. A heartbeat keeps a user online for offlineMillis.",
+            hintFor = "presence",
             keeps = "skewed clocks by themselves; others meet them among other troubles")
     void flicker(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -635,7 +642,7 @@ final class Receipts {
                 }
                 while (messenger.world().nowMillis() < next) {
                     messenger.world().runFor(4_000);
-                    online(messenger, true, "The online flag of u0, never without a heartbeat for 55 s,");
+                    online(messenger, true, "presence(u0).online, with less than 55 s since the last heartbeat,");
                 }
                 if (lost == 0 && random.chance(300)) {
                     lost = 1;
@@ -646,7 +653,7 @@ final class Receipts {
             }
             Moment seen = beat(messenger, "d0", "a1");
             messenger.world().runFor(54_000);
-            online(messenger, true, "The online flag of u0, 54 s after the last heartbeat,");
+            online(messenger, true, "presence(u0).online, 54 s after the last heartbeat,");
             messenger.world().runFor(seen.to() + 65_000 - messenger.world().nowMillis());
             for (int server = 0; server < 2; server++) {
                 Presence presence = messenger.now(server, "presence", service -> service.presence("u0"));

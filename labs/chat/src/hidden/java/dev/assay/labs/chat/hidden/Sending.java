@@ -50,8 +50,9 @@ final class Sending {
             title = "Twenty messages between two users appear once, in order, on both screens within half a second",
             points = 4,
             schedules = 20,
-            hint = "send stores the message and appends to the log, fanout pushes it, and sync returns the messages"
-                    + " that a device has missed. The sender's devices get a push too.",
+            hint = "send must hand each message to fanout, which pushes it without delay. The sender's devices get a"
+                    + " push too.",
+            hintFor = "latency",
             keeps = "the plain case: who fails it need not read on")
     void conversation(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -77,7 +78,6 @@ final class Sending {
             title = "Six concurrent senders on three servers get sequence numbers without gaps or duplicates",
             points = 5,
             schedules = 30,
-            hint = "Other requests can run between reading a counter and writing it back. Lock the counter's row.",
             keeps = "numbering under contention, without a network that could be to blame")
     void atOnce(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -107,6 +107,7 @@ final class Sending {
             points = 5,
             schedules = 30,
             hint = "A repeated request must find the result of the first one, on any server and at any later time.",
+            hintFor = "I3",
             keeps = "losses and copies, without a server that dies")
     void badNetwork(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -128,8 +129,7 @@ final class Sending {
             id = "A4",
             title = "One in twenty calls to the database and the log fails",
             points = 4,
-            schedules = 30,
-            hint = "Write related rows in one transaction. Reply Accepted only after the commit has succeeded.")
+            schedules = 30)
     void badDatabase(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Messenger messenger =
@@ -163,8 +163,6 @@ final class Sending {
             id = "A5",
             title = "A server crashes before or after any call, or the call times out",
             points = 4,
-            hint = "The process can crash between any two of your calls. Is the stored state consistent at each of"
-                    + " those points?",
             keeps = "every single death in turn, with the call that it follows in its message")
     void deaths(ChatSolution solution) {
         Schedule schedule = Schedule.of(5);
@@ -209,9 +207,8 @@ final class Sending {
             title = "Repeated and shared message ids, non-members, invalid requests, and paging",
             points = 2,
             schedules = 12,
-            hint = "A clientMessageId is unique only per device. A repeated request gets the same reply as the first."
-                    + " The contract of send lists the reasons for rejection in order. A page must report the range"
-                    + " that it covers.")
+            hint = "The Javadoc of send lists the reasons for a rejection in the order in which you must check them.",
+            hintFor = "code")
     @AlsoRuns(stress = "ServiceStress#requests", schedules = 6, submitted = "service")
     void ids(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -243,13 +240,14 @@ final class Sending {
             long at = ((Reply.Accepted) first).at();
             Require.that("at", begin <= at && at <= messenger.world().nowMillis(),
                     "The time in Accepted was not the time at which the message was accepted.",
-                    "A message that came between "
-                    + begin + " and " + messenger.world().nowMillis() + " ms was accepted at " + at + ".");
+                    "send was called between " + begin + " and " + messenger.world().nowMillis()
+                            + " ms, but the time in its Accepted is " + at + ".");
             for (Request<Reply> one : three) {
                 Require.that("answer", one.state() != Request.State.RUNNING,
                         "The same message was sent three times at once, and one send had not returned after a second.");
                 if (one.isAnswered()) { // a port's exception may have escaped
-                    Require.equal("I2", "The reply to the same request", first, one.result());
+                    Require.equal("I2", "The reply to each of three concurrent sends of one message", first,
+                            one.result());
                 }
             }
             accepted(messenger, "u0", "d1", g, 2, "The seq of another device's message with the same id");
@@ -277,7 +275,8 @@ final class Sending {
                     "page",
                     beyond instanceof Reply.Page page && List.of().equals(page.messages()) && !page.more(),
                     "sync after Long.MAX_VALUE did not answer with an empty page.");
-            noPage(messenger, "The reply to sync of no conversation", Reply.Code.NO_SUCH_CONVERSATION,
+            noPage(messenger, "The reply to sync of a conversation that does not exist",
+                    Reply.Code.NO_SUCH_CONVERSATION,
                     service -> service.sync("u0", "d0", "c-nobody", 0));
             noPage(messenger, "The reply to sync after -1", Reply.Code.INVALID,
                     service -> service.sync("u0", "d0", g, -1));
@@ -292,7 +291,7 @@ final class Sending {
             }
             Require.equal(
                     "I2",
-                    "The reply to the first request, repeated after 122 others",
+                    "The reply to the first send, repeated after 122 other messages",
                     first,
                     messenger.now("send", service -> service.send("u0", "d0", g, "x1", "hello")));
             oneAtATime(messenger, g, h);
@@ -312,13 +311,14 @@ final class Sending {
     /** What send refuses after message x1 of u0's device d0; where two reasons hold, the first of them counts. */
     private static void refusals(Messenger messenger, String g, String h) {
         String tooLong = "x".repeat(messenger.config().maxBody() + 1);
-        rejected(messenger, "The reply to another text with an old clientMessageId", Reply.Code.ID_REUSED,
+        rejected(messenger, "The reply to a send with a used clientMessageId and a different text",
+                Reply.Code.ID_REUSED,
                 service -> service.send("u0", "d0", g, "x1", "another text"));
         rejected(messenger, "The reply to a message with an old clientMessageId to another conversation",
                 Reply.Code.ID_REUSED, service -> service.send("u0", "d0", h, "x1", "hello"));
-        rejected(messenger, "The reply to a message of a user who is no member", Reply.Code.NOT_A_MEMBER,
+        rejected(messenger, "The reply to a message of a user who is not a member", Reply.Code.NOT_A_MEMBER,
                 service -> service.send("u9", "d0", g, "x1", "hello"));
-        rejected(messenger, "The reply to a message to no conversation, with an old clientMessageId",
+        rejected(messenger, "The reply to a message to a conversation that does not exist, with an old clientMessageId",
                 Reply.Code.NO_SUCH_CONVERSATION, service -> service.send("u0", "d0", "c-nobody", "x1", "hello"));
         rejected(messenger, "The reply to an empty message", Reply.Code.INVALID,
                 service -> service.send("u0", "d0", g, "x2", ""));
@@ -326,7 +326,8 @@ final class Sending {
                 service -> service.send("u0", "d0", g, "x2", null));
         rejected(messenger, "The reply to a message of maxBody + 1 characters", Reply.Code.INVALID,
                 service -> service.send("u0", "d0", g, "x2", tooLong));
-        rejected(messenger, "The reply to a message of maxBody + 1 characters to no conversation", Reply.Code.INVALID,
+        rejected(messenger, "The reply to a message of maxBody + 1 characters to a conversation that does not exist",
+                Reply.Code.INVALID,
                 service -> service.send("u0", "d0", "c-nobody", "x2", tooLong));
         rejected(messenger, "The reply to an empty message with an old clientMessageId", Reply.Code.INVALID,
                 service -> service.send("u0", "d0", g, "x1", ""));
@@ -390,10 +391,11 @@ final class Sending {
                     "A page did not contain exactly the messages after the requested position up to its coveredUpTo.",
                     "A page after " + after + " of " + size
                     + " messages that says it covers up to "
-                    + page.coveredUpTo() + " has " + page.messages().size() + " messages, not those.");
+                    + page.coveredUpTo() + " has " + page.messages().size() + " messages, which are not the messages"
+                    + " in that range.");
             Require.that("page", page.messages().size() <= full,
                     "A page had more than pageSize messages.",
-                    "A page has " + page.messages().size() + " messages; at most " + full + " are agreed on.");
+                    "A page has " + page.messages().size() + " messages, but pageSize is " + full + ".");
             Require.equal(
                     "page",
                     "The 'more' flag of a page",
@@ -422,7 +424,8 @@ final class Sending {
                 reply instanceof Reply.Accepted accepted && accepted.seq() == seq,
                 "A valid message was not accepted with the next seq. A body may have 1 to maxBody characters of any"
                         + " kind.",
-                "The reply to message " + seq + " is " + reply + ".");
+                "send must accept a valid message of " + body.length() + " characters with seq " + seq
+                        + ", but returned " + reply + ".");
     }
 
     private static void rejected(

@@ -16,7 +16,6 @@ import dev.assay.labs.chat.Session;
 import dev.assay.labs.chat.Tick;
 import dev.assay.labs.chat.testbed.Messenger;
 import dev.assay.labs.chat.testbed.Phone;
-import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.JdkCrypto;
@@ -27,7 +26,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** The public tests of the lab "chat": a conversation, its accidents, a receipt, a heartbeat and two envelopes. */
+/** The public tests of the lab "chat": a first example of each step. The other classes here have more. */
 @Part(id = "P", title = "Public tests")
 final class ChatTest {
     @Test
@@ -35,7 +34,9 @@ final class ChatTest {
             id = "P1",
             title = "Two devices and ten messages",
             schedules = 3,
-            hint = "This test needs send, fanout, and a device that shows each message in order.")
+            hint = "send must hand each message to fanout, and the device must show a pushed message at once if it is"
+                    + " the next one.",
+            hintFor = "latency")
     void tenMessages(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Messenger messenger = new Messenger(Messenger.Setup.of(solution, solution), schedule);
@@ -55,24 +56,22 @@ final class ChatTest {
     @Test
     @Check(
             id = "P2",
-            title = "A reply is lost, and the message is stored only once",
-            schedules = 3,
-            hint = "A request with the same clientMessageId must get the same reply.")
+            title = "A reply is lost, and the message is stored only once")
     void lostAnswer(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            Messenger messenger = new Messenger(Messenger.Setup.of(solution, solution), schedule);
+            Messenger messenger = Messenger.withoutFanOut(Messenger.Setup.of(solution, solution), schedule);
             String g = messenger.conversation("g", "u0", "u1");
-            Reply first = messenger.now("send", service -> service.send("u0", "d0", g, "x1", "hello"));
+            Reply first = messenger.now(0, "send", service -> service.send("u0", "d0", g, "x1", "hello"));
             Require.that(
                     "send",
                     first instanceof Reply.Accepted accepted && accepted.seq() == 1,
                     "The first message of a conversation was not accepted with seq 1.",
-                    "The first message gets " + first + ".");
+                    "send must accept the first message of a conversation with seq 1, but returned " + first + ".");
             Require.equal(
                     "send",
-                    "The reply to a repeated send with the same clientMessageId",
+                    "Another server's reply to a repeated send with the same clientMessageId",
                     first,
-                    messenger.now("send", service -> service.send("u0", "d0", g, "x1", "hello")));
+                    messenger.now(1, "send", service -> service.send("u0", "d0", g, "x1", "hello")));
             Require.equal(
                     "send",
                     "The number of stored messages after a repeated send",
@@ -85,8 +84,7 @@ final class ChatTest {
     @Check(
             id = "P3",
             title = "A device catches up after being offline",
-            schedules = 3,
-            hint = "The reply to a heartbeat has the newest seq of each conversation.")
+            schedules = 3)
     void reconnect(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Messenger messenger = new Messenger(Messenger.Setup.of(solution, solution), schedule);
@@ -110,8 +108,8 @@ final class ChatTest {
     @Check(
             id = "P4",
             title = "A third user joins and sees only the later messages",
-            schedules = 3,
-            hint = "JOINED is a message and has its own seq.")
+            hint = "add stores a JOINED message with its own seq. The new member sees that message and the later ones.",
+            hintFor = {"add", "sync"})
     void join(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Messenger messenger = new Messenger(Messenger.Setup.of(solution, solution), schedule);
@@ -125,6 +123,8 @@ final class ChatTest {
             messenger.now("send", service -> service.send("u2", "d0", g, "x1", "after"));
             Reply reply = messenger.now("sync", service -> service.sync("u2", "d0", g, 0));
             List<Message> transcript = messenger.audit().transcript(g, "u0");
+            Require.equal("add", "After a send, an add and another send, the number of stored messages", 3,
+                    transcript.size());
             Require.equal("sync", "The page that sync returns to the member who was added later",
                     new Reply.Page(transcript.subList(1, 3), 3, false),
                     reply);
@@ -135,8 +135,9 @@ final class ChatTest {
     @Check(
             id = "P5",
             title = "Sent, delivered, read",
-            schedules = 3,
-            hint = "For each user, store one seq for what was delivered and one for what was read.")
+            hint = "For each user, store one seq for what was delivered and one for what was read. The sender does"
+                    + " not count.",
+            hintFor = "tick")
     void ticks(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Messenger messenger = new Messenger(Messenger.Setup.of(solution, solution), schedule);
@@ -171,7 +172,8 @@ final class ChatTest {
             id = "P6",
             title = "A push is lost, and the next push reveals the gap",
             schedules = 3,
-            hint = "seq has no gaps. A device that receives 3 after 1 must fetch 2.")
+            hint = "A device that receives seq 3 after seq 1 must fetch what is between them, and then show seq 3.",
+            hintFor = "I5")
     void lostPush(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             int[] pushes = new int[1];
@@ -195,22 +197,19 @@ final class ChatTest {
     @Check(
             id = "P7",
             title = "Two envelopes in one direction, and one in reply",
-            hint = "The contract of Session specifies every byte.")
+            hint = "The Javadoc of Session specifies every byte. Compare your key derivation, your associated data"
+                    + " and your DH step, including its new key pair, with it line by line.",
+            hintFor = "vector")
     void envelopes(ChatSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> {
-            try {
-                exchangeEnvelopes(solution);
-            } catch (BadMessage refused) {
-                throw Violation.of("opens", "decrypt refused a genuine envelope.");
-            }
-        });
+        schedules.forEach(schedule -> exchangeEnvelopes(solution));
     }
 
     @Test
     @Check(
             id = "P8",
             title = "Every capacity question has an answer",
-            hint = "This test only requires positive numbers. The hidden tests compare their values.")
+            hint = "This test only requires positive numbers. The hidden tests compare their values.",
+            hintFor = "estimate")
     void estimates(ChatSolution solution) {
         Estimates estimates = solution.estimates();
         double[] answers = {
@@ -226,7 +225,7 @@ final class ChatTest {
                 "A capacity estimate is not a positive number.");
     }
 
-    private static void exchangeEnvelopes(ChatSolution solution) throws BadMessage {
+    private static void exchangeEnvelopes(ChatSolution solution) {
         Crypto crypto = new JdkCrypto();
         byte[] secret = key(0);
         byte[] bobs = key(1);
@@ -237,27 +236,25 @@ final class ChatTest {
         Envelope second = alice.encrypt(text("Bob"), ad);
         Require.equal("vector", "The ciphertext of Alice's first message", "ebe3593a91beb968e3a638f7bf95f7f993be81c9d1",
                 HexFormat.of().formatHex(first.ciphertext()));
-        Require.that(
-                "opens",
-                Arrays.equals(text("Bob"), bob.decrypt(second, ad)),
-                "Bob decrypted Alice's second message before her first. decrypt must return the bytes of \"Bob\", but"
-                        + " returned something else.");
-        Require.that(
-                "opens",
-                Arrays.equals(text("hello"), bob.decrypt(first, ad)),
-                "Bob decrypted Alice's first message after her second. decrypt must return the bytes of \"hello\","
-                        + " but returned something else.");
+        Require.equal("opens", "The result of decrypt for Alice's second message, which arrives before her first,",
+                "Bob", decrypted(bob, second, ad));
+        Require.equal("opens", "The result of decrypt for Alice's first message, which was skipped,", "hello",
+                decrypted(bob, first, ad));
         Envelope reply = bob.encrypt(text("hello, Alice"), ad);
         Require.equal(
                 "vector",
                 "The ciphertext of Bob's reply",
                 "9429975b3e033332b8c20937b5b2ca9d1afe6da3eb691a2dc338ba5d",
                 HexFormat.of().formatHex(reply.ciphertext()));
-        Require.that(
-                "opens",
-                Arrays.equals(text("hello, Alice"), alice.decrypt(reply, ad)),
-                "Alice decrypted Bob's reply. decrypt must return the bytes of \"hello, Alice\", but returned"
-                        + " something else.");
+        Require.equal("opens", "The result of decrypt for Bob's reply", "hello, Alice", decrypted(alice, reply, ad));
+    }
+
+    private static String decrypted(Session session, Envelope envelope, byte[] ad) {
+        try {
+            return new String(session.decrypt(envelope, ad), StandardCharsets.UTF_8);
+        } catch (BadMessage refused) {
+            return "BadMessage";
+        }
     }
 
     private static byte[] text(String text) {

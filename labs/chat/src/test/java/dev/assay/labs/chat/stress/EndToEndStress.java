@@ -35,9 +35,7 @@ final class EndToEndStress {
     @Check(
             id = "X2",
             title = "Users write, read, go offline and crash while calls, pushes and servers fail",
-            schedules = 6,
-            hint = "Every message must be stored once and shown in order. A device must retry every request that got"
-                    + " no reply.")
+            schedules = 6)
     void conversations(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream swarm = schedule.stream("swarm");

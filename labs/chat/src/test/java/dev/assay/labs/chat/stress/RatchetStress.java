@@ -21,8 +21,7 @@ final class RatchetStress {
     @Check(
             id = "X3",
             title = "Envelopes are reordered, lost, replayed and forged, and sessions are saved and restored",
-            schedules = 2,
-            hint = "A genuine envelope can be decrypted exactly once. A failed decrypt must not change the session.")
+            schedules = 2)
     void conversation(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RatchetDriver driver = new RatchetDriver(solution, schedule.stream("keys"));
@@ -35,7 +34,7 @@ final class RatchetStress {
     }
 
     @Test
-    @Check(id = "X4", title = "Sessions refuse invalid arguments", hint = "See ChatSolution and Session.")
+    @Check(id = "X4", title = "Sessions refuse invalid arguments")
     void misuse(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("keys");

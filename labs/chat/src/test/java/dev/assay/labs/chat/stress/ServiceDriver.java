@@ -242,8 +242,7 @@ final class ServiceDriver {
         Require.that(
                 "reply",
                 fits(change, expected, reply),
-                "With one request at a time and no faults, a request got a different reply than the earlier requests"
-                        + " imply.",
+                "A request got a different reply than the contract requires after the earlier requests.",
                 change + " answered " + reply + "; it should be "
                         + (expected instanceof Reply.Accepted accepted
                                 ? "Accepted with seq " + accepted.seq()
@@ -525,7 +524,8 @@ final class ServiceDriver {
         String what = "receipt" + Draws.inWords(Arrays.asList(conversation, seq));
         if (Names.isName(conversation) && seq >= 0) {
             Tick tick = ask(what, service -> service.receipt(conversation, seq), () -> {});
-            Require.equal("tick", "receipt() for a message", what, model.tick(conversation, seq), tick);
+            Require.equal(
+                    "tick", "receipt() for a message", "The result of " + what, model.tick(conversation, seq), tick);
         } else {
             requireRefused("receipt", what, service -> service.receipt(conversation, seq));
         }

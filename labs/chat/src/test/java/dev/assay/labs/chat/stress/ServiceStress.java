@@ -18,9 +18,7 @@ final class ServiceStress {
     @Check(
             id = "X1",
             title = "Random requests, valid and invalid, one at a time, racing, and with faults",
-            schedules = 8,
-            hint =
-                    "ChatService specifies the reply to each request. The cause may also be an earlier request, or the fan-out before it.")
+            schedules = 8)
     @GradedIn(part = "A")
     @GradedIn(part = "C", rules = "I6")
     @GradedIn(part = "D", others = true)

@@ -24,6 +24,10 @@ import java.util.stream.Collectors;
  */
 public final class Audit {
     private static final int MOST_PAGES = 1_000;
+    private static final String NUMBERING = "Messages are numbered 1, 2, 3 and so on. Check how you assign seq, and"
+            + " that each page of sync starts right after the requested seq and covers only what it returns.";
+    private static final String ACCEPTED = "Check that no two messages can get the same seq, that send replies only"
+            + " after its commit and with the stored values, and that sync reports every further page.";
 
     private final Messenger messenger;
     private final Map<String, Set<String>> founders = new TreeMap<>();
@@ -49,6 +53,12 @@ public final class Audit {
     private static void that(String rule, boolean holds, String statement, Supplier<String> details) {
         if (!holds) {
             throw Violation.of(rule, statement, details.get());
+        }
+    }
+
+    private static void that(String rule, boolean holds, String statement, Supplier<String> details, String hint) {
+        if (!holds) {
+            throw Violation.of(rule, statement, details.get()).withHint(hint);
         }
     }
 
@@ -88,7 +98,8 @@ public final class Audit {
                 };
         that("API", fits,
                 "A server answered a request with the wrong kind of reply, or with one that contains null.",
-                () -> "To " + request.getClass().getSimpleName() + " a server answers " + reply + ".");
+                () -> "The server answered " + request + " with " + reply + ", which is the wrong kind of reply or"
+                        + " contains null.");
         if (request instanceof Request.Send send && reply instanceof Reply.Accepted now) {
             Accepted note = new Accepted(phone.name(), send, now, messenger.world().nowMillis());
             Accepted before = accepted.putIfAbsent(phone.name() + " " + send.clientMessageId(), note);
@@ -97,10 +108,8 @@ public final class Audit {
                         "I2",
                         before.reply().equals(now),
                         "A repeated send was accepted with another seq or time than the first.",
-                        () -> "One message of " + phone.name() + " was accepted as seq "
-                                + before.reply().seq()
-                                + " at " + before.reply().at() + " and, asked again, as seq " + now.seq() + " at "
-                                + now.at() + ".");
+                        () -> "send must give a repeated request the same reply. It answered " + send + " of "
+                                + phone.name() + " with " + before.reply() + ", and then with " + now + ".");
             }
         }
         if (reply instanceof Reply.Done && request instanceof Request.Ack ack) {
@@ -120,7 +129,8 @@ public final class Audit {
     }
 
     private String tooLarge(int messages) {
-        return "A page has " + messages + " messages; at most " + messenger.config().pageSize() + " are agreed on.";
+        return "sync returned " + messages + " messages in one page, but pageSize is "
+                + messenger.config().pageSize() + ".";
     }
 
     // ------------------------------------------------------------------------------------------------------- facts
@@ -135,7 +145,7 @@ public final class Audit {
             if (!(reply instanceof Reply.Page page) || page.messages() == null || page.messages().contains(null)) {
                 throw Violation.of("API",
                         "sync did not answer with a Page for a member.",
-                        "sync of a member answers " + reply + ".");
+                        "sync must return a Page to a member, but returned " + reply + ".");
             }
             int size = page.messages().size();
             that("page", size <= messenger.config().pageSize(),
@@ -149,8 +159,8 @@ public final class Audit {
                     "page",
                     page.coveredUpTo() > after,
                     "A page said that there is more, but its coveredUpTo did not advance.",
-                    "There are more messages after " + after + ", and the page covers up to " + page.coveredUpTo()
-                            + ".");
+                    "sync after seq " + after + " returned more = true, so coveredUpTo must be larger than " + after
+                            + ", but it is " + page.coveredUpTo() + ".");
             after = page.coveredUpTo();
         }
         Set<Long> seen = new HashSet<>();
@@ -158,11 +168,12 @@ public final class Audit {
             long seq = all.get(i).seq();
             that("I1", seen.add(seq),
                     "Two messages of a conversation had the same seq.",
-                    () -> "Two messages share seq " + seq + " of " + conversation + ".");
+                    () -> "Reading " + conversation + " page by page, sync returned seq " + seq + " twice.", NUMBERING);
             int place = i + 1;
             that("I1", seq == place,
                     "The messages of a conversation were not numbered 1, 2, 3 and so on without gaps.",
-                    () -> "In " + conversation + " message " + place + " has seq " + seq + ".");
+                    () -> "Message " + place + " that sync returned for " + conversation + " must have seq " + place
+                            + ", but has seq " + seq + ".", NUMBERING);
         }
         return all;
     }
@@ -214,10 +225,10 @@ public final class Audit {
      */
     public List<Message> settle(String conversation, String member, boolean isAllTaken) {
         List<Message> transcript = transcript(conversation, member);
+        places(conversation, transcript); // first, so that a server's bug is not blamed on a device
         for (Phone phone : messenger.phones()) {
             written(phone, conversation, transcript, isAllTaken);
         }
-        places(conversation, transcript);
         if (!transcript.isEmpty()) {
             messenger.phones().forEach(phone -> screen(phone, conversation, transcript));
             secrets(conversation, transcript);
@@ -264,7 +275,8 @@ public final class Audit {
                     "lost",
                     byText.containsKey(text),
                     "A message that a user wrote was never stored in its conversation.",
-                    () -> "\"" + text + "\", written on " + phone.name() + ", never came to " + conversation + ".");
+                    () -> "\"" + text + "\", written on " + phone.name() + ", must be stored in " + conversation
+                            + ", but sync does not return it.");
         }
         int at = 0;
         for (String text : order) {
@@ -278,7 +290,8 @@ public final class Audit {
                     "I4",
                     place >= at,
                     "Messages of one device were stored in another order than the user wrote them.",
-                    () -> "\"" + text + "\" of " + phone.name() + " comes after what was written later.");
+                    () -> "\"" + text + "\" of " + phone.name() + " was stored after a message that the user wrote"
+                            + " later.");
             at = place;
         }
     }
@@ -294,7 +307,8 @@ public final class Audit {
                     "I2",
                     seq >= 1 && seq <= transcript.size(),
                     "A message that a server had accepted was missing from its conversation.",
-                    () -> "An acknowledged message is lost: seq " + seq + " of " + conversation + ".");
+                    () -> "send accepted a message as seq " + seq + " of " + conversation + ", but sync returns "
+                            + transcript.size() + " messages and that seq is not among them.", ACCEPTED);
             Message there = transcript.get((int) seq - 1);
             boolean isIt = there.clientMessageId().equals(one.send().clientMessageId())
                     && there.body().equals(one.send().body())
@@ -304,9 +318,8 @@ public final class Audit {
                     "I2",
                     isIt,
                     "The message stored at a seq was not the one that had been accepted with that seq and time.",
-                    () -> "\"" + one.send().body() + "\" of " + one.phone() + " was accepted as seq " + seq
-                            + ", where there is \"" + there.body() + "\" of " + there.sender() + there.senderDevice()
-                            + ".");
+                    () -> "send answered " + one.send() + " of " + one.phone() + " with " + one.reply()
+                            + ", but sync returns " + there + " at that seq.", ACCEPTED);
         }
     }
 
@@ -323,14 +336,15 @@ public final class Audit {
                     && transcript.get((int) message.seq() - 1).equals(message);
             that("I5", isReal,
                     "A device showed a message that differs from the one stored at its seq.",
-                    () -> phone.name() + " shows a seq " + message.seq() + " of " + conversation
-                    + " that is not the one stored.");
+                    () -> phone.name() + " showed " + message + ", which is not the message that sync returns at that"
+                            + " seq.", "Show a message exactly as a server pushed or returned it, even one that this"
+                            + " device sent. A server may push only what it has committed.");
             that(
                     "I6",
                     maySee(phone.user(), message.seq(), transcript),
                     "A device showed a message from a time when its user was not a member.",
                     () -> phone.name() + " shows seq " + message.seq() + " of " + conversation + ", at which "
-                            + phone.user() + " was no member.");
+                            + phone.user() + " was not a member.");
         }
         for (Acknowledged one : acknowledged) {
             boolean isHere = one.phone() == phone && one.ack().conversation().equals(conversation);
@@ -341,16 +355,16 @@ public final class Audit {
                                     .noneMatch(message ->
                                             one.shown() < message.seq() && message.seq() <= one.ack().upTo()),
                     "A device acknowledged a message that it had not shown yet.",
-                    () -> phone.name() + " has shown " + conversation + " up to " + one.shown() + " and acknowledges "
-                            + one.ack().upTo() + ".");
+                    () -> phone.name() + " sent an Ack up to seq " + one.ack().upTo() + " of " + conversation
+                            + ", but had shown it only up to seq " + one.shown() + ".");
         }
         for (Message message : wanted) {
             that(
                     "I5",
                     there.contains(message.seq()),
                     "A device never showed a message that its user may see.",
-                    () -> phone.name() + " shows " + ranges(there) + " of " + conversation + ": " + message.seq()
-                            + " is missing.");
+                    () -> "The device " + phone.name() + " must show seq " + message.seq() + " of " + conversation
+                            + ", but never did. It showed: " + ranges(there) + ".");
         }
     }
 
@@ -381,7 +395,7 @@ public final class Audit {
                         message.seq() >= 1 && message.seq() <= transcript.size(),
                         "A message reached a user although it was never stored.",
                         () -> "A message with seq " + message.seq() + " of " + conversation + " reached " + sight.user()
-                                + ", and there is none.");
+                                + ", but no such message is stored.");
                 that("I6", maySee(sight.user(), message.seq(), transcript),
                         "A message reached a user who was not a member at its seq.",
                         () -> secret(sight, transcript));
@@ -397,9 +411,9 @@ public final class Audit {
                 .map(message -> message.kind() + " at " + message.seq())
                 .collect(Collectors.joining(", "));
         return changes.isEmpty()
-                ? user + " received seq " + seen.seq() + " of " + seen.conversation() + " and never was a member."
+                ? user + " received seq " + seen.seq() + " of " + seen.conversation() + ", but was never a member."
                 : user + " received seq " + seen.seq() + " of " + seen.conversation()
-                        + " and was no member then; who came and went: " + changes + ".";
+                        + ", but was not a member at that seq. The user's membership: " + changes + ".";
     }
 
     /** How long each message took from being accepted to each screen; nothing may have gone wrong. */
@@ -418,7 +432,8 @@ public final class Audit {
                                 "Nothing went wrong, yet an online device showed a message more than 500 ms after it"
                                         + " was accepted.",
                                 () -> "The delivery of " + conversation + "/"
-                                        + one.reply().seq() + " to " + phone.name() + " took " + took + " ms.");
+                                        + one.reply().seq() + " to " + phone.name() + " took " + took
+                                        + " ms after send accepted it. The limit is " + mostMillis + " ms.");
                     }
                 }
             }

@@ -103,6 +103,15 @@ public final class Messenger {
 
     /** Servers that have started, and no phones yet. */
     public Messenger(Setup setup, Schedule schedule) {
+        this(setup, schedule, ChatPorts.FANOUT.partitions());
+    }
+
+    /** Servers that answer requests but never call {@code fanout}, so that nothing is pushed. */
+    public static Messenger withoutFanOut(Setup setup, Schedule schedule) {
+        return new Messenger(setup, schedule, 0);
+    }
+
+    private Messenger(Setup setup, Schedule schedule, int partitions) {
         this.weather = new SwitchedFaults(setup.faults());
         String students = setup.servers().getClass().getPackageName();
         this.world = new World(World.Setup.quiet(schedule, students).withLatency(PORTS).withFaults(weather));
@@ -125,7 +134,7 @@ public final class Messenger {
                         }
                         return service;
                     });
-            for (int partition = i; partition < ChatPorts.FANOUT.partitions(); partition += count) {
+            for (int partition = i; partition < partitions; partition += count) {
                 int mine = partition;
                 server.alongside("fanout " + mine, service -> service.fanout(mine));
             }
@@ -213,7 +222,7 @@ public final class Messenger {
         if (!(reply instanceof Reply.Accepted)) {
             throw Violation.of("API",
                     "create did not accept a new conversation.",
-                    "create answers " + reply + " where the conversation is new.");
+                    "create must return Accepted for a new conversation, but returned " + reply + ".");
         }
         audit.founded("c-" + name, creator, members);
         return "c-" + name;
@@ -226,7 +235,7 @@ public final class Messenger {
         if (!answer.isThere) {
             throw Violation.of("answer",
                     "A request got no answer although it was retried many times.",
-                    "A request (" + what + ") has no answer after " + MOST_TRIES + " tries.");
+                    what + " did not return a reply in " + MOST_TRIES + " tries.");
         }
         return answer.value;
     }
@@ -239,7 +248,7 @@ public final class Messenger {
             throw Violation.of(
                     "answer",
                     "A request got no answer although nothing went wrong.",
-                    "A request (" + what + ") has no answer although nothing went wrong: " + request.state() + ".");
+                    what + " must return when there are no faults, but its state is " + request.state() + ".");
         }
         return PlainData.copy(request.result());
     }

@@ -262,7 +262,7 @@ public final class Phone {
             throw Violation.of(
                     "API",
                     "A server pushed a record that is not a Frame.",
-                    "A server pushes a " + frame.getClass().getSimpleName() + ", which is no Frame.");
+                    "A server pushed a " + frame.getClass().getSimpleName() + ", but may push only a Frame.");
         }
         if (over.equals(connection) && program != null) {
             frames.add(known);
@@ -401,8 +401,10 @@ public final class Phone {
             if (message.seq() <= last) {
                 throw Violation.of("I5",
                         "A device showed a message again, or after a later one: seq must grow.",
-                        name() + " shows seq " + message.seq() + " of " + message.conversation()
-                        + " after seq " + last + ".");
+                        name() + " called show for seq " + message.seq() + " of " + message.conversation()
+                                + ", but had already shown seq " + last + ".")
+                        .withHint("Frames and pages can repeat messages. Show a message only if its seq is larger"
+                                + " than the last one shown, also after a restart.");
             }
             histories.computeIfAbsent(message.conversation(), any -> new ArrayList<>())
                     .add(new Shown(PlainData.copy(message), messenger.world().nowMillis()));

@@ -208,11 +208,11 @@ public final class Users {
             if (shown < seq && seq <= known && messenger.audit().maySee(phone.user(), seq, transcript)) {
                 throw Violation.of(
                         "catch-up",
-                        "A device stopped asking without a message that was stored before it came online, or before"
-                                + " a message that was pushed to it.",
-                        phone.name() + " has stopped asking and shows " + conversation + " up to seq " + shown
-                                + ". Seq " + seq + " was stored before it came online, or no later than a message"
-                                + " that was pushed to it.");
+                        "A device stopped fetching although a heartbeat reply or a push had revealed a missing"
+                                + " message.",
+                        phone.name() + " has stopped calling sync and shows " + conversation + " up to seq " + shown
+                                + ". It must also fetch seq " + seq + ", which was stored before it came online or is"
+                                + " revealed by a later push.");
             }
         }
         long read = readings.stream()
@@ -237,14 +237,14 @@ public final class Users {
                 acknowledged >= shown,
                 "A device did not acknowledge a message within 2,000 ms of showing it, or did not retry.",
                 phone.name() + " showed seq " + shown + " of " + conversation + " more than 2,000 ms ago, and servers"
-                        + " have heard of acknowledgements only up to " + acknowledged + ".");
+                        + " have received an Ack only up to " + acknowledged + ".");
         long told = messenger.audit().readUpTo(phone.user(), conversation);
         Require.that(
                 "read",
                 told >= read,
                 "A device did not report within 2,000 ms what its user had read, or did not retry.",
                 "The user of " + phone.name() + " read " + conversation + " up to seq " + read + " more than 2,000 ms"
-                        + " ago, and servers have heard of reads only up to " + told + ".");
+                        + " ago, and servers have received a Read only up to " + told + ".");
     }
 
     private void requireHeartbeats(Phone phone, long sinceMillis) {
