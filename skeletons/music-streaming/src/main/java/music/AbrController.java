@@ -13,18 +13,41 @@ final class AbrController implements Abr {
 
     @Override
     public void onDownload(long bytes, long elapsedMs) {
-        // TODO Do you need to track the network's throughput?
+        require(bytes >= 0 && elapsedMs >= 0, bytes + " bytes in " + elapsedMs + " ms");
+        // If your policy estimates the network's throughput, update the estimate here.
     }
 
     @Override
     public int choose(long bufferedMs, int lastRendition) {
-        // TODO Will you decide by past throughput, by the buffer level, or by both?
+        require(
+                bufferedMs >= 0
+                        && lastRendition >= -1
+                        && lastRendition < config.kbps().size(),
+                bufferedMs + " ms, " + lastRendition);
+        // TODO Return the index of the bit rate for the next segment: a low one when little is buffered, and a
+        // high one when it is safe. The handout describes two policies.
         throw new UnsupportedOperationException("AbrController.choose");
     }
 
     @Override
     public boolean abandon(int rendition, long bytesDone, long bytesTotal, long elapsedMs, long bufferedMs) {
-        // TODO When will this segment arrive? When would the lowest rendition arrive instead?
+        require(
+                rendition >= 0
+                        && rendition < config.kbps().size()
+                        && bytesDone >= 0
+                        && bytesDone <= bytesTotal
+                        && bytesTotal >= 1
+                        && elapsedMs >= 1
+                        && bufferedMs >= 0,
+                rendition + ", " + bytesDone + " of " + bytesTotal);
+        // TODO Estimate when this fetch will end at its speed so far. Return true if the buffer would run out
+        // first and the lowest rendition would arrive sooner.
         throw new UnsupportedOperationException("AbrController.abandon");
+    }
+
+    private static void require(boolean holds, String what) {
+        if (!holds) {
+            throw new IllegalArgumentException("out of range: " + what);
+        }
     }
 }

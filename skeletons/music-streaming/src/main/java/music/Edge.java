@@ -38,13 +38,22 @@ final class Edge implements EdgeServer {
 
     @Override
     public EdgeResponse get(EdgeRequest request) {
-        // TODO Check the path, then the cookie, and only then the cache.
+        if (request == null) {
+            throw new IllegalArgumentException("a request is null");
+        }
+        // TODO Check the path (400), then the cookie (403), and only then the cache. If there is no fresh
+        // entry, fetch from the origin, or wait for the fetch of this path that is already in flight.
+        // fibers.promise() lets requests wait.
         throw new UnsupportedOperationException("Edge.get");
     }
 
     @Override
     public OriginResponse fetch(String path, Optional<String> ifNoneMatch) {
-        // TODO Like get, but without a cookie. For how long does the entry stay fresh?
+        if (ifNoneMatch == null) {
+            throw new IllegalArgumentException("an etag is null");
+        }
+        // TODO Answer another edge as get does, but without a cookie and sharing the same fetches. Report how
+        // much longer the entry stays fresh, and return 304 if the caller has its etag.
         throw new UnsupportedOperationException("Edge.fetch");
     }
 }

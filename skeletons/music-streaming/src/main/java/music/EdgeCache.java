@@ -17,18 +17,30 @@ final class EdgeCache implements SegmentCache {
 
     @Override
     public Optional<CacheEntry> get(String path) {
-        // TODO This counts as a use of the entry.
+        requireNotNull(path);
+        // TODO Return the entry for this path if the cache has one, and record the use for your eviction
+        // policy.
         throw new UnsupportedOperationException("EdgeCache.get");
     }
 
     @Override
     public void put(String path, CacheEntry entry) {
-        // TODO Which entry do you evict, and which do you refuse to admit? A crawler requests everything once.
+        requireNotNull(path);
+        requireNotNull(entry);
+        // TODO Remove the old entry for this path. Store the new one if it fits; otherwise evict entries to
+        // make room, or refuse it. Should an entry that was requested only once displace a popular one?
         throw new UnsupportedOperationException("EdgeCache.put");
+    }
+
+    private static void requireNotNull(Object argument) {
+        if (argument == null) {
+            throw new IllegalArgumentException("a path or an entry is null");
+        }
     }
 
     @Override
     public long usedBytes() {
+        // TODO Return the total weight of the entries, without iterating over them.
         throw new UnsupportedOperationException("EdgeCache.usedBytes");
     }
 }

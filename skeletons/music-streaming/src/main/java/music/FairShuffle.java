@@ -8,7 +8,11 @@ import java.util.List;
 final class FairShuffle implements Shuffle {
     @Override
     public <T> List<T> of(List<T> tracks, RandomSource random) {
-        // TODO All n! orders must be equally likely. How many outcomes do your random numbers have?
+        if (tracks == null || random == null) {
+            throw new IllegalArgumentException("tracks or random numbers are null");
+        }
+        // TODO Copy the list, and shuffle the copy with random.nextInt so that all n! orders are equally
+        // likely.
         throw new UnsupportedOperationException("FairShuffle.of");
     }
 }

@@ -28,14 +28,30 @@ final class Playlists implements PlaylistService {
 
     @Override
     public long edit(Session session, String playlistId, String opId, List<Edit> edits) {
-        // TODO Apply the edits once, atomically, to the newest revision. Which revision is in the row when you
-        // write?
+        require(
+                session != null
+                        && playlistId != null
+                        && opId != null
+                        && !opId.isBlank()
+                        && edits != null
+                        && !edits.isEmpty(),
+                "an edit");
+        // TODO Read the row from the primary. Unless it remembers opId, apply the edits and write the next
+        // revision with compare-and-set. If that fails, start again. Record the revision in the session.
         throw new UnsupportedOperationException("Playlists.edit");
     }
 
     @Override
     public Playlist read(Session session, String playlistId) {
-        // TODO A replica may be behind what this listener has seen.
+        require(session != null && playlistId != null, "a read");
+        // TODO Read from the next replica in turn. Use the primary if that replica fails, lacks the playlist,
+        // or is behind the session. Record the revision in the session.
         throw new UnsupportedOperationException("Playlists.read");
+    }
+
+    private static void require(boolean holds, String what) {
+        if (!holds) {
+            throw new IllegalArgumentException("invalid argument: " + what);
+        }
     }
 }

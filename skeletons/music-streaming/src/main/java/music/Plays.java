@@ -11,7 +11,13 @@ final class Plays implements PlayCounter {
 
     @Override
     public Optional<CountedPlay> accept(PlayEvent event) {
-        // TODO Add up the listening time. The position in the track does not matter.
+        if (event == null
+                || event.playId() == null
+                || event instanceof PlayEvent.Started started && started.trackMs() < 1) {
+            throw new IllegalArgumentException("no event: " + event);
+        }
+        // TODO For each play, ignore repeated events and add up the time during which the track was playing.
+        // Return the play once, when that time reaches COUNTS_AFTER_MS or the length of the track.
         throw new UnsupportedOperationException("Plays.accept");
     }
 }

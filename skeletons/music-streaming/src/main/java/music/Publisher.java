@@ -39,8 +39,12 @@ final class Publisher implements PublishWorker {
 
     @Override
     public void handle(TranscodeJob job) {
-        // TODO What must be stored before the row says READY? What if another worker, or a newer revision,
-        // finished first?
+        if (job == null) {
+            throw new IllegalArgumentException("a job is null");
+        }
+        // TODO Unless the job is out of date, encode the source at each bit rate, store all segments and
+        // playlists, and only then update the song's row with compare-and-set. Mark a missing or bad source as
+        // FAILED. What if a newer revision was uploaded or published meanwhile?
         throw new UnsupportedOperationException("Publisher.handle");
     }
 }

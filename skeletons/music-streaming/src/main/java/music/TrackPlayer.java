@@ -25,41 +25,48 @@ final class TrackPlayer implements Player {
 
     @Override
     public void onPlay() {
-        // TODO Begin at the first segment.
+        // TODO Start fetching segment 0 at the rendition that abr.choose returns.
         throw new UnsupportedOperationException("TrackPlayer.onPlay");
     }
 
     @Override
     public void onFetched(long fetchId, SegmentData data) {
-        // TODO Is this the response that you are waiting for?
+        // TODO Ignore the response unless it belongs to the current fetch. Otherwise call abr.onDownload,
+        // append the segment, and fetch the next one as soon as the buffer has room for it.
         throw new UnsupportedOperationException("TrackPlayer.onFetched");
     }
 
     @Override
     public void onFetchFailed(long fetchId, FetchError error) {
-        // TODO Should you try another rendition, or wait and retry?
+        // TODO Ignore the failure unless it belongs to the current fetch. After NOT_FOUND, try another
+        // rendition, or call ctx.fail if none is left. After any other error, set a timer and retry.
         throw new UnsupportedOperationException("TrackPlayer.onFetchFailed");
     }
 
     @Override
     public void onSeek(long positionMs) {
-        // TODO The fetch in flight, the buffer and earlier failures no longer apply.
+        if (positionMs < 0) {
+            throw new IllegalArgumentException("a position of " + positionMs + " ms");
+        }
+        // TODO Cancel the fetch in flight, flush the buffer, reset the failures and any wait, and fetch the
+        // segment that contains the position.
         throw new UnsupportedOperationException("TrackPlayer.onSeek");
     }
 
     @Override
     public void onPause() {
-        // TODO Buffering continues. Does anything change for the player?
+        // Buffering continues during a pause, so your player may need nothing here.
     }
 
     @Override
     public void onResume() {
-        // TODO A buffer that was full will drain now.
+        // The buffer drains again from now on. If your player stopped checking for room, check here.
     }
 
     @Override
     public void onTimer(int tag) {
-        // TODO Which timer is it, and is it still relevant?
+        // TODO Ignore a timer that is out of date. Otherwise act on it: fetch after a wait, or ask abr.abandon
+        // about the fetch in flight.
         throw new UnsupportedOperationException("TrackPlayer.onTimer");
     }
 }

@@ -23,22 +23,23 @@ final class AbrController implements Abr {
 
     @Override
     public void onDownload(long bytes, long elapsedMs) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Do you need to track the network's throughput?
         require(bytes >= 0 && elapsedMs >= 0, bytes + " bytes in " + elapsedMs + " ms");
+        // BEGIN SOLUTION
+        // STUB: // If your policy estimates the network's throughput, update the estimate here.
         // END SOLUTION
     }
 
     @Override
     public int choose(long bufferedMs, int lastRendition) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Will you decide by past throughput, by the buffer level, or by both?
-        // STUB: throw new UnsupportedOperationException("AbrController.choose");
         require(
                 bufferedMs >= 0
                         && lastRendition >= -1
                         && lastRendition < config.kbps().size(),
                 bufferedMs + " ms, " + lastRendition);
+        // BEGIN SOLUTION
+        // STUB: // TODO Return the index of the bit rate for the next segment: a low one when little is buffered, and a
+        // STUB: // high one when it is safe. The handout describes two policies.
+        // STUB: throw new UnsupportedOperationException("AbrController.choose");
         double buffered = (double) bufferedMs / config.segmentMs();
         int best = 0;
         for (int rendition = 1; rendition < config.kbps().size(); rendition++) {
@@ -52,9 +53,6 @@ final class AbrController implements Abr {
 
     @Override
     public boolean abandon(int rendition, long bytesDone, long bytesTotal, long elapsedMs, long bufferedMs) {
-        // BEGIN SOLUTION
-        // STUB: // TODO When will this segment arrive? When would the lowest rendition arrive instead?
-        // STUB: throw new UnsupportedOperationException("AbrController.abandon");
         require(
                 rendition >= 0
                         && rendition < config.kbps().size()
@@ -64,6 +62,10 @@ final class AbrController implements Abr {
                         && elapsedMs >= 1
                         && bufferedMs >= 0,
                 rendition + ", " + bytesDone + " of " + bytesTotal);
+        // BEGIN SOLUTION
+        // STUB: // TODO Estimate when this fetch will end at its speed so far. Return true if the buffer would run out
+        // STUB: // first and the lowest rendition would arrive sooner.
+        // STUB: throw new UnsupportedOperationException("AbrController.abandon");
         if (rendition == 0) {
             return false;
         }
@@ -84,10 +86,10 @@ final class AbrController implements Abr {
         return (balance * (quality(rendition) + WORTH) - buffered) / config.kbps().get(rendition);
     }
 
+    // END SOLUTION
     private static void require(boolean holds, String what) {
         if (!holds) {
             throw new IllegalArgumentException("out of range: " + what);
         }
     }
-    // END SOLUTION
 }

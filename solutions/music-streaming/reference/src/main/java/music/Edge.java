@@ -50,12 +50,14 @@ final class Edge implements EdgeServer {
 
     @Override
     public EdgeResponse get(EdgeRequest request) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Check the path, then the cookie, and only then the cache.
-        // STUB: throw new UnsupportedOperationException("Edge.get");
         if (request == null) {
             throw new IllegalArgumentException("a request is null");
         }
+        // BEGIN SOLUTION
+        // STUB: // TODO Check the path (400), then the cookie (403), and only then the cache. If there is no fresh
+        // STUB: // entry, fetch from the origin, or wait for the fetch of this path that is already in flight.
+        // STUB: // fibers.promise() lets requests wait.
+        // STUB: throw new UnsupportedOperationException("Edge.get");
         if (!isPath(request.path())) {
             return new EdgeResponse(400, null, CacheStatus.NONE);
         }
@@ -69,12 +71,13 @@ final class Edge implements EdgeServer {
 
     @Override
     public OriginResponse fetch(String path, Optional<String> ifNoneMatch) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Like get, but without a cookie. For how long does the entry stay fresh?
-        // STUB: throw new UnsupportedOperationException("Edge.fetch");
         if (ifNoneMatch == null) {
             throw new IllegalArgumentException("an etag is null");
         }
+        // BEGIN SOLUTION
+        // STUB: // TODO Answer another edge as get does, but without a cookie and sharing the same fetches. Report how
+        // STUB: // much longer the entry stays fresh, and return 304 if the caller has its etag.
+        // STUB: throw new UnsupportedOperationException("Edge.fetch");
         if (!isPath(path)) {
             return new OriginResponse(400, null, 0);
         }

@@ -28,21 +28,23 @@ final class EdgeCache implements SegmentCache {
 
     @Override
     public Optional<CacheEntry> get(String path) {
-        // BEGIN SOLUTION
-        // STUB: // TODO This counts as a use of the entry.
-        // STUB: throw new UnsupportedOperationException("EdgeCache.get");
         requireNotNull(path);
+        // BEGIN SOLUTION
+        // STUB: // TODO Return the entry for this path if the cache has one, and record the use for your eviction
+        // STUB: // policy.
+        // STUB: throw new UnsupportedOperationException("EdgeCache.get");
         return Optional.ofNullable(entries.get(path));
         // END SOLUTION
     }
 
     @Override
     public void put(String path, CacheEntry entry) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Which entry do you evict, and which do you refuse to admit? A crawler requests everything once.
-        // STUB: throw new UnsupportedOperationException("EdgeCache.put");
         requireNotNull(path);
         requireNotNull(entry);
+        // BEGIN SOLUTION
+        // STUB: // TODO Remove the old entry for this path. Store the new one if it fits; otherwise evict entries to
+        // STUB: // make room, or refuse it. Should an entry that was requested only once displace a popular one?
+        // STUB: throw new UnsupportedOperationException("EdgeCache.put");
         long weight = entry.weight();
         CacheEntry before = entries.remove(path);
         used -= before == null ? 0 : before.weight();
@@ -80,16 +82,17 @@ final class EdgeCache implements SegmentCache {
         }
     }
 
+    // END SOLUTION
     private static void requireNotNull(Object argument) {
         if (argument == null) {
             throw new IllegalArgumentException("a path or an entry is null");
         }
     }
-    // END SOLUTION
 
     @Override
     public long usedBytes() {
         // BEGIN SOLUTION
+        // STUB: // TODO Return the total weight of the entries, without iterating over them.
         // STUB: throw new UnsupportedOperationException("EdgeCache.usedBytes");
         return used;
         // END SOLUTION

@@ -10,12 +10,13 @@ import java.util.List;
 final class FairShuffle implements Shuffle {
     @Override
     public <T> List<T> of(List<T> tracks, RandomSource random) {
-        // BEGIN SOLUTION
-        // STUB: // TODO All n! orders must be equally likely. How many outcomes do your random numbers have?
-        // STUB: throw new UnsupportedOperationException("FairShuffle.of");
         if (tracks == null || random == null) {
             throw new IllegalArgumentException("tracks or random numbers are null");
         }
+        // BEGIN SOLUTION
+        // STUB: // TODO Copy the list, and shuffle the copy with random.nextInt so that all n! orders are equally
+        // STUB: // likely.
+        // STUB: throw new UnsupportedOperationException("FairShuffle.of");
         List<T> order = new ArrayList<>(tracks);
         for (int i = order.size() - 1; i > 0; i--) {
             Collections.swap(order, i, random.nextInt(i + 1));

@@ -16,11 +16,12 @@ final class Hls implements HlsWriter {
 
     @Override
     public List<Integer> planSegments(long totalFrames, AudioFormat format, long targetMicros) {
-        // BEGIN SOLUTION
-        // STUB: // TODO How many whole frames fit into the target? What is left for the last segment?
-        // STUB: throw new UnsupportedOperationException("Hls.planSegments");
         require(totalFrames >= 1 && totalFrames <= MOST_FRAMES, "frames: " + totalFrames);
         require(targetMicros >= 1 && targetMicros <= LONGEST_TARGET_MICROS, "target: " + targetMicros);
+        // BEGIN SOLUTION
+        // STUB: // TODO Compute how many whole frames fit into the target, at least one. Return that count for each
+        // STUB: // segment, and the remaining frames for the last.
+        // STUB: throw new UnsupportedOperationException("Hls.planSegments");
         long frames = Math.max(1, targetMicros * format.sampleRate() / (format.samplesPerFrame() * MICROS));
         List<Integer> plan = new ArrayList<>();
         for (long left = totalFrames; left > 0; left -= frames) {
@@ -32,15 +33,16 @@ final class Hls implements HlsWriter {
 
     @Override
     public List<Long> durationsMicros(List<Integer> frames, AudioFormat format) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Round the boundaries, not the durations, so that rounding errors do not add up.
-        // STUB: throw new UnsupportedOperationException("Hls.durationsMicros");
         require(frames != null && !frames.isEmpty(), "no segments");
+        frames.forEach(count -> require(count >= 1, "frames: " + count));
+        // BEGIN SOLUTION
+        // STUB: // TODO Compute the end of each segment from all frames so far, rounded half up to a microsecond, and
+        // STUB: // return the differences between those boundaries.
+        // STUB: throw new UnsupportedOperationException("Hls.durationsMicros");
         List<Long> durations = new ArrayList<>();
         long samples = 0;
         long boundary = 0;
         for (int count : frames) {
-            require(count >= 1, "frames: " + count);
             samples += (long) count * format.samplesPerFrame();
             long next = (2 * samples * MICROS + format.sampleRate()) / (2L * format.sampleRate());
             durations.add(next - boundary);
@@ -52,15 +54,14 @@ final class Hls implements HlsWriter {
 
     @Override
     public String media(List<Segment> segments) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Write the lines that the contract lists, in that order.
-        // STUB: throw new UnsupportedOperationException("Hls.media");
         require(segments != null && !segments.isEmpty(), "no segments");
+        segments.forEach(Hls::requireSegment);
+        // BEGIN SOLUTION
+        // STUB: // TODO Return the lines that HlsWriter.media lists, in that order, each ending with a newline.
+        // STUB: throw new UnsupportedOperationException("Hls.media");
         long target = 1;
         StringBuilder lines = new StringBuilder();
         for (Segment segment : segments) {
-            requireUri(segment.uri());
-            require(segment.durationMicros() >= 1, "duration: " + segment.durationMicros());
             target = Math.max(target, (segment.durationMicros() + MICROS / 2) / MICROS);
             lines.append("#EXTINF:")
                     .append(seconds(segment.durationMicros()))
@@ -75,18 +76,16 @@ final class Hls implements HlsWriter {
 
     @Override
     public String master(List<Variant> variants) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Ascending by bandwidth.
-        // STUB: throw new UnsupportedOperationException("Hls.master");
         require(variants != null && !variants.isEmpty(), "no variants");
+        variants.forEach(Hls::requireVariant);
+        // BEGIN SOLUTION
+        // STUB: // TODO Return the lines that HlsWriter.master lists, with the variants in ascending order of
+        // STUB: // bandwidth.
+        // STUB: throw new UnsupportedOperationException("Hls.master");
         StringBuilder lines = new StringBuilder("#EXTM3U\n");
         for (Variant variant : variants.stream().sorted(Comparator.comparingInt(Variant::bandwidthBps)).toList()) {
-            requireUri(variant.uri());
-            require(variant.bandwidthBps() >= 1, "bandwidth: " + variant.bandwidthBps());
-            String codecs = variant.codecs();
-            require(codecs != null && codecs.indexOf('"') < 0 && isOneLine(codecs), "codecs: " + codecs);
             lines.append("#EXT-X-STREAM-INF:BANDWIDTH=").append(variant.bandwidthBps())
-                    .append(",CODECS=\"").append(codecs).append("\"\n").append(variant.uri()).append('\n');
+                    .append(",CODECS=\"").append(variant.codecs()).append("\"\n").append(variant.uri()).append('\n');
         }
         return lines.toString();
         // END SOLUTION
@@ -96,6 +95,19 @@ final class Hls implements HlsWriter {
     private static String seconds(long micros) {
         String fraction = Long.toString(micros % MICROS);
         return micros / MICROS + "." + "0".repeat(6 - fraction.length()) + fraction;
+    }
+
+    // END SOLUTION
+    private static void requireSegment(Segment segment) {
+        requireUri(segment.uri());
+        require(segment.durationMicros() >= 1, "duration: " + segment.durationMicros());
+    }
+
+    private static void requireVariant(Variant variant) {
+        requireUri(variant.uri());
+        require(variant.bandwidthBps() >= 1, "bandwidth: " + variant.bandwidthBps());
+        String codecs = variant.codecs();
+        require(codecs != null && codecs.indexOf('"') < 0 && isOneLine(codecs), "codecs: " + codecs);
     }
 
     private static void requireUri(String uri) {
@@ -108,8 +120,7 @@ final class Hls implements HlsWriter {
 
     private static void require(boolean holds, String what) {
         if (!holds) {
-            throw new IllegalArgumentException("no playlist can be made of this, " + what);
+            throw new IllegalArgumentException("invalid argument, " + what);
         }
     }
-    // END SOLUTION
 }

@@ -32,10 +32,6 @@ final class Playlists implements PlaylistService {
 
     @Override
     public long edit(Session session, String playlistId, String opId, List<Edit> edits) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Apply the edits once, atomically, to the newest revision. Which revision is in the row when you
-        // STUB: // write?
-        // STUB: throw new UnsupportedOperationException("Playlists.edit");
         require(
                 session != null
                         && playlistId != null
@@ -44,6 +40,10 @@ final class Playlists implements PlaylistService {
                         && edits != null
                         && !edits.isEmpty(),
                 "an edit");
+        // BEGIN SOLUTION
+        // STUB: // TODO Read the row from the primary. Unless it remembers opId, apply the edits and write the next
+        // STUB: // revision with compare-and-set. If that fails, start again. Record the revision in the session.
+        // STUB: throw new UnsupportedOperationException("Playlists.edit");
         while (true) {
             Row<Playlist> row = primary.get(Tables.PLAYLISTS, playlistId);
             Playlist now = row == null ? empty : row.value();
@@ -66,10 +66,11 @@ final class Playlists implements PlaylistService {
 
     @Override
     public Playlist read(Session session, String playlistId) {
-        // BEGIN SOLUTION
-        // STUB: // TODO A replica may be behind what this listener has seen.
-        // STUB: throw new UnsupportedOperationException("Playlists.read");
         require(session != null && playlistId != null, "a read");
+        // BEGIN SOLUTION
+        // STUB: // TODO Read from the next replica in turn. Use the primary if that replica fails, lacks the playlist,
+        // STUB: // or is behind the session. Record the revision in the session.
+        // STUB: throw new UnsupportedOperationException("Playlists.read");
         Row<Playlist> row = null;
         try {
             row = replicas.get(turn++ % replicas.size()).get(Tables.PLAYLISTS, playlistId);
@@ -133,10 +134,10 @@ final class Playlists implements PlaylistService {
         return -1;
     }
 
+    // END SOLUTION
     private static void require(boolean holds, String what) {
         if (!holds) {
-            throw new IllegalArgumentException("not possible: " + what);
+            throw new IllegalArgumentException("invalid argument: " + what);
         }
     }
-    // END SOLUTION
 }

@@ -33,14 +33,15 @@ final class Plays implements PlayCounter {
 
     @Override
     public Optional<CountedPlay> accept(PlayEvent event) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Add up the listening time. The position in the track does not matter.
-        // STUB: throw new UnsupportedOperationException("Plays.accept");
         if (event == null
                 || event.playId() == null
                 || event instanceof PlayEvent.Started started && started.trackMs() < 1) {
             throw new IllegalArgumentException("no event: " + event);
         }
+        // BEGIN SOLUTION
+        // STUB: // TODO For each play, ignore repeated events and add up the time during which the track was playing.
+        // STUB: // Return the play once, when that time reaches COUNTS_AFTER_MS or the length of the track.
+        // STUB: throw new UnsupportedOperationException("Plays.accept");
         Play play = plays.get(event.playId());
         if (play == null) {
             if (event instanceof PlayEvent.Started started) {

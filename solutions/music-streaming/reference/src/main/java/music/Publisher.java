@@ -42,13 +42,14 @@ final class Publisher implements PublishWorker {
 
     @Override
     public void handle(TranscodeJob job) {
-        // BEGIN SOLUTION
-        // STUB: // TODO What must be stored before the row says READY? What if another worker, or a newer revision,
-        // STUB: // finished first?
-        // STUB: throw new UnsupportedOperationException("Publisher.handle");
         if (job == null) {
             throw new IllegalArgumentException("a job is null");
         }
+        // BEGIN SOLUTION
+        // STUB: // TODO Unless the job is out of date, encode the source at each bit rate, store all segments and
+        // STUB: // playlists, and only then update the song's row with compare-and-set. Mark a missing or bad source as
+        // STUB: // FAILED. What if a newer revision was uploaded or published meanwhile?
+        // STUB: throw new UnsupportedOperationException("Publisher.handle");
         Row<SongRow> row = catalog.get(Tables.SONGS, job.songId());
         if (row == null || row.value().readyRevision() >= job.revision()) {
             return;

@@ -34,10 +34,11 @@ final class SongIndex implements CatalogSearch {
 
     @Override
     public void upsert(Song song) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Map words to songs. What if the song had a different title before?
-        // STUB: throw new UnsupportedOperationException("SongIndex.upsert");
         require(song != null, "a song is null");
+        // BEGIN SOLUTION
+        // STUB: // TODO Remove the old song with this id, if there is one. Then index the song under each normalized
+        // STUB: // word of its title and artist.
+        // STUB: throw new UnsupportedOperationException("SongIndex.upsert");
         remove(song.id());
         TreeSet<String> words = new TreeSet<>(words(song.title()));
         words.addAll(words(song.artist()));
@@ -48,10 +49,10 @@ final class SongIndex implements CatalogSearch {
 
     @Override
     public void remove(String id) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Searches must no longer find it.
-        // STUB: throw new UnsupportedOperationException("SongIndex.remove");
         require(id != null, "an id is null");
+        // BEGIN SOLUTION
+        // STUB: // TODO Remove the song from the index, along with the words that no other song has.
+        // STUB: throw new UnsupportedOperationException("SongIndex.remove");
         Indexed old = songs.remove(id);
         if (old == null) {
             return;
@@ -68,10 +69,11 @@ final class SongIndex implements CatalogSearch {
 
     @Override
     public List<Song> search(String query, int limit, int offset) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Start with the word that occurs in the fewest songs.
-        // STUB: throw new UnsupportedOperationException("SongIndex.search");
         require(query != null && limit >= 1 && offset >= 0, "a query of " + query + ", " + limit + ", " + offset);
+        // BEGIN SOLUTION
+        // STUB: // TODO Take the songs of the query's rarest word, keep those that match the other words, sort them,
+        // STUB: // and apply offset and limit. The last word is a prefix.
+        // STUB: throw new UnsupportedOperationException("SongIndex.search");
         List<String> words = words(query);
         if (words.isEmpty()) {
             return List.of();
@@ -127,10 +129,10 @@ final class SongIndex implements CatalogSearch {
         return words;
     }
 
+    // END SOLUTION
     private static void require(boolean holds, String what) {
         if (!holds) {
-            throw new IllegalArgumentException("not possible: " + what);
+            throw new IllegalArgumentException("invalid argument: " + what);
         }
     }
-    // END SOLUTION
 }

@@ -44,7 +44,7 @@ final class TrackPlayer implements Player {
     @Override
     public void onPlay() {
         // BEGIN SOLUTION
-        // STUB: // TODO Begin at the first segment.
+        // STUB: // TODO Start fetching segment 0 at the rendition that abr.choose returns.
         // STUB: throw new UnsupportedOperationException("TrackPlayer.onPlay");
         next = 0;
         go();
@@ -54,7 +54,8 @@ final class TrackPlayer implements Player {
     @Override
     public void onFetched(long fetchId, SegmentData data) {
         // BEGIN SOLUTION
-        // STUB: // TODO Is this the response that you are waiting for?
+        // STUB: // TODO Ignore the response unless it belongs to the current fetch. Otherwise call abr.onDownload,
+        // STUB: // append the segment, and fetch the next one as soon as the buffer has room for it.
         // STUB: throw new UnsupportedOperationException("TrackPlayer.onFetched");
         if (fetchId != fetch) {
             return;
@@ -72,7 +73,8 @@ final class TrackPlayer implements Player {
     @Override
     public void onFetchFailed(long fetchId, FetchError error) {
         // BEGIN SOLUTION
-        // STUB: // TODO Should you try another rendition, or wait and retry?
+        // STUB: // TODO Ignore the failure unless it belongs to the current fetch. After NOT_FOUND, try another
+        // STUB: // rendition, or call ctx.fail if none is left. After any other error, set a timer and retry.
         // STUB: throw new UnsupportedOperationException("TrackPlayer.onFetchFailed");
         if (fetchId != fetch) {
             return;
@@ -97,12 +99,13 @@ final class TrackPlayer implements Player {
 
     @Override
     public void onSeek(long positionMs) {
-        // BEGIN SOLUTION
-        // STUB: // TODO The fetch in flight, the buffer and earlier failures no longer apply.
-        // STUB: throw new UnsupportedOperationException("TrackPlayer.onSeek");
         if (positionMs < 0) {
             throw new IllegalArgumentException("a position of " + positionMs + " ms");
         }
+        // BEGIN SOLUTION
+        // STUB: // TODO Cancel the fetch in flight, flush the buffer, reset the failures and any wait, and fetch the
+        // STUB: // segment that contains the position.
+        // STUB: throw new UnsupportedOperationException("TrackPlayer.onSeek");
         if (hasFailed) {
             return;
         }
@@ -126,14 +129,14 @@ final class TrackPlayer implements Player {
     @Override
     public void onPause() {
         // BEGIN SOLUTION
-        // STUB: // TODO Buffering continues. Does anything change for the player?
+        // STUB: // Buffering continues during a pause, so your player may need nothing here.
         // END SOLUTION
     }
 
     @Override
     public void onResume() {
         // BEGIN SOLUTION
-        // STUB: // TODO A buffer that was full will drain now.
+        // STUB: // The buffer drains again from now on. If your player stopped checking for room, check here.
         go();
         // END SOLUTION
     }
@@ -141,7 +144,8 @@ final class TrackPlayer implements Player {
     @Override
     public void onTimer(int tag) {
         // BEGIN SOLUTION
-        // STUB: // TODO Which timer is it, and is it still relevant?
+        // STUB: // TODO Ignore a timer that is out of date. Otherwise act on it: fetch after a wait, or ask abr.abandon
+        // STUB: // about the fetch in flight.
         // STUB: throw new UnsupportedOperationException("TrackPlayer.onTimer");
         if (tag == wakeTag) {
             isWaiting = false;

@@ -9,7 +9,7 @@ import java.util.List;
  *
  * <p>A song is found if each word of the query but the last is a word of its title or artist, and the last one is the
  * beginning of such a word. A query without words finds nothing. The cost of a search depends on how many songs have
- * its rarest word, not on the total number of songs.
+ * its rarest word, not on the total number of songs or on those that were removed. The rarest word may be the last one.
  */
 public interface CatalogSearch {
     /**

@@ -4,7 +4,7 @@ import java.util.List;
 
 /** Playlists that several devices edit and many people read. A port's exception may escape; the client then retries. */
 public interface PlaylistService {
-    /** The most items that a playlist can have. */
+    /** The maximum number of items in a playlist. */
     int MOST_ITEMS = 10_000;
 
     /** How many ids of edits a playlist remembers. */
@@ -12,9 +12,9 @@ public interface PlaylistService {
 
     /**
      * Edits a playlist; the first edit creates it. The edits are applied atomically and in order to its newest
-     * revision, which produces the next revision. An edit that comes again with an id that the playlist remembers
-     * changes nothing, even if it reaches another instance while the first instance is still working on it. Afterwards
-     * the session counts as having seen the edited revision.
+     * revision, which produces the next revision, even if no item changes. An edit that comes again with an id that the
+     * playlist remembers changes nothing, even if it reaches another instance while the first instance is still working
+     * on it. Afterwards the session counts as having seen the edited revision.
      *
      * @param opId identifies this edit; a client that retries uses the same id
      * @return a revision that contains the edits

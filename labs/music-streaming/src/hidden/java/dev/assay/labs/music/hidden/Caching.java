@@ -39,8 +39,9 @@ final class Caching {
             title = "The cache stays within its capacity, and returns only the latest entry for a path",
             points = 3,
             schedules = 60,
-            hint = "Replacing an entry also replaces its weight. If the new entry is too large, keep neither it nor"
-                    + " the old one.")
+            hint = "Replacing an entry also replaces its weight, and evicting one subtracts it. If you refuse a new"
+                    + " entry, drop the old one too.",
+            hintFor = {"last", "used"})
     void holds(MusicSolution solution, Schedules schedules) {
         Require.refused("A capacity of 0", IllegalArgumentException.class, () -> solution.cache(0));
         SegmentCache any = solution.cache(5);
@@ -73,12 +74,10 @@ final class Caching {
                 "The cache had too few hits for a crowd that prefers popular songs.",
                 String.format(
                         Locale.ROOT,
-                        "%s: %.2f of the hits of the best of all caches; it must be %.2f. A queue that forgets who"
-                                + " came first has about %.2f.",
+                        "%s: %.2f of the hits of a cache that knows the future; the target is %.2f.",
                         crowd,
                         hits,
-                        least,
-                        least - 0.04));
+                        least));
     }
 
     @Test
@@ -86,8 +85,9 @@ final class Caching {
             id = "C2",
             title = "The cache keeps frequently requested entries",
             points = 4,
-            hint = "A recently used entry is likely to be used again. Track when an entry was last used, not only"
-                    + " when it was added.",
+            hint = "Keep the entries that were used recently or often, and let a newly popular entry in. Every get"
+                    + " counts as a use.",
+            hintFor = "hits",
             keeps = "what a cache is for, before it is asked about its corners")
     void keepsWhatIsUsed(MusicSolution solution) {
         least(hits(solution, false), LEAST_HITS[0], "A crowd whose taste does not change");
@@ -100,7 +100,8 @@ final class Caching {
             title = "A crawler asks for everything once, and tastes change",
             points = 3,
             hint = "Do not evict a popular entry for one that was requested only once. But do evict entries that are"
-                    + " no longer popular.")
+                    + " no longer popular.",
+            hintFor = "crawler")
     void resistsCrawlers(MusicSolution solution) {
         double hits = hits(solution, true);
         Require.that(
@@ -109,15 +110,16 @@ final class Caching {
                 "The cache had too few hits while tastes changed and a crawler asked for every segment once.",
                 String.format(
                         Locale.ROOT,
-                        "A crowd whose taste changes, and a crawler: %.2f of the hits of the best of all caches; it"
-                                + " must be %.2f. A catalogue crawl empties the cache, or yesterday's favourites stay.",
+                        "A crowd whose taste changes, and a crawler: %.2f of the hits of a cache that knows the"
+                                + " future; the target is %.2f.",
                         hits,
                         LEAST_HITS[2]));
     }
 
     @Test
     @Check(id = "C4", title = "A cache of 64 times the size is not slower", points = 2,
-            hint = "Find the entry to evict without scanning the cache.")
+            hint = "Do not scan the entries, neither to find one to evict nor to compute usedBytes.",
+            hintFor = "cost")
     void scales(MusicSolution solution) {
         Work small = CacheRules.work(solution, 100);
         Work large = CacheRules.work(solution, 6_400);

@@ -106,8 +106,9 @@ final class Edges {
             title = "A thundering herd causes one fetch per path",
             points = 4,
             schedules = 40,
-            hint = "Record that a fetch is in flight before you start it. Give waiting requests the response itself,"
-                    + " because the cache may not have kept it.")
+            hint = "Give waiting requests the response itself, marked as COALESCED, because the cache may not have"
+                    + " kept it.",
+            hintFor = "herd")
     void herd(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             herd(solution, schedule, goodCache(), true);
@@ -145,7 +146,8 @@ final class Edges {
                     : "One of the answers to 100 requests at the same time, with a cache that keeps nothing,",
                     ok(etags.get(i), isPossible ? from : CacheStatus.COALESCED), response);
         }
-        Require.equal("coalesce", "The number of answers that are a MISS, against fetches", origin.fetches(), missed);
+        Require.equal("coalesce", "The number of responses marked MISS, which must equal the number of fetches,",
+                origin.fetches(), missed);
         if (isKept) {
             Require.equal("coalesce", "The number of fetches for 100 requests of 5 paths", 5, origin.fetches());
         }
@@ -158,7 +160,8 @@ final class Edges {
             id = "C6",
             title = "The fetch that all requests are waiting for fails",
             points = 3,
-            hint = "However the fetch ends, notify the waiting requests and remove your record of it.")
+            hint = "However a fetch ends, remove your record of it, and never cache an error.",
+            hintFor = "recovery")
     void failingLeader(MusicSolution solution) {
         for (int followers : new int[] {0, 1, 7, 50}) {
             for (Fault fault : List.of(new Fault.LostRequest(), new Fault.Refused(), Faults.NONE)) {
@@ -183,8 +186,9 @@ final class Edges {
                 }
                 for (Request<EdgeResponse> request : requests) {
                     Require.equal("answer", isSilent
-                            ? "The status after the origin gave no answer"
-                            : "The status after the origin said 503", 503, request.result().status());
+                            ? "The status of each response after their shared fetch threw a PortException"
+                            : "The status of each response after their shared fetch returned 503", 503,
+                                    request.result().status());
                 }
                 Require.equal("coalesce",
                         "The number of fetches for concurrent requests whose fetch failed",
@@ -207,7 +211,9 @@ final class Edges {
             id = "C7",
             title = "Fresh, expired, stale and missing entries, to the millisecond",
             points = 4,
-            hint = "Revalidate an expired entry with its etag. If the origin fails, check whether the old entry may still be served. Never cache an error.")
+            hint = "Fetch an expired entry with its etag, and keep its body at hand for a 304, because the cache may"
+                    + " drop it meanwhile.",
+            hintFor = "etag")
     @AlsoRuns(stress = "ServiceStress#edge", schedules = 4, submitted = "edge")
     void times(MusicSolution solution) {
         fresh(solution);
@@ -226,26 +232,28 @@ final class Edges {
         ScriptedOrigin origin = new ScriptedOrigin(world);
         origin.has(LIST, "a", 48_000);
         EdgeSite edge = new EdgeSite(solution, world, "edge", origin, goodCache());
-        says(world, edge, LIST, "The answer to the first request", ok("a", CacheStatus.MISS));
+        says(world, edge, LIST, "The edge's response to the first request", ok("a", CacheStatus.MISS));
         world.runFor(29_999);
-        says(world, edge, LIST, "The answer 29.999 s after a playlist was fetched (fresh for 30 s)",
+        says(world, edge, LIST, "The edge's response 29.999 s after a playlist was fetched (fresh for 30 s)",
                 ok("a", CacheStatus.HIT));
         world.runFor(1);
-        says(world, edge, LIST, "The answer 30 s after a playlist was fetched", ok("a", CacheStatus.MISS));
+        says(world, edge, LIST, "The edge's response 30 s after a playlist was fetched", ok("a", CacheStatus.MISS));
         Require.equal("etag", "The number of fetches with an etag for an expired playlist", 1,
                 origin.revalidated());
         world.runFor(29_999);
-        says(world, edge, LIST, "The answer 29.999 s after 'not modified'", ok("a", CacheStatus.HIT));
+        says(world, edge, LIST, "The edge's response 29.999 s after 'not modified'", ok("a", CacheStatus.HIT));
         origin.has(LIST, "b", 48_000);
         world.runFor(1);
-        says(world, edge, LIST, "The answer after the playlist has changed and expired", ok("b", CacheStatus.MISS));
-        says(world, edge, LIST, "The answer just after a changed playlist was fetched", ok("b", CacheStatus.HIT));
+        says(world, edge, LIST, "The edge's response after the playlist has changed and expired", ok("b",
+                CacheStatus.MISS));
+        says(world, edge, LIST, "The edge's response just after a changed playlist was fetched", ok("b",
+                CacheStatus.HIT));
         Require.equal("times", "The number of fetches of the playlist", 3, origin.fetches(LIST));
         origin.hasNot(LIST);
         world.runFor(30_000);
-        says(world, edge, LIST, "The answer after the playlist has gone and expired",
+        says(world, edge, LIST, "The edge's response after the playlist has gone and expired",
                 new EdgeResponse(404, null, CacheStatus.MISS));
-        says(world, edge, LIST, "The answer just after the origin said 404", new EdgeResponse(404, null,
+        says(world, edge, LIST, "The edge's response just after the origin said 404", new EdgeResponse(404, null,
                 CacheStatus.HIT));
     }
 
@@ -272,20 +280,20 @@ final class Edges {
         ScriptedOrigin origin = new ScriptedOrigin(world);
         EdgeSite edge = new EdgeSite(solution, world, "edge", origin, goodCache(), SHORT);
         EdgeResponse missing = new EdgeResponse(404, null, CacheStatus.MISS);
-        says(world, edge, SEGMENT, "The answer for what is not there", missing);
+        says(world, edge, SEGMENT, "The edge's response for a path that the origin does not have", missing);
         origin.has(SEGMENT, "a", 48_000);
         world.runFor(6_999);
-        says(world, edge, SEGMENT, "The answer 6.999 s after a 404 (kept for 7 s)",
+        says(world, edge, SEGMENT, "The edge's response 6.999 s after a 404 (kept for 7 s)",
                 new EdgeResponse(404, null, CacheStatus.HIT));
         world.runFor(1);
-        says(world, edge, SEGMENT, "The answer 7 s after a 404", ok("a", CacheStatus.MISS));
+        says(world, edge, SEGMENT, "The edge's response 7 s after a 404", ok("a", CacheStatus.MISS));
         world.runFor(ScriptedOrigin.SEGMENT_MS - 1);
-        says(world, edge, SEGMENT, "The answer a day less a millisecond later", ok("a", CacheStatus.HIT));
+        says(world, edge, SEGMENT, "The edge's response a day less a millisecond later", ok("a", CacheStatus.HIT));
         String other = SEGMENT + "x";
-        says(world, edge, other, "The answer for another that is not there", missing);
+        says(world, edge, other, "The edge's response for another path that the origin does not have", missing);
         world.runFor(7_000);
         origin.says(500);
-        says(world, edge, other, "The answer when a 404 has expired and the origin says 500",
+        says(world, edge, other, "The edge's response when a 404 has expired and the origin says 500",
                 new EdgeResponse(503, null, CacheStatus.MISS));
     }
 
@@ -296,24 +304,26 @@ final class Edges {
         EdgeSite edge = new EdgeSite(solution, world, "edge", origin, goodCache(), SHORT);
         EdgeResponse error = new EdgeResponse(503, null, CacheStatus.MISS);
         origin.says(503);
-        says(world, edge, LIST, "The answer when the origin says 503 at the first request", error);
+        says(world, edge, LIST, "The edge's response when the origin says 503 at the first request", error);
         origin.says(200);
-        says(world, edge, LIST, "The answer just after an error, with the origin working again,", ok("a",
+        says(world, edge, LIST, "The edge's response just after an error, with the origin working again,", ok("a",
                 CacheStatus.MISS));
         origin.says(502);
         world.runFor(29_999);
-        says(world, edge, LIST, "The answer while it is fresh and the origin says 502", ok("a", CacheStatus.HIT));
+        says(world, edge, LIST, "The edge's response while the entry is fresh and the origin says 502", ok("a",
+                CacheStatus.HIT));
         world.runFor(1);
-        says(world, edge, LIST, "The answer when it has expired and the origin says 502", ok("a", CacheStatus.STALE));
+        says(world, edge, LIST, "The edge's response when the entry has expired and the origin says 502", ok("a",
+                CacheStatus.STALE));
         Require.equal("stale", "The number of fetches up to the first stale answer", 3, origin.fetches(LIST));
-        says(world, edge, LIST, "The answer just after a stale one, with the origin still failing,", ok("a",
+        says(world, edge, LIST, "The edge's response just after a stale one, with the origin still failing,", ok("a",
                 CacheStatus.STALE));
         Require.equal("stale", "The number of fetches after two stale answers", 4, origin.fetches(LIST));
         world.runFor(44_999);
-        says(world, edge, LIST, "The answer when it has expired 44.999 s ago (45 s are tolerated)",
+        says(world, edge, LIST, "The edge's response when the entry has expired 44.999 s ago (45 s are tolerated)",
                 ok("a", CacheStatus.STALE));
         world.runFor(1);
-        says(world, edge, LIST, "The answer when it has expired 45 s ago", error);
+        says(world, edge, LIST, "The edge's response when the entry has expired 45 s ago", error);
         origin.says(200);
         says(world, edge, LIST, "The edge's response after the origin has recovered", ok("a", CacheStatus.MISS));
         // Now it gives no answer at all, which is known a second later.
@@ -324,7 +334,8 @@ final class Edges {
         world.runFor(1_000);
         Require.equal("stale", "The edge's response when the origin does not answer and the playlist expired 44 s ago",
                 ok("a", CacheStatus.STALE), result(early));
-        Require.equal("stale", "The answer to a request that waited for a fetch that ended with a stale body", ok("a",
+        Require.equal("stale", "The edge's response to a request that waited for a fetch that ended with a stale"
+                + " body", ok("a",
                 CacheStatus.COALESCED),
                 result(shared));
         world.runFor(500);
@@ -345,8 +356,9 @@ final class Edges {
             id = "C8",
             title = "Cookies control access, and are not part of the cache key",
             points = 2,
-            hint = "Check the path first, then the cookie, and only then the cache, even for cached entries. The"
-                    + " cache key is just the path.")
+            hint = "Check the path first, then the cookie, and only then the cache. EdgeServer lists every reason to"
+                    + " refuse. The cache key is just the path.",
+            hintFor = {"cookie", "key"})
     void cookies(MusicSolution solution) {
         Signatures signatures = new Signatures();
         World world = new World(setup(solution, Schedule.of(1)));
@@ -356,34 +368,38 @@ final class Edges {
         world.runFor(5_000);
         SignedCookie good = signatures.cookie("/hls/s1/*", 5_001);
         List<Refused> all = List.of(
-                new Refused("The answer to no cookie", 403, SEGMENT, null),
-                new Refused("The answer to a cookie that expires now", 403, SEGMENT,
+                new Refused("The edge's response to a request without a cookie", 403, SEGMENT, null),
+                new Refused("The edge's response to a cookie that expires now", 403, SEGMENT,
                         signatures.cookie("/hls/s1/*", 5_000)),
-                new Refused("The answer to a cookie that has expired", 403, SEGMENT, signatures.cookie("/hls/s1/*", 1)),
-                new Refused("The answer to a cookie whose time was changed", 403, SEGMENT,
+                new Refused("The edge's response to a cookie that has expired", 403, SEGMENT,
+                        signatures.cookie("/hls/s1/*", 1)),
+                new Refused("The edge's response to a cookie whose time was changed", 403, SEGMENT,
                 new SignedCookie("/hls/s1/*", 9_000, good.signatureHex())),
-                new Refused("The answer to a cookie whose resource was changed", 403, SEGMENT,
+                new Refused("The edge's response to a cookie whose resource was changed", 403, SEGMENT,
                 new SignedCookie("/hls/*", 5_001, good.signatureHex())),
-                new Refused("The answer to a cookie without a signature", 403, SEGMENT,
+                new Refused("The edge's response to a cookie without a signature", 403, SEGMENT,
                         new SignedCookie("/hls/s1/*", 5_001, null)),
-                new Refused("The answer to a cookie with another signature", 403, SEGMENT,
+                new Refused("The edge's response to a cookie with another signature", 403, SEGMENT,
                 new SignedCookie("/hls/s1/*", 5_001, "0".repeat(64))),
-                new Refused("The answer to a cookie with an empty signature", 403, SEGMENT,
+                new Refused("The edge's response to a cookie with an empty signature", 403, SEGMENT,
                         new SignedCookie("/hls/s1/*", 5_001, "")),
-                new Refused("The answer to a cookie with the first half of its signature", 403, SEGMENT,
+                new Refused("The edge's response to a cookie with the first half of its signature", 403, SEGMENT,
                 new SignedCookie("/hls/s1/*", 5_001, good.signatureHex().substring(0, 32))),
-                new Refused("The answer to another song's cookie", 403, SEGMENT, signatures.cookie("/hls/s2/*", 9_000)),
-                new Refused("The answer to the cookie of s1 for s10", 403, "/hls/s10/r1/64k/000.ts", good),
-                new Refused("The answer to a cookie for a path without a star",
+                new Refused("The edge's response to another song's cookie", 403, SEGMENT,
+                        signatures.cookie("/hls/s2/*", 9_000)),
+                new Refused("The edge's response to the cookie of s1 for s10", 403, "/hls/s10/r1/64k/000.ts", good),
+                new Refused("The edge's response to a cookie for a path without a star",
                         403, SEGMENT, signatures.cookie(SEGMENT, 9_000)),
-                new Refused("The answer to a cookie for nothing", 403, SEGMENT, signatures.cookie(null, 9_000)),
-                new Refused("The answer to a path outside", 400, "/img/s1/cover.jpg", signatures.cookie("/*", 9_000)),
-                new Refused("The answer to no path", 400, null, good),
-                new Refused("The answer to a path with ..", 400, "/hls/s1/../s2/r1/64k/000.ts", good),
-                new Refused("The answer to a path with //", 400, "/hls/s1//r1/64k/000.ts", good),
-                new Refused("The answer to a path with a control character", 400, "/hls/s1/\u0007.ts", good),
-                new Refused("The answer to a path with a line break", 400, "/hls/s1/a\n.ts", good),
-                new Refused("The answer to a bad path and no cookie", 400, "/hls/s1/../x", null));
+                new Refused("The edge's response to a cookie whose resource is null", 403, SEGMENT,
+                        signatures.cookie(null, 9_000)),
+                new Refused("The edge's response to a path outside /hls/", 400, "/img/s1/cover.jpg",
+                        signatures.cookie("/*", 9_000)),
+                new Refused("The edge's response to a null path", 400, null, good),
+                new Refused("The edge's response to a path with ..", 400, "/hls/s1/../s2/r1/64k/000.ts", good),
+                new Refused("The edge's response to a path with //", 400, "/hls/s1//r1/64k/000.ts", good),
+                new Refused("The edge's response to a path with a control character", 400, "/hls/s1/\u0007.ts", good),
+                new Refused("The edge's response to a path with a line break", 400, "/hls/s1/a\n.ts", good),
+                new Refused("The edge's response to a bad path and no cookie", 400, "/hls/s1/../x", null));
         for (int round = 0; round < 2; round++) {
             for (Refused refused : all) {
                 Request<EdgeResponse> request = edge.get(refused.path(), refused.cookie());
@@ -394,11 +410,12 @@ final class Edges {
             Require.equal("cookie", "The number of fetches for requests that are refused", round, origin.fetches());
             Request<EdgeResponse> first = edge.get(SEGMENT, good);
             world.runFor(0);
-            Require.equal("cookie", "The answer to a cookie that is good for one more millisecond", 200,
+            Require.equal("cookie", "The edge's response to a cookie that is good for one more millisecond", 200,
                     result(first).status());
             Request<EdgeResponse> second = edge.get(SEGMENT, signatures.cookie("/hls/s1/r1/*", 8_000));
             world.runFor(0);
-            Require.equal("key", "The answer to another listener", ok("a", CacheStatus.HIT), result(second));
+            Require.equal("key", "The edge's response to a second listener with a different cookie", ok("a",
+                    CacheStatus.HIT), result(second));
         }
         Require.equal("key", "The number of fetches for two listeners of one segment", 1, origin.fetches());
         Require.refused("A request that is null", IllegalArgumentException.class, () -> edge.server().get(null));
@@ -413,7 +430,8 @@ final class Edges {
             title = "Eight edges behind a shield make one fetch",
             points = 1,
             hint = "A shield is an edge that serves both edges and listeners, with one fetch for all of them. It"
-                    + " reports how long its entry stays fresh, even for a 404, and it supports etags.")
+                    + " reports how long its entry stays fresh, even for a 404, and it supports etags.",
+            hintFor = "shield")
     void shield(MusicSolution solution) {
         World world = new World(setup(solution, Schedule.of(1)).withLatency(Latency.millis(5, 40)));
         ScriptedOrigin origin = new ScriptedOrigin(world);
@@ -450,20 +468,20 @@ final class Edges {
         origin.says(500);
         asked(world, shield, LIST, "", "A shield's answer when the origin says 500", new OriginResponse(503, null, 0));
         origin.says(200);
-        asked(world, shield, LIST, "", "A shield's answer at first", new OriginResponse(200, body, 30_000));
+        asked(world, shield, LIST, "", "A shield's answer to the first fetch", new OriginResponse(200, body, 30_000));
         world.runFor(10_000);
         asked(world, shield, LIST, "", "A shield's answer 10 s later", new OriginResponse(200, body, 20_000));
-        asked(world, shield, LIST, "a", "A shield's answer to an edge that has it",
+        asked(world, shield, LIST, "a", "A shield's answer to an edge that has the current etag",
                 new OriginResponse(304, null, 20_000));
-        asked(world, shield, LIST, "z", "A shield's answer to an edge that has another",
+        asked(world, shield, LIST, "z", "A shield's answer to an edge that has a different etag",
                 new OriginResponse(200, body, 20_000));
-        asked(world, shield, "/hls/x", "", "A shield's answer for what is not there",
+        asked(world, shield, "/hls/x", "", "A shield's answer for a path that the origin does not have",
                 new OriginResponse(404, null, 10_000));
         asked(world, shield, "/img/x", "", "A shield's answer for a bad path", new OriginResponse(400, null, 0));
         world.runFor(21_000);
         origin.says(503);
-        asked(world, shield, LIST, "", "A shield's answer when it is stale", new OriginResponse(200, body, 0));
-        asked(world, shield, LIST, "a", "A shield's answer to an edge that has it, when it is stale",
+        asked(world, shield, LIST, "", "A shield's answer for a stale entry", new OriginResponse(200, body, 0));
+        asked(world, shield, LIST, "a", "A shield's answer to an edge that has the etag of a stale entry",
                 new OriginResponse(304, null, 0));
         asked(world, shield, "/hls/y", "", "A shield's answer when the origin says 503",
                 new OriginResponse(503, null, 0));

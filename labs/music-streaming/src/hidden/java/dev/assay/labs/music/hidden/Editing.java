@@ -56,8 +56,6 @@ final class Editing {
             title = "Three devices edit at the same time, and calls fail",
             points = 4,
             schedules = 50,
-            hint = "If another device wrote first, read the newest revision again. If you do not know whether your"
-                    + " write succeeded, check the edit ids in the row.",
             keeps = "several devices and several failures at once; the others take one at a time")
     @AlsoRuns(stress = "ServiceStress#playlists", schedules = 3, submitted = "playlists")
     void devices(MusicSolution solution, Schedules schedules) {
@@ -100,8 +98,6 @@ final class Editing {
             id = "D2",
             title = "An answer is lost, or an effect comes late, at every single call",
             points = 2,
-            hint = "The client retries with the same id, possibly at another instance. Each time you read the row,"
-                    + " check whether the edit was already applied.",
             keeps = "every single lost answer in turn, before chance chooses several")
     void everyCall(MusicSolution solution) {
         List<Fault> faults = new ArrayList<>(Fault.COMMON);
@@ -177,8 +173,7 @@ final class Editing {
             id = "D3",
             title = "A session that has seen a revision never sees an older one",
             points = 4,
-            schedules = 40,
-            hint = "Compare the revision in the replica's row with the revision that the session has already seen.")
+            schedules = 40)
     void sessions(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("replicas");
@@ -198,8 +193,8 @@ final class Editing {
                     world.runFor(500);
                     Require.that("session", edit.answer().isPresent() && session.seen("p") >= edit.answer().get(),
                             "After an edit, its session had not seen the revision that contains it.",
-                            "After an edit that made revision " + edit.answer().orElse(-1L)
-                            + " its session has seen revision " + session.seen("p") + ".");
+                            "edit returned revision " + edit.answer().orElse(-1L) + " and must record it in the"
+                                    + " session, but the session has seen revision " + session.seen("p") + ".");
                 } else {
                     site.look(random.nextInt(2), session, 100);
                 }
@@ -220,7 +215,7 @@ final class Editing {
             world.runFor(3_000);
             Require.that("answer", nothing.isAnswered(),
                     "A read was not answered while one replica was unreachable.",
-                    "With one of two replicas out of reach, a read is not answered (" + nothing.state() + ").");
+                    "read must use the primary when a replica fails, but it did not return (" + nothing.state() + ").");
             Require.equal("absent", "The result of read() for a playlist that does not exist", new Playlist(0,
                     List.of(), List.of()),
                     nothing.result());
@@ -232,7 +227,8 @@ final class Editing {
             id = "D4",
             title = "Reads go to the replicas",
             points = 1,
-            hint = "Use the replicas in turn, and the primary only when necessary.")
+            hint = "Use the replicas in turn, and the primary only when necessary.",
+            hintFor = {"primary", "turns"})
     void spread(MusicSolution solution) {
         World world = new World(setup(solution, Schedule.of(1)).withLatency(Latency.millis(1, 5)));
         PlaylistSite site = new PlaylistSite(solution, world, 3, () -> 20);
@@ -264,8 +260,7 @@ final class Editing {
     @Check(
             id = "D5",
             title = "Missing anchors, edits without effect, and too many items",
-            points = 2,
-            hint = "An item whose anchor no longer exists goes to the end.")
+            points = 2)
     void corners(MusicSolution solution) {
         World world = new World(setup(solution, Schedule.of(1)));
         PlaylistSite site = new PlaylistSite(solution, world, 1, () -> 0);
@@ -301,6 +296,7 @@ final class Editing {
         world.runFor(10);
         Require.that("lost", site.primary().committed(Tables.PLAYLISTS, "q") != null,
                 "An edit was never applied, because an edit of another playlist had the same id.");
+        site.announce("x", List.of());
         Runnable[] bad = {
             () -> site.service(0).edit(null, "p", "x", List.of(new Remove("a"))),
                     () -> site.service(0).edit(session, null, "x", List.of(new Remove("a"))),
@@ -349,7 +345,9 @@ final class Editing {
         world.runFor(10);
         Require.that("limit", last.isAnswered(), "An edit that adds the 10,000th item to a playlist must succeed, but"
                 + " did not.");
-        refused(site, "The 10,001st item", () -> site.service(0).edit(session, "p", "more", List.of(new Add("y", "s",
+        site.announce("more", List.of(new Add("y", "s", null)));
+        refused(site, "An edit that adds the 10,001st item", () -> site.service(0).edit(session, "p", "more",
+                List.of(new Add("y", "s",
                 null))));
         Require.equal("limit", "The revision after an edit that was refused", 1L,
                 site.primary().committed(Tables.PLAYLISTS, "p").value().revision());
@@ -380,8 +378,8 @@ final class Editing {
             id = "D6",
             title = "Every order is as likely as any other",
             points = 2,
-            hint = "n swaps with n choices each give n^n outcomes, and n! does not divide that. Swap only with the"
-                    + " positions that remain.")
+            hint = "Swap each position with a random one of the positions that remain, itself included.",
+            hintFor = "fair")
     void fair(MusicSolution solution) {
         Shuffle shuffle = solution.shuffle();
         Map<String, Integer> counts = new LinkedHashMap<>();
@@ -423,8 +421,7 @@ final class Editing {
     }
 
     @Test
-    @Check(id = "D7", title = "The same random numbers give the same order", points = 1,
-            hint = "Take all randomness from the RandomSource that you are given.")
+    @Check(id = "D7", title = "The same random numbers give the same order", points = 1)
     void repeatable(MusicSolution solution) {
         List<Integer> tracks = new ArrayList<>(IntStream.range(0, 50).boxed().toList());
         tracks.addAll(tracks);

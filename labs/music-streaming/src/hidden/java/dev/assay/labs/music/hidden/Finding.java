@@ -40,9 +40,7 @@ final class Finding {
             id = "E1",
             title = "Search finds the right songs in the right order",
             points = 4,
-            schedules = 12,
-            hint = "Split texts into words by code points. All words but the last must match completely. When a song is updated, remove its old words from"
-                    + " the index.")
+            schedules = 12)
     @AlsoRuns(stress = "LibraryStress#search", schedules = 3)
     void finds(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -67,7 +65,7 @@ final class Finding {
                     int offset = random.chance(300) ? random.nextInt(5) : 0;
                     Require.equal("search",
                             "After songs were added, replaced and removed, the result of a search",
-                            "The result for '" + query + "', " + limit + " after " + offset,
+                            "The result of search for '" + query + "' with limit " + limit + " and offset " + offset,
                             naive(songs, query, limit, offset),
                             search.search(query, limit, offset));
                 }
@@ -135,7 +133,9 @@ final class Finding {
             id = "E2",
             title = "A rare word is found as fast among ten times as many songs",
             points = 2,
-            hint = "Start with the word that occurs in the fewest songs, wherever it is in the query.")
+            hint = "Start with the word that occurs in the fewest songs, wherever it is in the query. Remove a word"
+                    + " from the index when its last song goes.",
+            hintFor = "cost")
     void scales(MusicSolution solution) {
         Work few = work(solution, 600);
         Work many = work(solution, 6_000);
@@ -189,9 +189,7 @@ final class Finding {
             id = "E3",
             title = "Only real listening time counts, and a play counts once",
             points = 4,
-            schedules = 150,
-            hint = "Add up the time between events while the track is playing. A seek adds no listening time, and"
-                    + " events can arrive twice.")
+            schedules = 150)
     @AlsoRuns(stress = "LibraryStress#plays", schedules = 40)
     void plays(MusicSolution solution, Schedules schedules) {
         jumped(solution);
@@ -228,16 +226,16 @@ final class Finding {
     private static void jumped(MusicSolution solution) {
         PlayCounter counter = solution.plays();
         counter.accept(new PlayEvent.Started("p", 1, 0, "u", "s", 200_000));
-        Require.equal("plays", "Jumping to 0:45 after 5 s: seeking is not listening; the result of it",
+        Require.equal("plays", "accept() for a seek to 0:45 after 5 s of listening",
                 Optional.empty(),
                 counter.accept(new PlayEvent.Seeked("p", 2, 5_000, 45_000)));
-        Require.equal("plays", "After 29.999 s of listening, the result of a jump", Optional.empty(),
+        Require.equal("plays", "accept() for a seek after 29.999 s of listening", Optional.empty(),
                 counter.accept(new PlayEvent.Seeked("p", 3, 29_999, 0)));
-        Require.equal("plays", "After 30 s of listening, the result of a pause",
+        Require.equal("plays", "accept() for a pause after 30 s of listening",
                 Optional.of(new CountedPlay("p", "u", "s")),
                 counter.accept(new PlayEvent.Paused("p", 4, 30_000)));
         counter.accept(new PlayEvent.Started("q", 1, 0, "u", "s", 9_000));
-        Require.equal("plays", "After 9 s of a track of 9 s, the result of its end",
+        Require.equal("plays", "accept() for the end of a 9 s track that was heard in full",
                 Optional.of(new CountedPlay("q", "u", "s")),
                 counter.accept(new PlayEvent.Ended("q", 2, 9_000)));
     }
@@ -257,13 +255,13 @@ final class Finding {
     private static void toTheMillisecond(MusicSolution solution) {
         PlayCounter counter = solution.plays();
         counter.accept(new PlayEvent.Started("p", 1, 100, "u", "s", 1));
-        Require.equal("plays", "The result of an event whose number is that of the one before", Optional.empty(),
+        Require.equal("plays", "accept() for an event with the same seq as the previous one", Optional.empty(),
                 counter.accept(new PlayEvent.Seeked("p", 1, 200, 0)));
-        Require.equal("plays", "A track of 1 ms begins and the clock steps back; the result of a pause",
+        Require.equal("plays", "accept() for a pause whose time is before the start of a 1 ms track",
                 Optional.empty(), counter.accept(new PlayEvent.Paused("p", 2, 90)));
-        Require.equal("plays", "A track of 1 ms has only been paused; the result of resuming", Optional.empty(),
+        Require.equal("plays", "accept() for resuming a 1 ms track that has not been heard yet", Optional.empty(),
                 counter.accept(new PlayEvent.Resumed("p", 3, 300)));
-        Require.equal("plays", "After 1 ms of a track of 1 ms, the result of its end",
+        Require.equal("plays", "accept() for the end of a 1 ms track that was heard in full",
                 Optional.of(new CountedPlay("p", "u", "s")), counter.accept(new PlayEvent.Ended("p", 4, 301)));
     }
 

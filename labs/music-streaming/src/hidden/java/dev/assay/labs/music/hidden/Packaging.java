@@ -43,7 +43,9 @@ final class Packaging {
             title = "Segments are as long as they may be, and their durations add up",
             points = 4,
             schedules = 60,
-            hint = "A segment has a whole number of frames, rounded down. Round the boundaries, not the durations.")
+            hint = "Compute each boundary from all frames so far, in long arithmetic, and round it half up. A"
+                    + " duration is the difference of two boundaries.",
+            hintFor = "durations")
     @AlsoRuns(stress = "LibraryStress#plans", schedules = 20)
     void plans(MusicSolution solution, Schedules schedules) {
         HlsWriter writer = solution.hlsWriter();
@@ -83,7 +85,7 @@ final class Packaging {
         long most = Math.max(1, target * format.sampleRate() / (format.samplesPerFrame() * 1_000_000L));
         Require.equal("plan",
                 "The number of segments in a plan",
-                "Of " + what + ", the number of segments", (int) ((total + most - 1) / most),
+                "For " + what + ", the number of segments from planSegments", (int) ((total + most - 1) / most),
                 frames.size());
         long sum = 0;
         for (int i = 0; i < frames.size(); i++) {
@@ -106,7 +108,7 @@ final class Packaging {
                 throw Violation.of("durations",
                         "The durations of segments did not add up to the exact time of their frames, rounded half up.",
                         "Of " + what + ", the durations up to segment " + i + " add up to "
-                        + end + " us; that much sound has "
+                        + end + " us, but must add up to "
                         + boundary(samples, format) + " us.");
             }
         }
@@ -123,8 +125,9 @@ final class Packaging {
             title = "Playlists follow the HLS format exactly",
             points = 4,
             schedules = 40,
-            hint = "Durations have six decimals, the target duration is rounded half up to whole seconds, and the"
-                    + " order of the lines matters.")
+            hint = "The target duration is the longest segment's duration, rounded half up to whole seconds, and at"
+                    + " least 1.",
+            hintFor = "target")
     @AlsoRuns(stress = "LibraryStress#playlists", schedules = 20)
     void playlists(MusicSolution solution, Schedules schedules) {
         HlsWriter writer = solution.hlsWriter();
@@ -224,9 +227,7 @@ final class Packaging {
     @Check(
             id = "A3",
             title = "A worker dies, or an answer is lost, at every single call",
-            points = 4,
-            hint = "Write READY to the row last. Blobs left over from an earlier attempt must not make the next"
-                    + " attempt fail.")
+            points = 4)
     void everyCall(MusicSolution solution) {
         List<Fault> faults = new ArrayList<>(Fault.COMMON);
         faults.add(new Fault.LateEffect(40_000)); // when the job has come again and is done
@@ -238,7 +239,7 @@ final class Packaging {
                 throw Violation.of("ack", "200 s after the upload the job is still in the queue.");
             }
             world.runFor(15_000);
-            song(studio, 1, SongStatus.READY, "The song after its job");
+            song(studio, 1, SongStatus.READY, "The song's row after handle");
             studio.requirePublished("s", studio.song("s"));
         });
         longSong(solution);
@@ -267,9 +268,7 @@ final class Packaging {
     @Check(
             id = "A4",
             title = "A worker pauses at every call while others continue",
-            points = 4,
-            hint = "The row that you read may be stale by the time you write. Use compare-and-set, and read the row"
-                    + " again if it fails.")
+            points = 4)
     @AlsoRuns(stress = "ServiceStress#publishing", schedules = 20, submitted = "publishWorker")
     void pausedWorkers(MusicSolution solution) {
         Studio[] now = new Studio[1];
@@ -277,24 +276,24 @@ final class Packaging {
         Explorer explorer = new Explorer(setup(solution));
         explorer.pauseAtEvery("w0", world -> now[0].handle("w1", job[0]), 60_000, world -> {
             oneJob(solution, world, now, job);
-            song(now[0], 1, SongStatus.READY, "The song after two workers did the same job");
+            song(now[0], 1, SongStatus.READY, "The song's row after two workers did the same job");
         });
         explorer.pauseAtEvery("w0", world -> now[0].upload("w1", "s", 2, "la la la", true), 60_000, world -> {
             oneJob(solution, world, now, job);
             if (now[0].song("s").latestRevision() == 2) {
                 song(now[0], 2, SongStatus.READY,
-                        "The song after revision 2 was published while the worker of revision 1 was paused");
+                        "The song's row after revision 2 was published while the worker of revision 1 was paused");
             }
         });
         explorer.pauseAtEvery("w0", world -> now[0].upload("w1", "s", 2, "la la la", false), 60_000, world -> {
             oneJob(solution, world, now, job);
             if (now[0].song("s").latestRevision() == 2) {
                 song(now[0], now[0].song("s").readyRevision(), SongStatus.PROCESSING,
-                        "The song after revision 2 was uploaded while the worker of revision 1 was paused");
+                        "The song's row after revision 2 was uploaded while the worker of revision 1 was paused");
                 Request<Boolean> second = now[0].handle("w2", new TranscodeJob("s", 2, "uploads/s/2"));
                 world.runToRest();
                 answered(second);
-                song(now[0], 2, SongStatus.READY, "The song after the job of revision 2");
+                song(now[0], 2, SongStatus.READY, "The song's row after the job of revision 2");
             }
         });
         explorer.pauseAtEvery("w0", world -> now[0].handle("w1", job[0]), 60_000, world -> {
@@ -306,7 +305,7 @@ final class Packaging {
             world.runToRest();
             answered(second);
             song(now[0], 2, SongStatus.READY,
-                    "The song after the worker of revision 2 paused while revision 1 was published");
+                    "The song's row after the worker of revision 2 paused while revision 1 was published");
         });
         World world = new World(setup(solution));
         oneJobLate(solution, world);
@@ -330,9 +329,9 @@ final class Packaging {
         Request<Boolean> late = studio.handle("w0", first);
         world.runToRest();
         answered(late);
-        song(studio, 2, SongStatus.READY, "The song after the job of revision 1 came when revision 2 was ready");
+        song(studio, 2, SongStatus.READY, "The song's row after the job of revision 1 came when revision 2 was ready");
         Require.that("late", !studio.blobs().has("hls/s/r1/master.m3u8"),
-                "Revision 1 is published although revision 2 is ready.");
+                "handle must skip the job of revision 1 when revision 2 is ready, but it stored the files.");
         Require.refused("A job that is null", IllegalArgumentException.class, () -> studio.worker().handle(null));
     }
 
@@ -340,8 +339,7 @@ final class Packaging {
     @Check(
             id = "A5",
             title = "An upload is not valid audio",
-            points = 2,
-            hint = "Mark the row as failed if the job is for the latest revision, and acknowledge the job.")
+            points = 2)
     void noise(MusicSolution solution) {
         for (String sound : new String[] {Studio.NOISE, null}) {
             World world = new World(setup(solution));
@@ -350,8 +348,8 @@ final class Packaging {
             world.runToRest();
             answered(handled);
             song(studio, 0, SongStatus.FAILED, sound == null
-                    ? "The song after a source that is missing"
-                    : "The song after noise");
+                    ? "The song's row after a job whose source is missing"
+                    : "The song's row after a job whose source is invalid");
             Require.equal("master", "The masterUri of a song that was never ready", "", studio.song("s").masterUri());
         }
         World world = new World(setup(solution));
@@ -363,7 +361,7 @@ final class Packaging {
         world.runToRest();
         answered(first);
         answered(second);
-        song(studio, 1, SongStatus.FAILED, "The song after a good revision 1 and noise as revision 2");
+        song(studio, 1, SongStatus.FAILED, "The song's row after a good revision 1 and an invalid revision 2");
         Request<Boolean> third = studio.upload("w1", "s", 3, Studio.SONG, true);
         world.runToRest();
         Request<Boolean> again = studio.handle("w2", new TranscodeJob("s", 2, "uploads/s/2"));
@@ -371,7 +369,7 @@ final class Packaging {
         answered(third);
         answered(again);
         song(studio, 3, SongStatus.READY,
-                "The song after a good revision 3, and the job of revision 2, which is noise, once more");
+                "The song's row after a good revision 3, and a repeated job of the invalid revision 2");
         Request<Boolean> stranger = studio.handle("w3", new TranscodeJob("nobody", 1, "uploads/nobody/1"));
         world.runToRest();
         answered(stranger);
@@ -390,7 +388,7 @@ final class Packaging {
             answered(handled);
             if (now[0].song("s").latestRevision() == 2) {
                 song(now[0], 2, SongStatus.READY,
-                        "The song after revision 2 was published while a worker had noise as revision 1");
+                        "The song's row after revision 2 was published while a worker handled the invalid revision 1");
             }
         });
     }
@@ -406,7 +404,7 @@ final class Packaging {
         world.runToRest();
         answered(late);
         song(studio, 0, SongStatus.PROCESSING,
-                "The song after revision 2 was uploaded and then revision 1 turned out to be noise");
+                "The song's row after revision 2 was uploaded and then revision 1 turned out to be invalid");
     }
 
     /** One worker misses the source; another finds it a moment later. The studio sees FAILED written over READY. */
@@ -437,6 +435,6 @@ final class Packaging {
         answered(noise);
         answered(late);
         song(studio, studio.song("s").readyRevision(), SongStatus.FAILED,
-                "The song after noise as revision 2 and then the job of revision 1");
+                "The song's row after an invalid revision 2 and then the job of revision 1");
     }
 }

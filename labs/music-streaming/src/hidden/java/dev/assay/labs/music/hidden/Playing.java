@@ -106,8 +106,7 @@ final class Playing {
             id = "B1",
             title = "Whatever the network does, the track is heard from beginning to end",
             points = 4,
-            schedules = 60,
-            hint = "The next segment is the one after the last appended segment, not after the last requested one.")
+            schedules = 60)
     @AlsoRuns(stress = "PlayerStress#player", schedules = 50)
     void anyNetwork(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -151,8 +150,7 @@ final class Playing {
     @Check(
             id = "B2",
             title = "The listener seeks, pauses and seeks again at every moment",
-            points = 5,
-            hint = "Flush the buffer, cancel the fetch in flight, and recognize a stale response when it arrives.")
+            points = 5)
     void jumps(MusicSolution solution) {
         int segments = 9;
         for (BandwidthTrace trace : List.of(BandwidthTrace.steady(300), Networks.of(6, 3))) {
@@ -238,10 +236,7 @@ final class Playing {
     @Check(
             id = "B3",
             title = "Missing segments, an outage, and an abandoned fetch",
-            points = 4,
-            hint = "NOT_FOUND is permanent, and other errors are temporary. Wait longer each time, and retry at the"
-                    + " lowest rendition. Each fetch has its own timer, which ends with it. Never abandon the fetch"
-                    + " that replaces an abandoned one.")
+            points = 4)
     void trouble(MusicSolution solution) {
         for (int missing = 0; missing < 3; missing++) {
             int gone = missing;
@@ -251,7 +246,7 @@ final class Playing {
             device.listen(HOUR_MS);
             Require.equal("missing",
                     "With one rendition missing for every segment, the number of segments appended",
-                    "With every segment missing at rendition " + gone + ", those of 6 that were heard",
+                    "With every segment missing at rendition " + gone + ", the number of segments appended",
                     6, device.appended());
         }
         unavailable(solution);
@@ -351,7 +346,8 @@ final class Playing {
         device.listen(HOUR_MS);
         Require.equal("abandon", "The sequence of renditions fetched, each at 2 first and abandoned after a second",
                 List.of(2, 0, 2, 0, 2, 0, 2, 0), fetched);
-        Require.equal("abandon", "How many fetches onDownload() has heard of", 8, abr.heard);
+        Require.equal("abandon", "The number of onDownload calls for four abandoned and four completed fetches", 8,
+                abr.heard);
         Require.that("abandon", abr.asked >= 8,
                 "abandon was not asked every 500 ms of a fetch.",
                 "Of four fetches that were abandoned after a second, abandon() was asked only "
@@ -510,7 +506,7 @@ final class Playing {
         Require.that("worth", score.worth() >= least,
                 "The chosen bit rates scored too low, compared with the best choices for the same networks.",
                 String.format(Locale.ROOT,
-                "What listeners hear is worth %.2f of what perfect foresight makes of the networks; it must be %.2f.",
+                "The quality is %.2f of what a policy with perfect foresight achieves; the target is %.2f.",
                 score.worth(), least));
     }
 
@@ -519,8 +515,9 @@ final class Playing {
             id = "B4",
             title = "Little silence on eight kinds of networks",
             points = 4,
-            hint = "Average past throughput says little about the next ten seconds. The buffer level tells you how"
-                    + " much risk you can take. Always choosing the lowest bit rate does not pass.",
+            hint = "Past throughput says little about the next ten seconds. The buffer level tells you how much risk"
+                    + " you can take, and abandon limits the damage.",
+            hintFor = "silence",
             keeps = "what listeners notice, over all networks; the other tests take one rule each")
     void silence(MusicSolution solution) {
         Score score = score(solution);
@@ -531,7 +528,9 @@ final class Playing {
 
     @Test
     @Check(id = "B5", title = "Quality is clearly above the lowest bit rate", points = 3,
-            hint = "Avoiding silence is not the only goal. A network of 450 kbit/s can carry 320 kbit/s.")
+            hint = "Quality rises with the bit rate, and falls with silence and with changes of bit rate. The public"
+                    + " test P5 measures it.",
+            hintFor = "worth")
     void quality(MusicSolution solution) {
         worth(score(solution), LEAST_WORTH[0]);
         Listening.of(solution.abr(SMALL_OFFER), SMALL_OFFER, BandwidthTrace.steady(700));
@@ -546,7 +545,7 @@ final class Playing {
                 () -> abr.abandon(1, -1, 2, 500, 0), () -> abr.abandon(1, 1, 2, 0, 0),
                 () -> abr.abandon(-1, 1, 2, 500, 0), () -> abr.abandon(1, 0, 0, 500, 0),
                 () -> abr.abandon(1, 1, 2, 500, -1))) {
-            Require.refused("A number out of its range", IllegalArgumentException.class, call);
+            Require.refused("A call of Abr with a number out of its range", IllegalArgumentException.class, call);
         }
     }
 
@@ -569,7 +568,8 @@ final class Playing {
             title = "Quality is close to the optimum, without more silence",
             points = 3,
             hint = "Use the buffer level as well as the measured throughput. A large segment is safe with a full"
-                    + " buffer, but not with an empty one.")
+                    + " buffer, but not with an empty one.",
+            hintFor = {"worth", "silence"})
     void nearlyBest(MusicSolution solution) {
         Score score = score(solution);
         worth(score, LEAST_WORTH[1]);
@@ -581,8 +581,9 @@ final class Playing {
             id = "B7",
             title = "The network collapses while a large segment is in flight",
             points = 3,
-            hint = "Every half second, check whether the segment will arrive in time, and whether the lowest"
-                    + " rendition would arrive sooner.",
+            hint = "Choose a large segment only with enough buffer. In abandon, check whether the segment will arrive"
+                    + " in time, and whether the lowest rendition would arrive sooner.",
+            hintFor = "collapse",
             keeps = "one collapse by itself, with a message that tells the story")
     @AlsoRuns(stress = "PlayerStress#bitRates", schedules = 4)
     void collapse(MusicSolution solution) {

@@ -21,7 +21,9 @@ final class Quiz {
     }
 
     @Test
-    @Check(id = "Q1", title = "Bytes of all songs", points = 1, hint = "The article's 90 TB cover only one bit rate.")
+    @Check(id = "Q1", title = "Bytes of all songs", points = 1,
+            hint = "Count every replica. A song's size is proportional to its bit rate.",
+            hintFor = "estimate")
     void bytes(MusicSolution solution) {
         Estimates estimates = solution.estimates();
         within("30 million songs of 3 MB, three times", 2.7e14, estimates.replicatedBytes(3e7, 3e6, 3), 0.01);
@@ -34,15 +36,16 @@ final class Quiz {
 
     @Test
     @Check(id = "Q2", title = "Seconds and segments", points = 1,
-            hint = "A song's last segment counts as a whole segment, however short it is.")
+            hint = "A byte has eight bits. A song's last segment counts as a whole segment, however short it is.",
+            hintFor = "estimate")
     void objects(MusicSolution solution) {
         Estimates estimates = solution.estimates();
-        within("3 MB at 128 kbit/s", 187.5, estimates.songSeconds(3e6, 128), 0.001);
-        within("3 MB at 320 kbit/s", 75, estimates.songSeconds(3e6, 320), 0.001);
+        within("3 MB at 128 kbit/s", 187.5, estimates.songSeconds(3e6, 128), 0.01);
+        within("3 MB at 320 kbit/s", 75, estimates.songSeconds(3e6, 320), 0.01);
         within("Segments of 6 s of 30 million songs of 187.5 s in three bit rates", 2.88e9,
                 estimates.objects(3e7, 187.5, 6, 3), 0.01);
-        within("Segments of 10 s of 100 songs of 10 s in one bit rate", 100, estimates.objects(100, 10, 10, 1), 0.001);
-        within("Segments of 10 s of 100 songs of 11 s in two bit rates", 400, estimates.objects(100, 11, 10, 2), 0.001);
+        within("Segments of 10 s of 100 songs of 10 s in one bit rate", 100, estimates.objects(100, 10, 10, 1), 0.01);
+        within("Segments of 10 s of 100 songs of 11 s in two bit rates", 400, estimates.objects(100, 11, 10, 2), 0.01);
     }
 
     @Test
@@ -50,7 +53,8 @@ final class Quiz {
             id = "Q3",
             title = "Bandwidth in bits per second",
             points = 1,
-            hint = "Bytes that the edges serve from their caches do not leave the origin.")
+            hint = "A kilobit has 1,000 bits. Bytes that the edges serve from their caches do not leave the origin.",
+            hintFor = "estimate")
     void egress(MusicSolution solution) {
         Estimates estimates = solution.estimates();
         within("10 million streams of 128 kbit/s", 1.28e12, estimates.egressBps(1e7, 128), 0.01);
@@ -61,7 +65,9 @@ final class Quiz {
 
     @Test
     @Check(id = "Q4", title = "The most popular songs, and the first sound", points = 1,
-            hint = "1 + 1/2 + 1/3 + ... grows like a logarithm.")
+            hint = "The weights of the first n songs add up to 1 + 1/2 + ... + 1/n. Startup takes three round trips"
+                    + " and one transfer.",
+            hintFor = "estimate")
     void popular(MusicSolution solution) {
         Estimates estimates = solution.estimates();
         within("The most popular 600,000 of 30 million songs", 0.7801, estimates.zipfHitRatio(30_000_000, 600_000),

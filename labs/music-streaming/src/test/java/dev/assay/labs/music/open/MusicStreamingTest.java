@@ -47,7 +47,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Twelve examples to work with. The hidden tests ask the same questions under harder conditions. */
+/** A first example of each step. The other classes here have more, and the hidden tests use harder conditions. */
 @Part(id = "P", title = "Public tests")
 final class MusicStreamingTest {
     private static final AbrConfig OFFER = new AbrConfig(List.of(64, 128, 320), 6_000, 30_000);
@@ -65,18 +65,21 @@ final class MusicStreamingTest {
     }
 
     @Test
-    @Check(id = "P1", title = "Twenty seconds are four segments", hint = "258 frames of 1,024 samples are 5.990748 s.")
+    @Check(id = "P1", title = "Twenty seconds are four segments",
+            hint = "Round the boundaries between segments half up, and subtract them. 258 frames of 1,024 samples end"
+                    + " at 5.990748 s.",
+            hintFor = "durations")
     void segments(MusicSolution solution) {
         HlsWriter writer = solution.hlsWriter();
         AudioFormat aac = new AudioFormat(44_100, 1_024);
-        Require.equal("plan", "The plan of 862 frames with a target of 6 s", List.of(258, 258, 258, 88),
+        Require.equal("plan", "planSegments for 862 frames with a target of 6 s", List.of(258, 258, 258, 88),
                 writer.planSegments(862, aac, 6_000_000));
-        Require.equal("durations", "The durations of these segments",
+        Require.equal("durations", "durationsMicros for segments of 258, 258, 258 and 88 frames",
                 List.of(5_990_748L, 5_990_749L, 5_990_748L, 2_043_356L),
                 writer.durationsMicros(List.of(258, 258, 258, 88), aac));
         Require.equal(
                 "playlist",
-                "The playlist of two segments",
+                "The media playlist of two segments",
                 """
                 #EXTM3U
                 #EXT-X-VERSION:3
@@ -95,8 +98,7 @@ final class MusicStreamingTest {
     @Test
     @Check(
             id = "P2",
-            title = "An uploaded song soon becomes playable",
-            hint = "Write READY last, after all blobs are stored.")
+            title = "An uploaded song soon becomes playable")
     void publish(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             World world = world(solution, schedule);
@@ -104,17 +106,16 @@ final class MusicStreamingTest {
             studio.queue().add(studio.uploaded("s1", 1, Studio.SONG));
             studio.worker("w0");
             world.runFor(20_000);
-            Require.equal("published", "The song's status", SongStatus.READY, studio.song("s1").status());
+            Require.equal("published", "The song's status after handle", SongStatus.READY, studio.song("s1").status());
             Require.equal("queue", "The number of jobs left in the queue", 0, studio.queue().size());
         });
     }
 
     @Test
-    @Check(id = "P3", title = "A track of ten segments is heard from beginning to end",
-            hint = "Fetch one segment at a time, and wait while the buffer is full.")
+    @Check(id = "P3", title = "A track of ten segments is heard from beginning to end")
     void listens(MusicSolution solution) {
-        Device device = new Device(context -> solution.player(context, solution.abr(OFFER), OFFER), OFFER, 10, 2_000,
-                BandwidthTrace.steady(450),
+        Device device = new Device(context -> solution.player(context, new FixedAbr(1, false), OFFER), OFFER,
+                10, 2_000, BandwidthTrace.steady(450),
                 Device.Weather.FAIR).listen(600_000);
         Require.equal("order", "The number of segments that were heard", 10, device.appended());
     }
@@ -122,26 +123,26 @@ final class MusicStreamingTest {
     @Test
     @Check(
             id = "P4",
-            title = "A seek to 0:27",
-            hint = "Flush the buffer, cancel the current fetch, and fetch segment 4.")
+            title = "A seek to 0:27")
     void jumps(MusicSolution solution) {
-        Device device = new Device(context -> solution.player(context, solution.abr(OFFER), OFFER), OFFER, 10, 2_000,
-                BandwidthTrace.steady(450),
+        Device device = new Device(context -> solution.player(context, new FixedAbr(1, false), OFFER), OFFER,
+                10, 2_000, BandwidthTrace.steady(450),
                 Device.Weather.FAIR);
         device.later(8_000, () -> device.seek(27_000));
         device.listen(600_000);
         Require.that("order", device.appended() >= 6,
                 "After a jump, the rest of the track was not appended.",
-                "After the jump only " + device.appended()
-                + " segments were heard.");
+                "After a seek to 27 s, the player must append segments 4 to 9, but appended only "
+                        + device.appended() + " in all.");
     }
 
     @Test
     @Check(
             id = "P5",
             title = "Listening quality on eight kinds of networks",
-            hint = "Look at the three numbers: the quality relative to the optimum, the total silence, and the"
-                    + " silence after a network collapse.")
+            hint = "A large segment takes too long on a collapsed network. Choose it only with enough buffer, and let"
+                    + " abandon return true when it would arrive after the buffer has run out.",
+            hintFor = "collapse")
     void adapts(MusicSolution solution) {
         double worth = 0;
         double silence = 0;
@@ -155,29 +156,33 @@ final class MusicStreamingTest {
             collapse = Math.max(collapse, Collapse.longest(() -> solution.abr(OFFER), OFFER, percent));
         }
         String numbers = String.format(Locale.ROOT,
-                "%.2f of the best, %.1f s of silence over eight networks, %.1f s when the network collapses",
+                "a quality of %.2f, %.1f s of silence over eight networks, and %.1f s of silence in a collapse",
                 worth / BEST_WORTH, silence, collapse / 1_000.0);
         System.out.println("Adaptive bit rate: " + numbers);
+        Require.that("collapse", collapse <= 4_000,
+                "The network collapsed during a large segment, and the listener heard more than 4 s of silence.",
+                "Your policy gives " + numbers + ". The silence in a collapse must be at most 4 s.");
         Require.that("abr", worth / BEST_WORTH >= 0.5 && silence <= 25,
-                "The chosen bit rates were worth too little, or caused too much silence.",
-                "Listeners get " + numbers + ".");
+                "The chosen bit rates had too low a quality, or caused too much silence.",
+                "Your policy gives " + numbers + ". This test needs a quality of 0.5 and at most 25 s of silence.");
     }
 
     @Test
-    @Check(id = "P6", title = "A cache never exceeds its capacity", hint = "usedBytes() is the sum of the weights.")
+    @Check(id = "P6", title = "A cache never exceeds its capacity",
+            hint = "Before you store an entry, evict entries until its weight fits, or refuse it.",
+            hintFor = "capacity")
     void capacity(MusicSolution solution) {
         SegmentCache cache = solution.cache(10);
         for (int i = 0; i < 100; i++) {
             cache.put("/hls/s" + i % 7, new CacheEntry(200, new Body("e" + i, 1 + i % 5), 1));
             Require.that("capacity", cache.usedBytes() <= 10,
                     "The entries of the cache weighed more than its capacity.",
-                    "The cache of 10 bytes holds " + cache.usedBytes() + ".");
+                    "usedBytes must be at most the capacity of 10, but returned " + cache.usedBytes() + ".");
         }
     }
 
     @Test
-    @Check(id = "P7", title = "The second listener is served from the cache",
-            hint = "The first request is a MISS and later ones are HITs. Concurrent requests share one fetch.")
+    @Check(id = "P7", title = "The second listener is served from the cache")
     void hitAfterMiss(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             World world = world(solution, schedule);
@@ -206,8 +211,7 @@ final class MusicStreamingTest {
     }
 
     @Test
-    @Check(id = "P8", title = "Three songs in a playlist, and one moves",
-            hint = "An edit names the item that comes before the new place, not a position.")
+    @Check(id = "P8", title = "Three songs in a playlist, and one moves")
     void edits(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             World world = world(solution, schedule);
@@ -239,7 +243,8 @@ final class MusicStreamingTest {
     @Check(
             id = "P9",
             title = "A shuffle loses nothing and leaves the list as it was",
-            hint = "Copy the list before you shuffle it.")
+            hint = "Shuffle a copy of the list, and only swap its elements.",
+            hintFor = "shuffle")
     void shuffles(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             List<Integer> tracks = new ArrayList<>(List.of(1, 2, 3, 4, 5));
@@ -252,7 +257,9 @@ final class MusicStreamingTest {
 
     @Test
     @Check(id = "P10", title = "A song with accented letters is found",
-            hint = "Unicode treats d with stroke as a separate letter, so decomposing does not change it.")
+            hint = "Normalize titles, artists and queries in the same way, including d with stroke. Only the last"
+                    + " word of a query is a prefix.",
+            hintFor = "search")
     void searches(MusicSolution solution) {
         CatalogSearch search = solution.search(new Alphabet());
         Song song = new Song("1", "\u0110\u01b0\u1eddng v\u1ec1 nh\u00e0", "V\u00fc", 5);
@@ -267,7 +274,8 @@ final class MusicStreamingTest {
     @Check(
             id = "P11",
             title = "31 seconds of listening count as a play",
-            hint = "Add up the time during which the track is playing.")
+            hint = "Add up the time during which the track is playing.",
+            hintFor = "plays")
     void counts(MusicSolution solution) {
         PlayCounter plays = solution.plays();
         Require.equal("plays", "accept() for a Started event", Optional.empty(),
@@ -282,12 +290,13 @@ final class MusicStreamingTest {
     }
 
     @Test
-    @Check(id = "P12", title = "A song at 128 kbit/s: 3 MB are 187.5 s", hint = "A byte has eight bits.")
+    @Check(id = "P12", title = "A song at 128 kbit/s: 3 MB are 187.5 s",
+            hint = "A byte has eight bits, and a kilobit has 1,000.",
+            hintFor = "estimate")
     void estimates(MusicSolution solution) {
         double seconds = solution.estimates().songSeconds(3_000_000, 128);
         Require.that("estimate", seconds > 185 && seconds < 190,
                 "The estimate of a song's length was outside its tolerance.",
-                "3 MB at 128 kbit/s are said to play " + seconds
-                + " s.");
+                "songSeconds for 3 MB at 128 kbit/s must be 187.5, but is " + seconds + ".");
     }
 }

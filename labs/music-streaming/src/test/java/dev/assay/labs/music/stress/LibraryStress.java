@@ -74,8 +74,8 @@ final class LibraryStress {
             id = "X1",
             title = "Plans and durations for any format and target",
             schedules = 40,
-            hint = "A segment has as many whole frames as fit the target. Round the boundaries half up, not the"
-                    + " durations.")
+            hint = "Compute each boundary from all frames so far, in long arithmetic, and round it half up.",
+            hintFor = "durations")
     void plans(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("input");
@@ -95,7 +95,9 @@ final class LibraryStress {
                         "plan",
                         fits && (i == plan.size() - 1 || (frames + 1) * frame > target * rate),
                         "A segment did not hold the largest number of frames that fits the target.",
-                        "Of " + input + ", segment " + i + " has " + frames + " frames.");
+                        "For " + input + ", planSegments gave segment " + i + " " + frames + " frames. Every segment"
+                                + " but the last must have the most whole frames that fit the target, and each at"
+                                + " least one.");
                 sum += frames;
             }
             Require.equal("plan", "The number of frames in a plan", "Of " + input + ", the frames planned", total, sum);
@@ -127,8 +129,7 @@ final class LibraryStress {
     @Check(
             id = "X2",
             title = "Playlists are read back as they were written, and invalid ones are refused",
-            schedules = 40,
-            hint = "See HlsWriter for every line.")
+            schedules = 40)
     void playlists(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("input");
@@ -180,7 +181,9 @@ final class LibraryStress {
     @Check(
             id = "X3",
             title = "A cache keeps to its capacity, stays fast, and resists a crawler",
-            hint = "See SegmentCache. A cache that admits every entry is emptied by a crawler.")
+            hint = "Do not evict a popular entry for one that was requested only once. But do evict entries that are"
+                    + " no longer popular.",
+            hintFor = "crawler")
     void cache(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("input");
@@ -209,7 +212,8 @@ final class LibraryStress {
     @Check(
             id = "X4",
             title = "A shuffle is a fair and repeatable permutation",
-            hint = "Swap each position with one of the positions that remain, itself included.")
+            hint = "Swap each position with one of the positions that remain, itself included.",
+            hintFor = "fair")
     void shuffle(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("input");
@@ -250,11 +254,7 @@ final class LibraryStress {
     }
 
     @Test
-    @Check(
-            id = "X5",
-            title = "Searches while songs are added, replaced and removed",
-            schedules = 4,
-            hint = "Every word of a query but the last is a whole word. Begin with the rarest word.")
+    @Check(id = "X5", title = "Searches while songs are added, replaced and removed", schedules = 4)
     void search(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             CatalogSearch search = solution.search(new Alphabet());
@@ -334,11 +334,7 @@ final class LibraryStress {
     }
 
     @Test
-    @Check(
-            id = "X6",
-            title = "Plays with pauses, jumps, repeated events and a clock that steps back",
-            schedules = 60,
-            hint = "Add up the time between events while the track plays, and report a play once.")
+    @Check(id = "X6", title = "Plays with pauses, jumps, repeated events and a clock that steps back", schedules = 60)
     void plays(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("input");

@@ -23,9 +23,7 @@ final class PlayerStress {
     @Check(
             id = "X7",
             title = "A listener jumps and pauses while fetches fail, are missing or are abandoned",
-            schedules = 80,
-            hint = "See the rules in Player. Any timer or response may belong to a fetch or a wait that has already"
-                    + " ended.")
+            schedules = 80)
     void player(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             PlayerWatch watch = new PlayerWatch(solution, schedule.stream("network"));
@@ -65,7 +63,8 @@ final class PlayerStress {
             id = "X8",
             title = "Bit rates are chosen for any set of renditions, and a collapsing network causes little silence",
             schedules = 6,
-            hint = "A track can have one bit rate or many. Abandon a fetch that will not arrive in time.")
+            hint = "Choose a large segment only with enough buffer, and abandon a fetch that will not arrive in time.",
+            hintFor = "collapse")
     void bitRates(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("offer");

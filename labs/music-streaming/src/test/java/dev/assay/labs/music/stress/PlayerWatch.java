@@ -84,8 +84,8 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
         Require.that(
                 "abandon",
                 current == null,
-                "A fetch was cancelled that had to go on: abandon had not said so, or"
-                        + " it was the replacement of an abandoned fetch.");
+                "The player cancelled a fetch that had to continue: abandon had not returned true, or the fetch"
+                        + " replaced an abandoned one.");
         if (owesReplacement) {
             Require.equal("abandon", "The rendition after an abandoned fetch", lowest(), rendition);
         } else if (!hasAbandoned && failures < 2 && !reportedMissing.contains(choice)) {
@@ -183,7 +183,8 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
                 "abandon",
                 downloads.isEmpty(),
                 "onDownload was not told the bytes of a fetch that brought a segment or was abandoned.",
-                "onDownload was not told of a fetch that ended with " + downloads + " bytes.");
+                "The player must call onDownload for each fetch that brought a segment or was abandoned, but did not"
+                        + " for one that ended with " + downloads + " bytes.");
         Require.that(
                 "abandon",
                 !owesReplacement || device.currentFetch() < 0,

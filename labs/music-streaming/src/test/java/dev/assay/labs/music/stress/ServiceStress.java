@@ -60,11 +60,7 @@ final class ServiceStress {
     }
 
     @Test
-    @Check(
-            id = "X9",
-            title = "Bursts of requests reach an edge as entries expire and the origin fails",
-            schedules = 6,
-            hint = "Follow the steps in EdgeServer in order. Measure times from the moment of the origin's answer.")
+    @Check(id = "X9", title = "Bursts of requests reach an edge as entries expire and the origin fails", schedules = 6)
     void edge(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             EdgeDriver driver = new EdgeDriver(solution, schedule);
@@ -78,11 +74,7 @@ final class ServiceStress {
     }
 
     @Test
-    @Check(
-            id = "X10",
-            title = "Revisions are uploaded while workers pause, fail and get jobs twice",
-            schedules = 30,
-            hint = "The row can change at any moment. Write it last, with the version that you read.")
+    @Check(id = "X10", title = "Revisions are uploaded while workers pause, fail and get jobs twice", schedules = 30)
     void publishing(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             FaultSwarm swarm = new FaultSwarm(schedule).on("blobs", 100, FAULTS).on("catalog", 300, FAULTS);
@@ -172,12 +164,7 @@ final class ServiceStress {
     }
 
     @Test
-    @Check(
-            id = "X11",
-            title = "Devices edit and read a playlist while calls fail and replicas lag",
-            schedules = 4,
-            hint = "An edit is applied once, to the newest revision. A session never reads an older revision than it"
-                    + " has seen.")
+    @Check(id = "X11", title = "Devices edit and read a playlist while calls fail and replicas lag", schedules = 4)
     void playlists(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             FaultSwarm primary = new FaultSwarm(schedule).on("primary", 200, FAULTS);

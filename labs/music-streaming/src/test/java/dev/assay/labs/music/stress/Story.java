@@ -77,7 +77,7 @@ final class Story {
             throw Violation.of(
                     "plays",
                     "A play was not reported exactly once, with the first event that shows that it counts.",
-                    "The last of these events gave " + actual + "; it should give " + expected + ": "
+                    "accept must return " + expected + ", but returned " + actual + " for the last of these events: "
                             + events.subList(0, told) + ".");
         }
     }

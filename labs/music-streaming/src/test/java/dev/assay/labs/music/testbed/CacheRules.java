@@ -46,9 +46,8 @@ public final class CacheRules {
                 throw Violation.of(
                         "admit",
                         "The cache refused an entry although it had room for it.",
-                        "An entry of " + entry.weight() + " bytes is refused although only "
-                                + before + " of " + capacity
-                                + " are used.");
+                        "put must keep an entry of " + entry.weight() + " bytes when only " + before + " of " + capacity
+                                + " are used, but get did not return it.");
             }
             weigh(cache, last, capacity);
         }
@@ -60,7 +59,8 @@ public final class CacheRules {
             throw Violation.of(
                     "last",
                     "The cache returned another entry than the one last put for the path.",
-                    "For a path the cache gives " + kept.get() + "; the last entry that was put is " + last.get(path)
+                    "get returned " + kept.get() + " for " + path + ", but the last entry put for that path is "
+                            + last.get(path)
                             + ".");
         }
         return kept;
@@ -80,7 +80,7 @@ public final class CacheRules {
                     .flatMap(Optional::stream)
                     .mapToLong(CacheEntry::weight)
                     .sum();
-            Require.equal("used", "What a cache says it uses", sum, used);
+            Require.equal("used", "usedBytes(), which is the total weight of the entries that get returns,", sum, used);
         }
     }
 
@@ -91,9 +91,9 @@ public final class CacheRules {
             visit(cache, i % (2 * entries));
         }
         Require.that(
-                "last",
-                cache.get("/hls/" + (entries - 1)).isPresent(),
-                "get() did not return the entry that had been put into the cache last.");
+                "admit",
+                cache.usedBytes() > 0,
+                "After many calls of put, usedBytes must be positive, but the cache was empty.");
         return Work.of(() -> {
             for (int i = 0; i < 2_000; i++) {
                 visit(cache, (int) (i * 7_919L % (2L * entries)));

@@ -163,8 +163,8 @@ public final class Device implements PlayerContext {
         if (!hasFailed && bufferedMs > 0) {
             throw Violation.of("flush",
                     "After a seek, the player had not flushed what was buffered before.",
-                    "After a seek to " + positionMs + " ms the listener still hears " + bufferedMs
-                    + " ms of what was buffered before.");
+                    "After a seek to " + positionMs + " ms, " + bufferedMs + " ms are still buffered. onSeek must"
+                            + " call flush.");
         }
         look();
     }
@@ -279,9 +279,10 @@ public final class Device implements PlayerContext {
             freeSinceMs = now;
         } else if (now - freeSinceMs > MOST_IDLE_MS) {
             throw Violation.of("progress",
-                    "The player did not fetch for more than a second although nothing hindered it.",
-                    "For more than a second nothing hinders the player, and it does not fetch segment " + next
-                    + " (" + bufferedMs + " ms are buffered).");
+                    "The player did not fetch for more than a second although the buffer had room and no fetch was in"
+                            + " flight.",
+                    "The player must fetch segment " + next + ", since no fetch is in flight and only " + bufferedMs
+                            + " ms are buffered. It has not called fetch for more than a second.");
         }
     }
 
@@ -325,7 +326,8 @@ public final class Device implements PlayerContext {
             throw new IllegalArgumentException("no segment " + segment + " at rendition " + rendition);
         }
         if (inFlight != null) {
-            throw new IllegalStateException("a fetch is under way");
+            throw new IllegalStateException("fetch was called while another fetch is in flight; wait for that one or"
+                    + " cancel it");
         }
         if (hasFailed) {
             throw Violation.of("failed",
@@ -335,8 +337,8 @@ public final class Device implements PlayerContext {
         if (bufferedMs + segmentMs(segment) > config.maxBufferMs()) {
             throw Violation.of("buffer",
                     "The player fetched a segment for which the buffer had no room.",
-                    "Segment " + segment + " is fetched with " + bufferedMs
-                    + " ms buffered; the buffer holds "
+                    "The player fetched segment " + segment + " (" + segmentMs(segment) + " ms) with " + bufferedMs
+                            + " ms buffered, but maxBufferMs is "
                     + config.maxBufferMs() + " ms.");
         }
         judgeWait(rendition, segment);
@@ -357,8 +359,8 @@ public final class Device implements PlayerContext {
         if (missing.getOrDefault(segment, Set.of()).contains(rendition)) {
             throw Violation.of("missing",
                     "The player fetched a rendition of a segment again after NOT_FOUND.",
-                    "Segment " + segment + " is not there at rendition " + rendition
-                    + ", and is asked for there again.");
+                    "The player fetched segment " + segment + " at rendition " + rendition + " again, although that"
+                            + " had failed with NOT_FOUND.");
         }
         if (failuresInRow == 0) {
             return;
@@ -366,8 +368,8 @@ public final class Device implements PlayerContext {
         if (failuresInRow >= 2 && rendition != lowestThere(segment)) {
             throw Violation.of("lowest",
                     "After two failures in a row, the player did not fetch the lowest rendition that exists.",
-                    "After " + failuresInRow + " failures in a row rendition " + rendition
-                    + " is fetched.");
+                    "After " + failuresInRow + " failures in a row, the player must fetch rendition "
+                            + lowestThere(segment) + ", the lowest that exists, but fetched " + rendition + ".");
         }
         if (failedAtMs < 0) {
             return;
@@ -471,15 +473,13 @@ public final class Device implements PlayerContext {
         if (!fetch.isDelivered) {
             throw Violation.of("stale",
                     "The player appended the answer to a fetch that was cancelled or overtaken by a seek.",
-                    "The answer to the fetch of segment " + data.segment() + " that was begun at "
-                    + fetch.beganMs
-                    + " ms, and cancelled or overtaken by a seek since, is appended.");
+                    "onFetched appended segment " + data.segment() + " from a fetch that began at " + fetch.beganMs
+                            + " ms. That fetch was cancelled or followed by a seek, so its response must be ignored.");
         }
         if (data.segment() != next) {
             throw Violation.of("order",
                     "The player appended a segment out of order.",
-                    "Segment " + data.segment() + " is appended where segment " + next
-                    + " belongs.");
+                    "The player must append segment " + next + " next, but appended segment " + data.segment() + ".");
         }
         bufferedMs += segmentMs(next) - offsetMs;
         offsetMs = 0;
@@ -517,13 +517,13 @@ public final class Device implements PlayerContext {
         if (missing.getOrDefault(next, Set.of()).size() < renditions()) {
             throw Violation.of("fail",
                     "The player gave the track up although a rendition of the segment might still exist.",
-                    "The player gives the track up (\"" + reason + "\"), and segment " + next
-                    + " may still be there.");
+                    "The player called fail(\"" + reason + "\") before every rendition of segment " + next
+                            + " had failed with NOT_FOUND.");
         }
         if (!due.equals(reason)) {
             throw Violation.of("fail",
                     "The player called fail with the wrong reason, or with a reason in the wrong format.",
-                    "The reason must be \"" + due + "\", but is \"" + reason + "\".");
+                    "The reason passed to fail must be \"" + due + "\", but is \"" + reason + "\".");
         }
         hasFailed = true;
         failure = reason;

@@ -71,10 +71,11 @@ public final class PlaylistSite {
             throw Violation.of(
                     "revision",
                     "The revision of a playlist did not grow by exactly one.",
-                    "After revision " + before.revision() + " comes revision " + after.revision() + ".");
+                    "edit must raise the revision by one, but wrote revision " + after.revision() + " over revision "
+                            + before.revision() + ".");
         }
         String op = after.recentOps().isEmpty() ? "" : after.recentOps().getLast();
-        if (!edits.containsKey(op) || before.recentOps().contains(op)) {
+        if (!edits.containsKey(op) || before.recentOps().equals(after.recentOps())) {
             throw Violation.of(
                     "ops",
                     "The last id in recentOps of a new revision was not that of the edit just applied.",
@@ -83,7 +84,8 @@ public final class PlaylistSite {
                             + "was applied.");
         }
         if (applied.putIfAbsent(op, after.revision()) != null) {
-            throw Violation.of("once", "An edit was applied twice.", "The edit " + op + " is applied twice.");
+            throw Violation.of("once", "An edit was applied twice.", "The edit " + op + " is applied twice.")
+                    .withHint("Look for the opId in recentOps every time you read the row, also after a failed write.");
         }
         List<String> ops = new ArrayList<>(before.recentOps());
         ops.add(op);
@@ -158,7 +160,6 @@ public final class PlaylistSite {
 
     /** Requires that edits, given by their ids, were applied and answered with a revision that contains them. */
     public void judge(Map<String, Client.Conversation<Long>> all) {
-        int acknowledged = 0;
         for (Map.Entry<String, Client.Conversation<Long>> one : all.entrySet()) {
             if (one.getValue().answer().isEmpty()) {
                 throw Violation.of(
@@ -167,22 +168,20 @@ public final class PlaylistSite {
                         "The edit " + one.getKey() + " was asked for "
                                 + one.getValue().tries().size() + " times and never answered.");
             }
-            acknowledged++;
             Long revision = applied.get(one.getKey());
             if (revision == null) {
                 throw Violation.of(
                         "lost",
                         "An edit was acknowledged but never applied.",
-                        acknowledged + " edits are acknowledged, among them " + one.getKey()
-                                + ", which was never applied.");
+                        "edit returned for " + one.getKey() + ", but that edit was never written to the primary.");
             }
             long said = one.getValue().answer().get();
             if (said < revision || said >= history.size()) {
                 throw Violation.of(
                         "revision",
                         "edit returned a revision that does not contain the edit, or does not exist.",
-                        "The edit " + one.getKey() + " is said to be in revision " + said + "; it is in those from "
-                                + revision + " on.");
+                        "edit returned revision " + said + " for " + one.getKey() + ", but the revisions that contain"
+                                + " it are " + revision + " to " + revision() + ".");
             }
         }
     }
@@ -202,7 +201,8 @@ public final class PlaylistSite {
             throw Violation.of(
                     "session",
                     "A session read an older revision than it had already seen.",
-                    "A session that has seen revision " + seen + " reads revision " + playlist.revision() + ".");
+                    "read returned revision " + playlist.revision() + " to a session that had already seen revision "
+                            + seen + ".");
         }
         Require.that(
                 "absent",
@@ -218,9 +218,8 @@ public final class PlaylistSite {
                 "session",
                 session.seen("p") >= playlist.revision(),
                 "After a read, its session had not seen the revision that was returned.",
-                "A session that reads revision "
-                        + playlist.revision()
-                        + " has seen only revision " + session.seen("p") + ".");
+                "read returned revision " + playlist.revision() + " and must record it with session.observe, but the"
+                        + " session has seen only revision " + session.seen("p") + ".");
     }
 
     /** What edits mean. */

@@ -51,7 +51,7 @@ public final class StrictPlaylist {
         List<Segment> segments = new ArrayList<>();
         while (playlist.at < playlist.lines.size() - 1) {
             Matcher duration = playlist.match(EXTINF, "The line of a duration, with six decimals and a comma,",
-                    "such as #EXTINF:5.990748,");
+                    "a line like #EXTINF:5.990748,");
             long micros = Long.parseLong(duration.group(1)) * 1_000_000 + Long.parseLong(duration.group(2));
             segments.add(new Segment(playlist.uri(), micros));
             if ((micros + 500_000) / 1_000_000 > target) {
@@ -76,7 +76,7 @@ public final class StrictPlaylist {
         List<Variant> variants = new ArrayList<>();
         while (playlist.at < playlist.lines.size()) {
             Matcher stream = playlist.match(STREAM, "The line of a variant in a master playlist",
-                    "such as #EXT-X-STREAM-INF:BANDWIDTH=64000,CODECS=\"mp4a.40.2\"");
+                    "a line like #EXT-X-STREAM-INF:BANDWIDTH=64000,CODECS=\"mp4a.40.2\"");
             variants.add(new Variant(playlist.uri(), Integer.parseInt(stream.group(1)), stream.group(2)));
         }
         return variants;
@@ -92,7 +92,7 @@ public final class StrictPlaylist {
 
     private long targetSeconds() {
         return Long.parseLong(match(TARGET, "The line of the target duration, in whole seconds,",
-                "such as #EXT-X-TARGETDURATION:6").group(1));
+                "a line like #EXT-X-TARGETDURATION:6").group(1));
     }
 
     private Matcher match(Pattern pattern, String what, String example) {

@@ -192,9 +192,8 @@ public final class Studio {
         if (after.readyRevision() < before.readyRevision()) {
             throw Violation.of("monotone",
                     "The ready revision of a song decreased.",
-                    "Revision " + after.readyRevision() + " of " + change.id()
-                    + " replaces revision "
-                    + before.readyRevision() + ".");
+                    "handle lowered the readyRevision of " + change.id() + " from " + before.readyRevision() + " to "
+                            + after.readyRevision() + ". It must never decrease.");
         }
         if (after.status() == SongStatus.FAILED && after.readyRevision() == after.latestRevision()) {
             throw Violation.of("status",
@@ -205,8 +204,8 @@ public final class Studio {
         if (after.status() == SongStatus.READY && after.readyRevision() != after.latestRevision()) {
             throw Violation.of("status",
                     "A song was marked READY although its latest revision was not the ready one.",
-                    change.id() + " is said to be READY at revision " + after.latestRevision()
-                    + ", but what is ready is revision "
+                    "handle wrote READY for " + change.id() + ", but its latestRevision is " + after.latestRevision()
+                            + " and its readyRevision is "
                     + after.readyRevision() + ".");
         }
         if (after.readyRevision() > 0) {
@@ -220,7 +219,7 @@ public final class Studio {
         if (!row.masterUri().equals(folder + "master.m3u8")) {
             throw Violation.of("master",
                     "The masterUri of a song was not the master playlist of its ready revision.",
-                    "The master of revision " + row.readyRevision() + " is said to be "
+                    "The masterUri of revision " + row.readyRevision() + " must be " + folder + "master.m3u8, but is "
                     + row.masterUri() + ".");
         }
         String sound = blobs.bytes("uploads/" + song + "/" + row.readyRevision())
@@ -237,7 +236,7 @@ public final class Studio {
                 throw Violation.of("published",
                         "A revision was ready while one of its playlists or segments had the wrong content.",
                         song + " is ready at revision " + row.readyRevision() + ", but " + key
-                        + " is not what it should be: " + excerpt(there.get()));
+                        + " has the wrong content: " + excerpt(there.get()));
             }
         });
     }
