@@ -25,7 +25,8 @@ final class Agent implements SyncAgent {
 
     @Override
     public void run() {
-        // TODO How long do you wait? What do you do for each reason why the wait can end?
+        // TODO Call engine.syncOnce(), and then wait on the channel in an endless loop. Handle each kind of
+        // Wake. Choose the timeout by whether you are connected and whether the last sync failed.
         throw new UnsupportedOperationException("Agent.run");
     }
 }

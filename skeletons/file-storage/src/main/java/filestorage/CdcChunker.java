@@ -9,13 +9,16 @@ final class CdcChunker implements Chunker {
     private final CdcParams params;
 
     CdcChunker(CdcParams params) {
-        // TODO What if the parameters are null?
+        if (params == null) {
+            throw new IllegalArgumentException("no parameters");
+        }
         this.params = params;
     }
 
     @Override
     public int[] cuts(byte[] data) {
-        // TODO Where does a chunk end, if only the nearby bytes may decide?
+        // TODO Return the end offset of each chunk. Skip the first min bytes of a chunk, then update a rolling
+        // hash with each byte (see Gear). Cut when the hash matches, or at max bytes.
         throw new UnsupportedOperationException("CdcChunker.cuts");
     }
 }

@@ -8,7 +8,7 @@ import dev.assay.labs.filestorage.FileChunk;
 import dev.assay.labs.filestorage.Manifest;
 import dev.assay.labs.filestorage.Uploader;
 
-/** Sends what is missing. */
+/** Uploads the chunks of a file that the store does not have yet. */
 final class ChunkUploader implements Uploader {
     private static final int TRIES = 3;
 
@@ -24,7 +24,11 @@ final class ChunkUploader implements Uploader {
 
     @Override
     public Manifest upload(String uploadId, byte[] content) {
-        // TODO Which chunks are there already? What if a call goes wrong?
+        if (uploadId == null || content == null) {
+            throw new IllegalArgumentException("an upload needs an id and a content");
+        }
+        // TODO Cut and hash the content, ask which chunks are missing, send each of those once, and return the
+        // manifest. Make up to three attempts at each port call.
         throw new UnsupportedOperationException("ChunkUploader.upload");
     }
 }

@@ -7,13 +7,15 @@ final class FixedChunker implements Chunker {
     private final int size;
 
     FixedChunker(int size) {
-        // TODO Which sizes make sense?
+        if (size < 1) {
+            throw new IllegalArgumentException("chunks of " + size + " bytes");
+        }
         this.size = size;
     }
 
     @Override
     public int[] cuts(byte[] data) {
-        // TODO How many chunks? Where does the last one end?
+        // TODO Return the end offset of each chunk. Only the last chunk may be shorter than size.
         throw new UnsupportedOperationException("FixedChunker.cuts");
     }
 }

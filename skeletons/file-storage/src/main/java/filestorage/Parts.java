@@ -12,7 +12,11 @@ import java.util.List;
 final class Parts implements PartPlanner {
     @Override
     public List<PartOp> plan(List<FileChunk> oldFile, List<FileChunk> newFile, PartLimits limits) {
-        // TODO Which chunks must be sent? What can go together in one part?
+        if (oldFile == null || newFile == null || limits == null) {
+            throw new IllegalArgumentException("a file or the limits are null");
+        }
+        // TODO Return a CopyPart for each run of chunks that the old file has, and an UploadPart for each
+        // other run. Then make the plan fit the limits.
         throw new UnsupportedOperationException("Parts.plan");
     }
 }

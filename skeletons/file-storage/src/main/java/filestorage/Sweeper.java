@@ -40,7 +40,8 @@ final class Sweeper implements GarbageCollector {
 
     @Override
     public void collect() {
-        // TODO What must not be deleted? What can happen between your check and your delete?
+        // TODO Abort the old uploads, list the old chunks, and read which chunks the files use. Then delete
+        // each old, unused chunk, unless it has been touched since you listed it.
         throw new UnsupportedOperationException("Sweeper.collect");
     }
 }

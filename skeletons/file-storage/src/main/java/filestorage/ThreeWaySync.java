@@ -26,7 +26,8 @@ final class ThreeWaySync implements SyncEngine {
 
     @Override
     public void syncOnce() {
-        // TODO Was a commit in flight when this device crashed? What has changed remotely, and what locally?
+        // TODO Load the SyncState from the disk, and repeat the pending commit if there is one. Then apply the
+        // remote changes, and then commit the local ones. Save the state as you go.
         throw new UnsupportedOperationException("ThreeWaySync.syncOnce");
     }
 }

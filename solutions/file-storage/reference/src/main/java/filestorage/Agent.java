@@ -26,7 +26,8 @@ final class Agent implements SyncAgent {
     @Override
     public void run() {
         // BEGIN SOLUTION
-        // STUB: // TODO How long do you wait? What do you do for each reason why the wait can end?
+        // STUB: // TODO Call engine.syncOnce(), and then wait on the channel in an endless loop. Handle each kind of
+        // STUB: // Wake. Choose the timeout by whether you are connected and whether the last sync failed.
         // STUB: throw new UnsupportedOperationException("Agent.run");
         boolean isConnected = true;
         boolean isDone = sync();

@@ -10,20 +10,17 @@ final class CdcChunker implements Chunker {
     private final CdcParams params;
 
     CdcChunker(CdcParams params) {
-        // BEGIN SOLUTION
-        // STUB: // TODO What if the parameters are null?
-        // STUB: this.params = params;
         if (params == null) {
             throw new IllegalArgumentException("no parameters");
         }
         this.params = params;
-        // END SOLUTION
     }
 
     @Override
     public int[] cuts(byte[] data) {
         // BEGIN SOLUTION
-        // STUB: // TODO Where does a chunk end, if only the nearby bytes may decide?
+        // STUB: // TODO Return the end offset of each chunk. Skip the first min bytes of a chunk, then update a rolling
+        // STUB: // hash with each byte (see Gear). Cut when the hash matches, or at max bytes.
         // STUB: throw new UnsupportedOperationException("CdcChunker.cuts");
         int[] cuts = new int[data.length / params.min() + 1];
         int count = 0;

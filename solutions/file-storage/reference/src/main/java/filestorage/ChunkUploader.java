@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Sends what is missing. */
+/** Uploads the chunks of a file that the store does not have yet. */
 final class ChunkUploader implements Uploader {
     private static final int TRIES = 3;
 
@@ -31,12 +31,13 @@ final class ChunkUploader implements Uploader {
 
     @Override
     public Manifest upload(String uploadId, byte[] content) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Which chunks are there already? What if a call goes wrong?
-        // STUB: throw new UnsupportedOperationException("ChunkUploader.upload");
         if (uploadId == null || content == null) {
             throw new IllegalArgumentException("an upload needs an id and a content");
         }
+        // BEGIN SOLUTION
+        // STUB: // TODO Cut and hash the content, ask which chunks are missing, send each of those once, and return the
+        // STUB: // manifest. Make up to three attempts at each port call.
+        // STUB: throw new UnsupportedOperationException("ChunkUploader.upload");
         List<FileChunk> chunks = new ArrayList<>();
         List<Integer> starts = new ArrayList<>();
         int start = 0;

@@ -32,7 +32,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Metadata of files. A commit checks everything that it has read again, in the transaction that writes. */
+/** The metadata service. It keeps no state in memory; everything is in the tables of {@link Schema}. */
 final class Metadata implements FileService {
     private static final int TRIES = 8;
     private static final int LARGEST_PAGE = 500;
@@ -47,10 +47,11 @@ final class Metadata implements FileService {
 
     @Override
     public boolean openUpload(Caller who, String ns, String uploadId) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Who may open an upload? What if it was opened before?
-        // STUB: throw new UnsupportedOperationException("Metadata.openUpload");
         require(who, ns, uploadId);
+        // BEGIN SOLUTION
+        // STUB: // TODO If the caller may write to the namespace, insert an OPEN row into Schema.UPLOADS. If the row
+        // STUB: // exists, return whether it is open for this namespace. Retry failed port calls.
+        // STUB: throw new UnsupportedOperationException("Metadata.openUpload");
         return patiently(() -> {
             if (!access(who, ns).mayWrite()) {
                 return false;
@@ -67,28 +68,30 @@ final class Metadata implements FileService {
 
     @Override
     public Set<String> missing(Caller who, String uploadId, List<String> hashes) {
-        // BEGIN SOLUTION
-        // STUB: // TODO If a chunk is stored now, will it still be there when the upload is committed?
-        // STUB: throw new UnsupportedOperationException("Metadata.missing");
         require(who, uploadId, hashes);
+        // BEGIN SOLUTION
+        // STUB: // TODO Touch each chunk, and return the hashes of those that are not stored. Retry failed port calls.
+        // STUB: throw new UnsupportedOperationException("Metadata.missing");
         return patiently(() -> untouched(hashes));
         // END SOLUTION
     }
 
     @Override
     public CommitResult commit(Caller who, CommitRequest request) {
-        // BEGIN SOLUTION
-        // STUB: // TODO What must change together? What must not have changed since you looked?
-        // STUB: throw new UnsupportedOperationException("Metadata.commit");
         require(who, request, request);
         require(request.ns(), request.path(), request.opId());
         if (request.baseVersion() < 0 || request.manifest() != null && request.uploadId() == null) {
             throw new IllegalArgumentException(
-                    "a commit of version " + request.baseVersion() + " in the upload " + request.uploadId());
+                    "invalid baseVersion " + request.baseVersion() + " or uploadId " + request.uploadId());
         }
         if (request.manifest() != null && !isWhole(request.manifest())) {
-            throw new IllegalArgumentException(request.manifest().size() + " bytes, and the chunks have others");
+            throw new IllegalArgumentException("the manifest's chunks do not match its size: " + request.manifest());
         }
+        // BEGIN SOLUTION
+        // STUB: // TODO Read the rows that decide the result, in the way that FileService.commit describes. Write all
+        // STUB: // changes in one transaction that checks those rows, and then publish the change. Start again after a
+        // STUB: // lost race or a failed port call.
+        // STUB: throw new UnsupportedOperationException("Metadata.commit");
         CommitResult result = null;
         while (result == null) {
             result = patiently(() -> attempt(who, request));
@@ -99,13 +102,14 @@ final class Metadata implements FileService {
 
     @Override
     public List<Change> changes(Caller who, String ns, long afterSeq, int limit) {
-        // BEGIN SOLUTION
-        // STUB: // TODO One scan of the journal.
-        // STUB: throw new UnsupportedOperationException("Metadata.changes");
         require(who, ns, ns);
         if (afterSeq < 0 || limit < 1 || limit > LARGEST_PAGE) {
-            throw new IllegalArgumentException(limit + " changes after " + afterSeq);
+            throw new IllegalArgumentException("invalid limit " + limit + " or afterSeq " + afterSeq);
         }
+        // BEGIN SOLUTION
+        // STUB: // TODO Check that the caller may read the namespace, and return the entries after afterSeq with one
+        // STUB: // scan of Schema.JOURNAL. Retry failed port calls.
+        // STUB: throw new UnsupportedOperationException("Metadata.changes");
         return patiently(() -> {
             if (access(who, ns).role() == null) {
                 throw new AccessDenied(ns);
@@ -217,12 +221,6 @@ final class Metadata implements FileService {
         return upload != null && upload.value().state() == UploadState.OPEN && upload.value().ns().equals(ns);
     }
 
-    /** The quota counts on it. */
-    private static boolean isWhole(Manifest manifest) {
-        return manifest.chunks().stream().allMatch(chunk -> chunk.length() > 0)
-                && manifest.chunks().stream().mapToLong(FileChunk::length).sum() == manifest.size();
-    }
-
     private static long size(Manifest manifest) {
         return manifest == null ? 0 : manifest.size();
     }
@@ -256,11 +254,17 @@ final class Metadata implements FileService {
             }
         }
     }
+    // END SOLUTION
+
+    /** Whether the manifest's size, which the quota relies on, matches its chunks. */
+    private static boolean isWhole(Manifest manifest) {
+        return manifest.chunks().stream().allMatch(chunk -> chunk.length() > 0)
+                && manifest.chunks().stream().mapToLong(FileChunk::length).sum() == manifest.size();
+    }
 
     private static void require(Object first, Object second, Object third) {
         if (first == null || second == null || third == null) {
-            throw new IllegalArgumentException("something that is needed is null");
+            throw new IllegalArgumentException("a required argument is null");
         }
     }
-    // END SOLUTION
 }

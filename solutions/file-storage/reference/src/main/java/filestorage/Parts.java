@@ -15,12 +15,13 @@ import java.util.Map;
 final class Parts implements PartPlanner {
     @Override
     public List<PartOp> plan(List<FileChunk> oldFile, List<FileChunk> newFile, PartLimits limits) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Which chunks must be sent? What can go together in one part?
-        // STUB: throw new UnsupportedOperationException("Parts.plan");
         if (oldFile == null || newFile == null || limits == null) {
             throw new IllegalArgumentException("a file or the limits are null");
         }
+        // BEGIN SOLUTION
+        // STUB: // TODO Return a CopyPart for each run of chunks that the old file has, and an UploadPart for each
+        // STUB: // other run. Then make the plan fit the limits.
+        // STUB: throw new UnsupportedOperationException("Parts.plan");
         Map<String, List<Integer>> places = new HashMap<>();
         long[] offsets = new long[oldFile.size()];
         long offset = 0;

@@ -46,7 +46,8 @@ final class Sweeper implements GarbageCollector {
     @Override
     public void collect() {
         // BEGIN SOLUTION
-        // STUB: // TODO What must not be deleted? What can happen between your check and your delete?
+        // STUB: // TODO Abort the old uploads, list the old chunks, and read which chunks the files use. Then delete
+        // STUB: // each old, unused chunk, unless it has been touched since you listed it.
         // STUB: throw new UnsupportedOperationException("Sweeper.collect");
         long start = time.now();
         abortOlderThan(start - config.maxSessionMs());

@@ -32,7 +32,8 @@ final class ThreeWaySync implements SyncEngine {
     @Override
     public void syncOnce() {
         // BEGIN SOLUTION
-        // STUB: // TODO Was a commit in flight when this device crashed? What has changed remotely, and what locally?
+        // STUB: // TODO Load the SyncState from the disk, and repeat the pending commit if there is one. Then apply the
+        // STUB: // remote changes, and then commit the local ones. Save the state as you go.
         // STUB: throw new UnsupportedOperationException("ThreeWaySync.syncOnce");
         state = ports.disk().load(SyncState.class).orElse(SyncState.NEW);
         finish();

@@ -5,7 +5,7 @@ public final class AccessDenied extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     /**
-     * A refusal.
+     * Creates the exception.
      *
      * @param ns the namespace
      */

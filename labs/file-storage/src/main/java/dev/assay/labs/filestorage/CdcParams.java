@@ -1,7 +1,7 @@
 package dev.assay.labs.filestorage;
 
 /**
- * How large chunks of content-defined chunking are, in bytes.
+ * The chunk sizes for content-defined chunking, in bytes.
  *
  * @param min at least 64
  * @param avg a power of two, at least {@code min}: after the first {@code min} bytes, one byte in {@code avg} ends a

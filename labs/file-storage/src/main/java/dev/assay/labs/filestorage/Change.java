@@ -5,6 +5,6 @@ package dev.assay.labs.filestorage;
  *
  * @param seq 1, 2, 3 ... without gaps
  * @param path the file
- * @param entry what it became
+ * @param entry the file's new version
  */
 public record Change(long seq, String path, FileEntry entry) {}

@@ -3,7 +3,7 @@ package dev.assay.labs.filestorage;
 /** Cuts a file into chunks. The same bytes are always cut in the same places, whatever was cut before. */
 public interface Chunker {
     /**
-     * Where chunks end.
+     * Returns the end offset of each chunk.
      *
      * @return ascending offsets; the last is the length of the data; empty for empty data
      * @throws NullPointerException if the array is null

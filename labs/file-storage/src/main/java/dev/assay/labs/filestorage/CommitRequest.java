@@ -7,9 +7,10 @@ package dev.assay.labs.filestorage;
  * @param path 1 to 150 characters
  * @param baseVersion the version that it replaces: the tombstone's version if the file is deleted, or 0 if the file
  *     never existed
- * @param manifest what it is made of; {@code null} to delete the file
- * @param opId the idempotency key: a repeated request gets the same result
- * @param uploadId the upload that its chunks are part of; {@code null} to delete
+ * @param manifest the chunks of the new version; {@code null} to delete the file
+ * @param opId the idempotency key: a repeated request gets the same result. It must be unique across all devices and
+ *     namespaces
+ * @param uploadId the open upload that its chunks belong to, which only one commit can use; {@code null} to delete
  */
 public record CommitRequest(
         String ns, String path, long baseVersion, Manifest manifest, String opId, String uploadId) {}

@@ -26,15 +26,16 @@ public sealed interface CommitResult
     /**
      * Chunks are not stored.
      *
-     * @param hashes which
+     * @param hashes the hashes of the missing chunks
      */
     record MissingChunks(Set<String> hashes) implements CommitResult {}
 
     /**
      * The owner's files would exceed the quota, and would take more space than they do now. So a commit that deletes or
      * shrinks a file is never refused.
+     * Neither is one that keeps its size, even if the owner is already over the quota.
      *
-     * @param usedBytes what they take now
+     * @param usedBytes the size of the owner's files before this commit
      */
     record QuotaExceeded(long usedBytes) implements CommitResult {}
 }

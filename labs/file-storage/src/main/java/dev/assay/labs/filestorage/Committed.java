@@ -1,7 +1,7 @@
 package dev.assay.labs.filestorage;
 
 /**
- * It is done, once and for all.
+ * The commit took effect.
  *
  * @param version the file's new version
  * @param seq its place in the namespace's journal

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Chunks, as a device reaches them: what S3 would be with presigned addresses. Each method is one round trip.
+ * A device's access to the chunk store, like S3 with presigned URLs. Each method is one round trip.
  *
  * <p><b>Failures.</b> {@link dev.assay.kit.port.Unavailable}, or {@link dev.assay.kit.port.OutcomeUnknown} after a
  * while.
@@ -27,7 +27,7 @@ public interface DataPlane {
     void putChunk(String uploadId, String hash, byte[] data);
 
     /**
-     * A chunk. Its bytes may have been damaged on the way.
+     * Downloads a chunk. Its bytes may have been damaged on the way.
      *
      * @return empty if it has been deleted because no current version of a file uses it
      */

@@ -4,9 +4,9 @@ import java.util.Optional;
 
 /** What a device remembers across a crash: one record of plain data. Each method is a port call, and never fails. */
 public interface DeviceDisk {
-    /** What was saved last; empty if nothing was. */
+    /** Returns the record that was saved last, or empty if there is none. */
     <S extends Record> Optional<S> load(Class<S> type);
 
-    /** Saves, all or nothing, in place of what was saved before. */
+    /** Replaces the saved record atomically. */
     void save(Record state);
 }

@@ -1,17 +1,20 @@
 package dev.assay.labs.filestorage;
 
-/** Capacity questions of the handout. Within 1 % unless said. Counts and sizes are at least 1. */
+/**
+ * The capacity questions of the handout. Answers must be within 1 %, unless a method says otherwise. Counts and sizes
+ * are at least 1.
+ */
 public interface Estimates {
-    /** The bytes of all files. */
+    /** The total size of all files, in bytes. */
     double totalBytes(long users, long filesPerUser, long bytesPerFile);
 
-    /** How many edits come a second, on average over a day of 86,400 s. */
+    /** The average number of edits per second. A day has 86,400 s. */
     double metadataWritesPerSecond(long dailyUsers, long editsPerUserAndDay);
 
-    /** The largest object that so many parts of so many bytes can make. Exact. */
+    /** The size of an object with {@code maxParts} parts of {@code partBytes} each. Exact. */
     long maxObjectBytes(long partBytes, int maxParts);
 
-    /** The least size of parts with which an object can be made of so many. Exact. */
+    /** The smallest part size for which the object fits into {@code maxParts} parts. Exact. */
     long minPartBytes(long objectBytes, int maxParts);
 
     /**
@@ -22,7 +25,7 @@ public interface Estimates {
      */
     double expectedChunkHitByEdit(double min, double averageRest);
 
-    /** What an index of all chunks takes, in bytes. */
+    /** The size of an index with one entry per chunk, in bytes. */
     double chunkIndexBytes(double totalBytes, double averageChunk, double entryBytes);
 
     /**

@@ -30,7 +30,7 @@ public interface FileService {
     Set<String> missing(Caller who, String uploadId, List<String> hashes);
 
     /**
-     * Makes a new version of a file.
+     * Commits a new version of a file, or its deletion.
      *
      * <ul>
      *   <li>The cases are checked in this order: {@link CommitResult.Denied}; then, if a request with this {@code opId}
@@ -39,16 +39,18 @@ public interface FileService {
      *       remembered.
      *   <li>The file, the namespace, the journal, the quota, the upload (which becomes DONE) and the operation change
      *       together or not at all, and only if the upload is still open at that moment.
+     *       The caller must also still have write access at that moment.
      *   <li>Afterwards {@link NamespaceChanged} is published; a failure to publish is ignored.
      *   <li>A manifest with a chunk of less than 1 byte, or whose size is not the sum of its chunks' lengths, is an
      *       {@link IllegalArgumentException}. So is a manifest without an {@code uploadId}.
      *   <li>Without concurrent writers, it makes at most eight port calls plus one per chunk.
+     *       Publishing counts as a port call.
      * </ul>
      */
     CommitResult commit(Caller who, CommitRequest request);
 
     /**
-     * What has changed in a namespace, ascending. At most six port calls, one of them a scan.
+     * Returns entries of a namespace's journal in ascending order. At most six port calls, one of them a scan.
      *
      * @param afterSeq only entries after this one, at least 0
      * @param limit the maximum number of entries, 1 to 500

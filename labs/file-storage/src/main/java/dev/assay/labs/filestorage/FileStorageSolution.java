@@ -7,7 +7,10 @@ import dev.assay.kit.port.NotificationChannel;
 import dev.assay.kit.port.Store;
 import dev.assay.kit.port.Time;
 
-/** How the tests reach a solution. Every method gives a new object; no constructor may call a port. */
+/**
+ * The entry point through which the tests reach a solution. Every method returns a new object; no constructor may call
+ * a port.
+ */
 @Entry("filestorage.Solution")
 public interface FileStorageSolution {
     /**
@@ -33,7 +36,7 @@ public interface FileStorageSolution {
      *       bytes again at each byte exceeds it.
      * </ul>
      *
-     * @param params how long chunks are
+     * @param params the chunk sizes
      * @throws IllegalArgumentException if params is null
      */
     @SameProcess
@@ -43,7 +46,7 @@ public interface FileStorageSolution {
     PartPlanner partPlanner();
 
     /**
-     * Uploads what is missing.
+     * Uploads the chunks that the store does not have.
      *
      * @param chunker the chunker that it must use; may be the reference solution's
      */

@@ -13,6 +13,7 @@ package dev.assay.labs.filestorage;
  *   <li>Pages of lists and scans have at most 100 entries. The number of calls may grow with the number of pages and
  *       with the number of deleted chunks, but not with their product. For example, two collections that delete 250 of
  *       500 chunks, with 250 files and uploads, take at most 600 calls.
+ *   <li>One collection makes at most one attempt to delete each chunk.
  * </ul>
  */
 public interface GarbageCollector {

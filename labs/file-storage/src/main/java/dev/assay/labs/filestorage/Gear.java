@@ -1,6 +1,6 @@
 package dev.assay.labs.filestorage;
 
-/** A table of random numbers, one for each byte: what rolling hashes are made of. You need not use it. */
+/** A table of random numbers, one for each byte value, for building a rolling hash. You need not use it. */
 public final class Gear {
     private static final long[] TABLE = new long[256];
 
@@ -17,7 +17,7 @@ public final class Gear {
     private Gear() {}
 
     /**
-     * The number of a byte.
+     * Returns the random number for a byte value.
      *
      * @param unsignedByte 0 to 255
      * @throws IllegalArgumentException if it is not; a Java byte is signed

@@ -3,7 +3,7 @@ package dev.assay.labs.filestorage;
 import java.util.List;
 
 /**
- * What a file is made of.
+ * The chunks that make up one version of a file.
  *
  * @param chunks in order; one may occur several times
  * @param size bytes, the sum of the chunks' lengths

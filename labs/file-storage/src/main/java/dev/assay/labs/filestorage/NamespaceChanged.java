@@ -1,7 +1,7 @@
 package dev.assay.labs.filestorage;
 
 /**
- * What is published, with the namespace as its topic.
+ * The event that a commit publishes. Its topic is the namespace.
  *
  * @param ns the namespace
  * @param seq the journal's new entry

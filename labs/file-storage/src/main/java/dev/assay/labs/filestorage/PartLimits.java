@@ -1,11 +1,11 @@
 package dev.assay.labs.filestorage;
 
 /**
- * What an object store asks of uploads in parts. S3: 5 MiB, 5 GiB, 10,000.
+ * An object store's limits for multipart uploads. S3: 5 MiB, 5 GiB, 10,000.
  *
- * @param minPart every part but the last has at least so many bytes
- * @param maxPart and every part at most so many
- * @param maxParts at most so many parts
+ * @param minPart every part but the last has at least this many bytes
+ * @param maxPart every part has at most this many bytes
+ * @param maxParts the maximum number of parts
  */
 public record PartLimits(long minPart, long maxPart, int maxParts) {
     /**

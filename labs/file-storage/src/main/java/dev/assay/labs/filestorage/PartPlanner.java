@@ -16,6 +16,10 @@ public interface PartPlanner {
      *       {@code maxParts} parts.
      *   <li>Only chunks that the old file does not have are sent, unless {@code maxParts} leaves no other way. Adjacent
      *       chunks are merged into one part where possible.
+     *   <li>If the old file has a chunk in several places, the place that you copy from can decide whether the plan
+     *       stays within {@code maxParts}.
+     *   <li>If {@code maxParts} forces old chunks to be sent, few are sent: in a file of a dozen chunks, the tests
+     *       allow one more than the minimum. A part may then also begin or end inside a chunk.
      * </ul>
      *
      * @return none for an empty file

@@ -1,7 +1,7 @@
 package dev.assay.labs.filestorage;
 
 /**
- * What a user's files take.
+ * The storage that a user's files use.
  *
  * @param usedBytes the sum of the sizes of the current versions in all namespaces that the user owns
  */

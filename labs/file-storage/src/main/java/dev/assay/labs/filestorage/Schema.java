@@ -17,19 +17,19 @@ public final class Schema {
     /** Journals; see {@link #journalId}. */
     public static final Table<Change> JOURNAL = new Table<>("journal", Change.class);
 
-    /** What users' files take, by user. */
+    /** The storage that each owner uses, by user id. */
     public static final Table<QuotaRow> QUOTAS = new Table<>("quotas", QuotaRow.class);
 
     /** Uploads, by id. */
     public static final Table<UploadRow> UPLOADS = new Table<>("uploads", UploadRow.class);
 
-    /** Commits that are done, by the ids of their requests. */
+    /** The results of successful commits, by {@code opId}. */
     public static final Table<Committed> OPERATIONS = new Table<>("operations", Committed.class);
 
     /** Who else may use a namespace; see {@link #shareId}. */
     public static final Table<ShareRow> SHARES = new Table<>("shares", ShareRow.class);
 
-    /** What the keys of chunks begin with. */
+    /** The prefix of all chunk keys. */
     public static final String CHUNKS = "chunk/";
 
     private Schema() {}
@@ -49,7 +49,7 @@ public final class Schema {
         return ns + "/" + userId;
     }
 
-    /** What a chunk is stored under. */
+    /** The key of a chunk in the blob store. */
     public static String chunkKey(String hash) {
         return CHUNKS + hash;
     }

@@ -11,9 +11,10 @@ package dev.assay.labs.filestorage;
  *       changed since it was read. If only the local file has changed, it is committed with the base's version.
  *   <li>If both have changed and they differ, the remote version keeps the path. The local content is first saved under
  *       {@link ConflictNames#of}. If a file with different content already has that name, it is kept, and the copy gets
- *       another name. That name must be the same if the device crashes and repeats the step.
+ *       another name of at most 150 characters. That name must be the same if the device crashes and repeats the step.
  *   <li>An edit beats a deletion, on either side.
- *   <li>Downloaded data is checked against its hashes, and fetched again if it is damaged. If a chunk is gone, a newer
+ *   <li>Downloaded data is checked against its hashes, and fetched again if it is damaged. If it stays damaged, the
+ *       change must not be skipped: a later sync applies it. If a chunk is gone, a newer
  *       version exists: skip this change, because the journal will deliver the newer one.
  *   <li>The device may crash at any call. A commit's {@code opId} is saved before the commit is sent, so that it can be
  *       repeated.

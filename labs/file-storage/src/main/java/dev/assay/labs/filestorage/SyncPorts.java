@@ -1,14 +1,14 @@
 package dev.assay.labs.filestorage;
 
 /**
- * A device.
+ * The ports and the identity of a device.
  *
- * @param ns the namespace that it shows
+ * @param ns the namespace that it keeps in sync
  * @param deviceId its name, at most 40 characters, different from all others'
  * @param files its files
  * @param remote the service
- * @param disk its memory
- * @param uploader brings chunks to the store
+ * @param disk storage that survives a crash
+ * @param uploader uploads chunks
  * @param digest SHA-256
  */
 public record SyncPorts(

@@ -23,8 +23,7 @@ final class Agents {
     @Check(
             id = "D7",
             title = "A connected device polls rarely, and syncs immediately when it is notified",
-            points = 2,
-            hint = "Wait for an event, with a timeout of ten minutes.")
+            points = 2)
     void economy(FileStorageSolution solution) {
         Lounge lounge = new Lounge(solution, Schedule.of(1));
         Require.that("agent", !lounge.during(SOON).isEmpty(), "A device must call syncOnce when it starts, but did"
@@ -39,14 +38,15 @@ final class Agents {
             Require.that(
                     "agent",
                     !lounge.during(SOON).isEmpty(),
-                    "Two seconds after an event the device has not synchronised.");
+                    "run() must call syncOnce() within two seconds of an event, but did not.");
             lounge.during(40_000);
         }
         lounge.notifier().tell("device", "local", new NamespaceChanged(Cloud.NS, 0));
         Require.that(
                 "agent",
                 !lounge.during(SOON).isEmpty(),
-                "Two seconds after a save on the device it has not synchronised.");
+                "run() must call syncOnce() within two seconds of an event with any topic, such as a local save, but"
+                        + " did not.");
         lounge.during(SOON);
         Require.that("agent", lounge.during(HOUR).size() <= 8,
                 "After a few events, a connected device synchronised more than eight times in an idle hour.");
@@ -58,7 +58,8 @@ final class Agents {
             title = "An event is lost, the connection drops, and the connection returns",
             points = 2,
             hint = "Sync every ten minutes while connected, every minute while disconnected, and immediately when the"
-                    + " connection returns.")
+                    + " connection returns.",
+            hintFor = "agent")
     void cut(FileStorageSolution solution) {
         Lounge lounge = new Lounge(solution, Schedule.of(1));
         lounge.during(10_000);
@@ -84,7 +85,7 @@ final class Agents {
             Require.that(
                     "agent",
                     !lounge.during(SOON).isEmpty(),
-                    "Two seconds after the connection is back the device has not synchronised.");
+                    "run() must call syncOnce() within two seconds of Wake.Reconnected, but did not.");
             lounge.during(SOON);
             Require.that(
                     "agent", lounge.during(HOUR).size() <= 8, "After its connection came back, a device kept"
@@ -97,8 +98,9 @@ final class Agents {
             id = "D9",
             title = "Events arrive twice or in bursts, and the engine fails or is slow",
             points = 2,
-            hint = "After a port's exception, keep running, but wait before you retry. If an event arrives during a"
-                    + " sync, sync again.")
+            hint = "Catch the PortException and retry after 1 to 60 s. Do not discard events that arrive during a"
+                    + " sync.",
+            hintFor = "agent")
     void trouble(FileStorageSolution solution) {
         Lounge lounge = new Lounge(solution, Schedule.of(1));
         lounge.during(10_000);
@@ -124,7 +126,7 @@ final class Agents {
         Require.that(
                 "agent",
                 !lounge.during(SOON).isEmpty(),
-                "Two seconds after four events the device has not synchronised.");
+                "run() must call syncOnce() within two seconds of a burst of events, but did not.");
         lounge.during(SOON);
         Require.that("agent", lounge.during(HOUR).size() <= 8,
                 "After duplicate events, a device kept synchronising more often than a connected device may.");
@@ -132,7 +134,6 @@ final class Agents {
         lounge.event();
         lounge.during(1_000);
         lounge.event();
-        long from = lounge.world().nowMillis();
         Require.that(
                 "agent", !lounge.during(2_000 + SOON).isEmpty(), "An event arrived while syncOnce was running, and"
                         + " the device did not synchronise again afterwards.");
@@ -142,9 +143,8 @@ final class Agents {
         lounge.fails(1);
         lounge.notifier().reconnect("device");
         lounge.during(61_000);
-        Require.equal("agent", "A minute after the connection came back, the number of injected syncOnce failures"
-                + " that the device had not yet retried past", 0,
-                lounge.failures());
-        Require.that("agent", lounge.longestGap(from, lounge.during(HOUR)) > 0, "Time stands still.");
+        Require.that("agent", lounge.failures() == 0,
+                "run() did not call syncOnce() within a minute after the connection came back.");
+        lounge.during(HOUR); // fails if run has ended
     }
 }

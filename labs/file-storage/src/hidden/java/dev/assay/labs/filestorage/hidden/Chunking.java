@@ -86,8 +86,9 @@ final class Chunking {
             title = "Chunk sizes are within their bounds for every input",
             points = 4,
             schedules = 2,
-            hint = "Check empty data, a single byte, all zeros, and bytes above 127. The same data must be cut the"
-                    + " same way, regardless of earlier calls.")
+            hint = "Check the edge cases: empty data, data shorter than min, a short last chunk, and data in which the"
+                    + " hash never matches.",
+            hintFor = {"bounds", "partition"})
     @AlsoRuns(stress = "TransferStress#bounds", schedules = 10)
     void bounds(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -148,7 +149,8 @@ final class Chunking {
             title = "On random data, chunk sizes vary and have about the right average",
             points = 1,
             schedules = 1,
-            hint = "One byte in avg should end a chunk. How many bits of the hash must be zero for that?")
+            hint = "One byte in avg should end a chunk. Test log2(avg) bits of a hash that depends on the content.",
+            hintFor = "mean")
     void mean(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             byte[] data = Cuts.random(schedule.stream("data"), 2 << 20);
@@ -194,6 +196,7 @@ final class Chunking {
             points = 4,
             hint = "After the edit, the chunker must find the old cuts again. So a cut must not depend on the position"
                     + " in the file.",
+            hintFor = "locality",
             keeps = "the promise of content-defined chunking by itself, measured as its users feel it")
     void edits(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -244,7 +247,8 @@ final class Chunking {
             id = "A4",
             title = "A large file with one byte prepended and a kilobyte appended",
             points = 2,
-            hint = "The chunks in the middle must stay the same.",
+            hint = "A cut must depend only on nearby bytes, not on its position or on the length of the file.",
+            hintFor = "locality",
             keeps = "the same at a size at which a slow chunker cannot hide")
     void large(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -283,6 +287,7 @@ final class Chunking {
             schedules = 1,
             hint = "Update the rolling hash for each byte instead of recomputing it: add the new byte, and drop the"
                     + " one that leaves the window.",
+            hintFor = "work",
             keeps = "a budget of work a byte, which no other test states")
     void work(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -308,8 +313,9 @@ final class Chunking {
             id = "A6",
             title = "Content that two files share is found at any offset",
             points = 2,
-            hint = "If half a megabyte also occurs in another file, the cuts in the two copies must agree after a"
+            hint = "A cut must depend only on nearby bytes, so that two copies of the same data are cut alike after a"
                     + " chunk or two.",
+            hintFor = "locality",
             keeps = "deduplication between files; the other tests edit one file")
     void shared(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -348,13 +354,14 @@ final class Chunking {
             id = "A7",
             title = "Invalid arguments are rejected",
             points = 1,
-            hint = "Throw IllegalArgumentException for an invalid size, and NullPointerException for null data.")
+            hint = "Throw IllegalArgumentException for an invalid size, and NullPointerException for null data.",
+            hintFor = "refusal")
     void refusals(FileStorageSolution solution) {
         Require.refused("A chunk size of 0", IllegalArgumentException.class, () -> solution.fixedChunker(0));
         Require.refused("A chunk size of -5", IllegalArgumentException.class, () -> solution.fixedChunker(-5));
-        Require.refused("No parameters", IllegalArgumentException.class, () -> solution.contentChunker(null));
-        Require.refused("No data", NullPointerException.class, () -> solution.fixedChunker(4).cuts(null));
-        Require.refused("No data", NullPointerException.class, () -> solution.contentChunker(PARAMS).cuts(null));
+        Require.refused("contentChunker(null)", IllegalArgumentException.class, () -> solution.contentChunker(null));
+        Require.refused("cuts(null)", NullPointerException.class, () -> solution.fixedChunker(4).cuts(null));
+        Require.refused("cuts(null)", NullPointerException.class, () -> solution.contentChunker(PARAMS).cuts(null));
         Require.equal("cuts", "The number of cuts of 5 bytes in chunks of 1", 5,
                 Cuts.cuts(solution.fixedChunker(1), new byte[5]).length);
         Require.equal("cuts", "The number of cuts of 5 bytes in chunks of Integer.MAX_VALUE", 1,

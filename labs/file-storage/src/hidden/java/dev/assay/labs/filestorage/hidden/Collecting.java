@@ -104,11 +104,11 @@ final class Collecting {
             if (!cloud.world().runUntil(last::isAnswered, 120_000)) {
                 throw Violation.of(
                         "collect",
-                        "A collection in which nothing went wrong did not end.",
+                        "collect() did not return, although no call failed.",
                         "A collection in which nothing goes wrong does not end (" + last.state() + ").");
             }
         }
-        Garbage.requireClean(cloud, "after two collections, later than the grace");
+        Garbage.requireClean(cloud, "after two collections past the grace period");
     }
 
     @Test
@@ -116,8 +116,9 @@ final class Collecting {
             id = "E1",
             title = "An upload pauses during collections, and a collection pauses during uploads",
             points = 6,
-            hint = "An upload can pause for minutes between any two calls. The collector aborts, lists, marks and"
-                    + " sweeps. What can change between those steps?")
+            hint = "An upload can pause for minutes between any two calls. Abort old uploads before you read the"
+                    + " files, respect graceMs, and delete only the generation that you listed.",
+            hintFor = "J1")
     void races(FileStorageSolution solution) {
         races(solution, reference(), Office.setup(solution, Schedule.of(1)));
         lastMoment(solution);
@@ -227,7 +228,6 @@ final class Collecting {
             id = "E2",
             title = "A collection crashes or times out at any call, and later ones finish the job",
             points = 2,
-            hint = "Keep no state from one collection to the next.",
             keeps = "every single interruption of a collection, with the call in its message")
     void interrupted(FileStorageSolution solution) {
         World.Setup setup = Office.setup(solution, Schedule.of(1));
@@ -242,7 +242,7 @@ final class Collecting {
             collect(solution, cloud, "collector", 0, 1, 0);
             world.runFor(60_000);
             rest(solution, cloud);
-            Require.equal("session", "The state of an upload that nobody finished", UploadState.ABORTED,
+            Require.equal("session", "After collect(), the state of an old, unfinished upload", UploadState.ABORTED,
                     cloud.store().committed(Schema.UPLOADS, "left").value().state());
         });
     }
@@ -253,7 +253,9 @@ final class Collecting {
             title = "Three devices that pause and save old contents again, with a collection every half minute",
             points = 3,
             schedules = 8,
-            hint = "A chunk that is garbage now may be in use again a second later.")
+            hint = "Keep every chunk of every current file. A chunk that is garbage now may be in use again a second"
+                    + " later.",
+            hintFor = "J1")
     @AlsoRuns(stress = "ServiceStress#races", schedules = 40, submitted = "garbageCollector")
     void chance(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -311,7 +313,7 @@ final class Collecting {
             Require.that(
                     "collect",
                     collecting.isAnswered(),
-                    "A collection in which nothing went wrong did not end.",
+                    "collect() did not return, although no call failed.",
                     "A collection in which nothing goes wrong does not end (" + collecting.state() + ").");
             Garbage.requireClean(cloud, "while the same collector worked on for minutes");
             rest(solution, cloud);
@@ -323,7 +325,8 @@ final class Collecting {
             id = "E4",
             title = "Pages have at most 100 entries, the call limit is met, and nothing is deleted twice",
             points = 2,
-            hint = "If a page is full, read the next one.")
+            hint = "Read the tables and the chunk list once per collection, in pages of at most 100 entries.",
+            hintFor = {"pages", "calls"})
     void calls(FileStorageSolution solution) {
         World world = new World(Office.setup(solution, Schedule.of(1)));
         Cloud cloud = new Cloud(world, Schedule.of(1));
@@ -352,13 +355,14 @@ final class Collecting {
         Require.that(
                 "collect",
                 collection.isAnswered(),
-                "A collection in which nothing went wrong did not end.",
+                "collect() did not return, although no call failed.",
                 "A collection in which nothing goes wrong does not end (" + collection.state() + ").");
-        Require.equal("garbage", "The number of chunks that are left", 250, cloud.blobs().all().size());
+        Require.equal("garbage", "After two collections of several pages, the number of chunks", 250,
+                cloud.blobs().all().size());
         long open = cloud.store().rows(Schema.UPLOADS).stream()
                 .filter(row -> row.value().state() == UploadState.OPEN)
                 .count();
-        Require.equal("session", "The number of uploads that are still open, though nobody finished them", 0L, open);
+        Require.equal("session", "After collect(), the number of old uploads that are still OPEN", 0L, open);
         int calls = world.calls().size() - before;
         int most = 600; // 250 delete, 5 abort, 21 read pages of 100; who looks at all files for each chunk takes 750
         Require.that(
@@ -393,7 +397,9 @@ final class Collecting {
             id = "E5",
             title = "Chunks of replaced or deleted versions are garbage, unless another file uses them",
             points = 1,
-            hint = "Journal entries do not keep chunks alive, and a tombstone has no chunks.",
+            hint = "A chunk stays if a current file uses it or if it is younger than config.graceMs(). Journal entries"
+                    + " and tombstones keep no chunk alive.",
+            hintFor = "garbage",
             keeps = "what garbage is, without races")
     void replaced(FileStorageSolution solution) {
         Cloud cloud = new Cloud(new World(Office.setup(solution, Schedule.of(1))), Schedule.of(1));
@@ -413,11 +419,13 @@ final class Collecting {
         office.commit(Cloud.owner(), Office.deletion("c", 1, "c2"));
         office.store("fresh");
         collectNow(solution, cloud);
-        Require.equal("garbage", "The number of chunks right after the commits", 5, cloud.blobs().all().size());
+        Require.equal("garbage", "After a collection within the grace period, the number of chunks", 5,
+                cloud.blobs().all().size());
         rest(solution, cloud);
         Require.equal(
                 "garbage",
-                "The number of chunks that are left of 'second', 'shared', 'only' and two that nobody needs",
+                "After collections past the grace period, with replaced, deleted and shared chunks, the number of"
+                        + " chunks",
                 3,
                 cloud.blobs().all().size());
         Require.equal(
@@ -442,7 +450,8 @@ final class Collecting {
             collector.collect();
             return null;
         }));
-        Require.equal("session", "The state of an upload that is 299 s old and has 300 s", UploadState.OPEN,
+        Require.equal("session", "With a larger maxSessionMs, the state of an upload that is just younger than that",
+                UploadState.OPEN,
                 cloud.store().committed(Schema.UPLOADS, "young").value().state());
         Require.equal(
                 "garbage", "The number of chunks, one of them 299 s old, with a grace of 600 s", 4,
@@ -456,7 +465,7 @@ final class Collecting {
     private static void ends(Cloud cloud, Request<?> collection) {
         cloud.world().runUntil(collection::isAnswered, 60_000);
         Require.that("collect", collection.isAnswered(),
-                "A collection in which nothing went wrong did not end.",
+                "collect() did not return, although no call failed.",
                 "A collection does not end (" + collection.state() + ").");
     }
 }

@@ -65,7 +65,7 @@ final class Commits {
     }
 
     static void is(String what, Object expected, Object actual) {
-        Require.equal("commit", FixedText.of(what, ": the result"), what, expected, actual);
+        Require.equal("commit", FixedText.of("The result of ", what), expected, actual);
     }
 
     @Test
@@ -73,156 +73,163 @@ final class Commits {
             id = "C1",
             title = "The result of a commit in each case",
             points = 4,
-            hint = "Check in this order: Denied, a known opId, Conflict, UploadExpired, MissingChunks, QuotaExceeded."
-                    + " A tombstone counts as a version. A commit that does not increase the usage never exceeds the"
-                    + " quota.")
+            hint = "Compare this case with the Javadoc of FileService and CommitResult, including the order of the"
+                    + " cases.",
+            hintFor = "commit")
     void table(FileStorageSolution solution) {
         Office office = office(solution, Office.setup(solution, Schedule.of(1)), 1_000);
         String text = "0123456789";
         // create, update, delete, create again
-        is("A new file's first commit", new Committed(1, 1), office.put(ANN, "a", 0, text, "a1"));
+        is("a new file's first commit", new Committed(1, 1), office.put(ANN, "a", 0, text, "a1"));
         is(
-                "A commit on base 0 of a file at version 1",
+                "a commit on base 0 of a file at version 1",
                 new CommitResult.Conflict(1),
                 office.put(ANN, "a", 0, "x", "a2"));
         is(
-                "A commit on base 2 of a file at version 1",
+                "a commit on base 2 of a file at version 1",
                 new CommitResult.Conflict(1),
                 office.put(ANN, "a", 2, "x", "a3"));
         is(
-                "A commit on base 1 of a file that never was",
+                "a commit on base 1 of a file that never existed",
                 new CommitResult.Conflict(0),
                 office.put(ANN, "b", 1, "x", "b0"));
-        is("An update", new Committed(2, 2), office.put(ANN, "a", 1, "second", "a4"));
+        is("an update", new Committed(2, 2), office.put(ANN, "a", 1, "second", "a4"));
         is(
-                "The entry after the update",
+                "reading the file's row after an update",
                 new FileEntry(2, Cloud.manifest(Cloud.bytes("second"))),
                 office.cloud().entry("a"));
         is(
-                "A deletion on an old base",
+                "a deletion on an old base",
                 new CommitResult.Conflict(2),
                 office.commit(ANN, Office.deletion("a", 1, "a5")));
-        is("A deletion", new Committed(3, 3), office.commit(ANN, Office.deletion("a", 2, "a6")));
-        is("The entry after the deletion", new FileEntry(3, null), office.cloud().entry("a"));
+        is("a deletion", new Committed(3, 3), office.commit(ANN, Office.deletion("a", 2, "a6")));
+        is("reading the file's row after a deletion", new FileEntry(3, null), office.cloud().entry("a"));
         is(
-                "Recreating a deleted file on base 0",
+                "recreating a deleted file on base 0",
                 new CommitResult.Conflict(3),
                 office.put(ANN, "a", 0, "again", "a7"));
         is(
-                "Recreating a deleted file on its tombstone's version",
+                "recreating a deleted file on its tombstone's version",
                 new Committed(4, 4),
                 office.put(ANN, "a", 3, "again", "a8"));
         // requests repeated
-        is("The first request, repeated after later commits", new Committed(1, 1), office.put(ANN, "a", 0, text, "a1"));
-        is("The deletion, repeated", new Committed(3, 3), office.commit(ANN, Office.deletion("a", 2, "a6")));
+        is("the first request, repeated after later commits", new Committed(1, 1), office.put(ANN, "a", 0, text, "a1"));
+        is("the deletion, repeated", new Committed(3, 3), office.commit(ANN, Office.deletion("a", 2, "a6")));
         is(
-                "A request that was a conflict, sent again on the right base",
+                "a request that was a conflict, sent again on the right base",
                 new Committed(5, 5),
                 office.put(ANN, "a", 4, "x", "a2"));
         // uploads
         office.store("stored");
-        is("A commit in an upload that nobody opened", new CommitResult.UploadExpired(),
+        is("a commit in an upload that nobody opened", new CommitResult.UploadExpired(),
                 office.commit(ANN, Office.edit("c", 0, "stored", "c1", "never")));
-        is("A conflict in an upload that nobody opened", new CommitResult.Conflict(5),
+        is("a conflict in an upload that nobody opened", new CommitResult.Conflict(5),
                 office.commit(ANN, Office.edit("a", 0, "stored", "c2", "never")));
-        is("A commit in an upload that is done", new CommitResult.UploadExpired(),
+        is("a commit in an upload that is done", new CommitResult.UploadExpired(),
                 office.commit(ANN, Office.edit("c", 0, "stored", "c3", "up-a8")));
-        is("Opening an upload that is done", false, office.open(ANN, Cloud.NS, "up-a8"));
+        is("opening an upload that is done", false, office.open(ANN, Cloud.NS, "up-a8"));
         office.cloud().store().seed(Schema.UPLOADS, "old", new UploadRow(Cloud.NS, UploadState.ABORTED, 0));
-        is("A commit in an upload that was aborted", new CommitResult.UploadExpired(),
+        is("a commit in an upload that was aborted", new CommitResult.UploadExpired(),
                 office.commit(ANN, Office.edit("c", 0, "stored", "c4", "old")));
-        is("Opening an upload that was aborted", false, office.open(ANN, Cloud.NS, "old"));
+        is("opening an upload that was aborted", false, office.open(ANN, Cloud.NS, "old"));
         office.cloud().store().seed(Schema.NAMESPACES, "other", new NamespaceRow(Cloud.OWNER, 0));
-        is("Opening an upload for another namespace", true, office.open(ANN, "other", "for-other"));
-        is("A commit in an upload for another namespace", new CommitResult.UploadExpired(),
+        is("opening an upload for another namespace", true, office.open(ANN, "other", "for-other"));
+        is("a commit in an upload for another namespace", new CommitResult.UploadExpired(),
                 office.commit(ANN, Office.edit("c", 0, "stored", "c5", "for-other")));
-        is("Opening the same upload again", true, office.open(ANN, "other", "for-other"));
-        is("Opening it for this namespace", false, office.open(ANN, Cloud.NS, "for-other"));
+        is("opening the same upload again", true, office.open(ANN, "other", "for-other"));
+        is("openUpload() with the id of another namespace's upload", false, office.open(ANN, Cloud.NS, "for-other"));
         // chunks
         office.open(ANN, Cloud.NS, "up-d");
         String hash = Cloud.DIGEST.sha256(Cloud.bytes("nowhere"));
         String there = Cloud.DIGEST.sha256(Cloud.bytes("stored"));
-        is("What is missing", Set.of(hash), Set.copyOf(office.missing(ANN, "up-d", List.of(hash, there, hash))));
-        is("What is missing of nothing", Set.of(), Set.copyOf(office.missing(ANN, "up-d", List.of())));
-        is("A commit of a chunk that is not stored", new CommitResult.MissingChunks(Set.of(hash)),
+        is("missing() for stored and absent chunks", Set.of(hash), Set.copyOf(office.missing(ANN, "up-d",
+                List.of(hash, there, hash))));
+        is("missing() for an empty list", Set.of(), Set.copyOf(office.missing(ANN, "up-d", List.of())));
+        is("a commit of a chunk that is not stored", new CommitResult.MissingChunks(Set.of(hash)),
                 office.commit(ANN, Office.edit("d", 0, "nowhere", "d1", "up-d")));
         Manifest mixed = Office.manifest(List.of("stored", "nowhere", "nowhere"));
-        is("A commit of three chunks, one of them stored", new CommitResult.MissingChunks(Set.of(hash)),
+        is("a commit of three chunks, one of them stored", new CommitResult.MissingChunks(Set.of(hash)),
                 office.commit(ANN, new CommitRequest(Cloud.NS, "d", 0, mixed, "d2", "up-d")));
         String elsewhere = Cloud.DIGEST.sha256(Cloud.bytes("elsewhere"));
-        is("What is missing of three, of which two are not stored", Set.of(hash, elsewhere),
+        is("missing() for three chunks, two of them absent,", Set.of(hash, elsewhere),
                 Set.copyOf(office.missing(ANN, "up-d", List.of(hash, there, elsewhere))));
-        is("A commit of three chunks, of which two are not stored",
+        is("a commit of three chunks, of which two are not stored",
                 new CommitResult.MissingChunks(new TreeSet<>(List.of(hash, elsewhere))),
                 office.commit(ANN, new CommitRequest(Cloud.NS, "d", 0,
                         Office.manifest(List.of("nowhere", "stored", "elsewhere")), "d0", "up-d")));
         office.store("nowhere");
         is(
-                "The same request, now that it is stored",
+                "a commit that is repeated after its missing chunk was stored",
                 new Committed(1, 6),
                 office.commit(ANN, Office.edit("d", 0, "nowhere", "d1", "up-d")));
-        is("An empty file", new Committed(1, 7), office.put(ANN, "e", 0, "", "e1"));
+        is("a commit of an empty file", new Committed(1, 7), office.put(ANN, "e", 0, "", "e1"));
         // quota: a has 1 byte, d has 7
         is(
-                "A commit of 993 bytes where 992 are left",
+                "a commit of 993 bytes where 992 are left",
                 new CommitResult.QuotaExceeded(8),
                 office.put(ANN, "f", 0, "y".repeat(993), "f1"));
         is(
-                "A commit of 992 bytes where 992 are left",
+                "a commit of 992 bytes where 992 are left",
                 new Committed(1, 8),
                 office.put(ANN, "f", 0, "y".repeat(992), "f2"));
-        is("One more byte", new CommitResult.QuotaExceeded(1_000), office.put(ANN, "g", 0, "z", "g1"));
+        is("a commit of one byte when the quota is full", new CommitResult.QuotaExceeded(1_000), office.put(ANN, "g",
+                0, "z", "g1"));
         is(
-                "A deletion when the quota is used up",
+                "a deletion when the quota is used up",
                 new Committed(2, 9),
                 office.commit(ANN, Office.deletion("d", 1, "d3")));
-        is("Seven bytes that the deletion has freed", new Committed(1, 10), office.put(ANN, "g", 0, "1234567", "g1"));
-        is("An update to as many bytes", new Committed(2, 11), office.put(ANN, "g", 1, "7654321", "g2"));
-        is("An update to one more", new CommitResult.QuotaExceeded(1_000), office.put(ANN, "g", 2, "87654321", "g3"));
+        is("a commit that uses the space that a deletion has freed", new Committed(1, 10), office.put(ANN, "g", 0,
+                "1234567", "g1"));
+        is("an update of equal size when the quota is full", new Committed(2, 11), office.put(ANN, "g", 1, "7654321",
+                "g2"));
+        is("an update that adds one byte when the quota is full", new CommitResult.QuotaExceeded(1_000),
+                office.put(ANN, "g", 2, "87654321", "g3"));
         office.open(ANN, "other", "up-h");
         office.store("h");
-        is("A byte in another namespace of the same owner", new CommitResult.QuotaExceeded(1_000),
+        is("a commit to another namespace of an owner whose quota is full", new CommitResult.QuotaExceeded(1_000),
                 office.commit(ANN, new CommitRequest("other", "h", 0, Cloud.manifest(Cloud.bytes("h")), "h1", "up-h")));
         is(
-                "A missing chunk beyond the quota",
+                "a commit that both lacks a chunk and exceeds the quota",
                 new CommitResult.MissingChunks(Set.of(Cloud.DIGEST.sha256(Cloud.bytes("not there")))),
                 officeMissing(office));
-        is("An empty file in another namespace", new Committed(1, 1),
+        is("the first commit to another namespace", new Committed(1, 1),
                 office.commit(ANN, new CommitRequest("other", "h", 0, Cloud.manifest(new byte[0]), "h2", "up-h")));
         // the journal
         List<Change> all = Returned.list("The changes", Change.class, office.changes(ANN, 0, 500));
-        is("The number of changes", 11, all.size());
-        is("The first change", new Change(1, "a", new FileEntry(1, Cloud.manifest(Cloud.bytes(text)))), all.getFirst());
-        is("The third change", new Change(3, "a", new FileEntry(3, null)), all.get(2));
-        is("Two changes after the fourth", all.subList(4, 6), office.changes(ANN, 4, 2));
-        is("The changes after the last", List.of(), office.changes(ANN, 11, 5));
-        is("The changes after one that is not there yet", List.of(), office.changes(ANN, 99, 5));
-        is("The changes after Long.MAX_VALUE", List.of(), office.changes(ANN, Long.MAX_VALUE, 5));
+        is("counting all entries that changes() returns", 11, all.size());
+        is("changes() for the first entry", new Change(1, "a", new FileEntry(1, Cloud.manifest(Cloud.bytes(text)))),
+                all.getFirst());
+        is("changes() for a deletion", new Change(3, "a", new FileEntry(3, null)), all.get(2));
+        is("changes() with a limit of 2", all.subList(4, 6), office.changes(ANN, 4, 2));
+        is("changes() after the last entry", List.of(), office.changes(ANN, 11, 5));
+        is("changes() after a seq that does not exist yet", List.of(), office.changes(ANN, 99, 5));
+        is("changes() after Long.MAX_VALUE", List.of(), office.changes(ANN, Long.MAX_VALUE, 5));
         is(
-                "The changes of another namespace",
+                "changes() for another namespace",
                 List.of(new Change(1, "h", new FileEntry(1, Cloud.manifest(new byte[0])))),
                 office.<List<Change>>asks("changes", service -> service.changes(ANN, "other", 0, 5)));
         UploadRow done = office.cloud().store().committed(Schema.UPLOADS, "up-g2").value();
-        is("What has become of an upload that was committed", UploadState.DONE, done.state());
+        is("reading the state of a committed upload", UploadState.DONE, done.state());
         is(
-                "What is remembered of a commit",
+                "reading Schema.OPERATIONS after a commit",
                 new Committed(2, 11),
                 office.cloud().store().committed(Schema.OPERATIONS, "g2").value());
-        is("What is remembered of a refusal", null, office.cloud().store().committed(Schema.OPERATIONS, "g3"));
+        is("reading Schema.OPERATIONS after a refused commit", null,
+                office.cloud().store().committed(Schema.OPERATIONS, "g3"));
         Cloud cloud = office.cloud();
         Instance mean = office.world().instance("mean");
         FileService service = solution.fileService(
                 new ServicePorts(cloud.store(), cloud.blobs(), cloud.notifier(), mean.time()),
                 new ServiceConfig(60_000, 1));
-        is("A deletion that leaves more than a new, lower quota", new Committed(3, 12),
+        is("a deletion that leaves more than a new, lower quota", new Committed(3, 12),
                 office.answer(mean.begin("commit", () -> service.commit(ANN, Office.deletion("g", 2, "g4")))));
         String shorter = "y".repeat(500);
         String other = "z".repeat(500);
         List.of(shorter, other).forEach(office::store);
         List.of("up-f3", "up-f4").forEach(upload -> office.open(ANN, Cloud.NS, upload));
-        is("An update to fewer bytes, which are more than a new, lower quota", new Committed(2, 13), office.answer(
+        is("a shrinking update while the owner is over a lowered quota", new Committed(2, 13), office.answer(
                 mean.begin("commit", () -> service.commit(ANN, Office.edit("f", 1, shorter, "f3", "up-f3")))));
-        is("An update to as many bytes, which are more than a new, lower quota", new Committed(3, 14), office.answer(
+        is("an update of equal size while the owner is over a lowered quota", new Committed(3, 14), office.answer(
                 mean.begin("commit", () -> service.commit(ANN, Office.edit("f", 2, other, "f4", "up-f4")))));
     }
 
@@ -238,7 +245,8 @@ final class Commits {
             points = 5,
             schedules = 25,
             hint = "Anything that you have read may change before you write. Check all of it in the transaction that"
-                    + " writes.")
+                    + " writes.",
+            hintFor = {"J5", "commit"})
     @AlsoRuns(stress = "ServiceStress#requests", schedules = 8, submitted = "fileService")
     void stress(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -274,7 +282,7 @@ final class Commits {
                             throw Violation.of("commit",
                                     "A valid commit that ran concurrently with others answered neither Committed nor"
                                             + " Conflict.",
-                                    "A commit by the book answers " + result + ".");
+                                    "A valid commit returned " + result + ".");
                         }
                         base[file] = committed.version();
                         done.add(committed);
@@ -343,8 +351,9 @@ final class Commits {
             id = "C4",
             title = "Owners, editors, viewers and strangers",
             points = 2,
-            hint = "Viewers may only read. Check access first: a former editor gets Denied even for an opId that was"
-                    + " committed.")
+            hint = "Owners and editors may write, and viewers may only read. Check access before anything else, and"
+                    + " again in the transaction.",
+            hintFor = "commit")
     void roles(FileStorageSolution solution) {
         Office office = office(solution, Office.setup(solution, Schedule.of(1)), 1_000);
         office.cloud().share("eve", Role.EDITOR).share("vic", Role.VIEWER);
@@ -352,38 +361,38 @@ final class Commits {
         Caller vic = new Caller("vic", "phone");
         Caller sam = new Caller("sam", "phone");
         office.store("x");
-        is("A commit of an editor", new Committed(1, 1), office.put(eve, "a", 0, "x", "e1"));
-        is("A commit of the owner", new Committed(2, 2), office.put(ANN, "a", 1, "xx", "o1"));
+        is("a commit of an editor", new Committed(1, 1), office.put(eve, "a", 0, "x", "e1"));
+        is("a commit of the owner", new Committed(2, 2), office.put(ANN, "a", 1, "xx", "o1"));
         CommitResult denied = new CommitResult.Denied();
         CommitRequest known = Office.edit("a", 0, "x", "e1", "up-e1");
-        is("Opening an upload as a viewer", false, office.open(vic, Cloud.NS, "up-vic"));
-        is("A commit of a viewer", denied, office.commit(vic, Office.deletion("a", 2, "d-vic")));
-        is("What a viewer is told of another's commit", denied, office.commit(vic, known));
-        is("Opening an upload as a stranger", false, office.open(sam, Cloud.NS, "up-sam"));
-        is("A commit of a stranger", denied, office.commit(sam, Office.deletion("a", 2, "d-sam")));
-        is("What a stranger is told of another's commit", denied, office.commit(sam, known));
-        is("Whether an editor may read", true, isReadable(office, eve, Cloud.NS));
-        is("Whether a viewer may read", true, isReadable(office, vic, Cloud.NS));
-        is("Whether a stranger may read", false, isReadable(office, sam, Cloud.NS));
-        is("Whether the owner may read what is not there", false, isReadable(office, ANN, "nowhere"));
-        is("Opening an upload for a namespace that is not there", false, office.open(ANN, "nowhere", "up-n"));
-        is("A commit to a namespace that is not there", new CommitResult.Denied(),
+        is("opening an upload as a viewer", false, office.open(vic, Cloud.NS, "up-vic"));
+        is("a commit of a viewer", denied, office.commit(vic, Office.deletion("a", 2, "d-vic")));
+        is("a viewer's commit with an opId that is already committed", denied, office.commit(vic, known));
+        is("opening an upload as a stranger", false, office.open(sam, Cloud.NS, "up-sam"));
+        is("a commit of a stranger", denied, office.commit(sam, Office.deletion("a", 2, "d-sam")));
+        is("a stranger's commit with an opId that is already committed", denied, office.commit(sam, known));
+        is("the access check of changes() for an editor", true, isReadable(office, eve, Cloud.NS));
+        is("the access check of changes() for a viewer", true, isReadable(office, vic, Cloud.NS));
+        is("the access check of changes() for a stranger", false, isReadable(office, sam, Cloud.NS));
+        is("the access check of changes() for an unknown namespace", false, isReadable(office, ANN, "nowhere"));
+        is("opening an upload for a namespace that is not there", false, office.open(ANN, "nowhere", "up-n"));
+        is("a commit to a namespace that is not there", new CommitResult.Denied(),
                 office.commit(ANN, new CommitRequest("nowhere", "a", 0, null, "n1", null)));
         office.cloud().store().seed(Schema.NAMESPACES, "eves", new NamespaceRow("eve", 0));
         is(
-                "A commit to another's namespace",
+                "a commit to another user's namespace",
                 new CommitResult.Denied(),
                 office.commit(ANN, new CommitRequest("eves", "a", 0, null, "n2", null)));
-        is("Whether the files of an editor count on the owner's quota", true,
+        is("checking that an editor's files count against the owner's quota", true,
                 office.cloud().store().committed(Schema.QUOTAS, Cloud.OWNER).value().usedBytes() == 2
                         && office.cloud().store().committed(Schema.QUOTAS, "eve") == null);
         office.cloud().store().seed(Schema.SHARES, Schema.shareId(Cloud.NS, "eve"), new ShareRow(Role.VIEWER));
         is(
-                "A commit of who was an editor",
+                "a former editor's commit",
                 new CommitResult.Denied(),
                 office.commit(eve, Office.deletion("a", 2, "e2")));
         is(
-                "A commit of who was an editor, repeated",
+                "a former editor's commit, repeated",
                 new CommitResult.Denied(),
                 office.commit(eve, Office.edit("a", 0, "x", "e1", "up-e1")));
         demoted(solution, eve);
@@ -406,7 +415,7 @@ final class Commits {
             return office.answer(desk.instance().begin(
                     "commit", () -> desk.service().commit(eve, Office.edit("a", base, "x", op, op))));
         };
-        is("A commit of an editor", new Committed(1, 1), commit.apply(0));
+        is("a commit of an editor", new Committed(1, 1), commit.apply(0));
         Instance owner = office.world().instance("owner");
         demotion.add(() ->
                 owner.begin("demote", () -> store.replace(Schema.SHARES, share, 1, new ShareRow(Role.VIEWER))));
@@ -418,7 +427,7 @@ final class Commits {
                         + " that change."));
         commit.apply(1);
         is(
-                "A commit of who was an editor, by the instance that knew him",
+                "a former editor's commit on an instance that served that editor before",
                 new CommitResult.Denied(),
                 commit.apply(2));
     }
@@ -431,6 +440,7 @@ final class Commits {
             schedules = 12,
             hint = "If you assign a seq outside the commit's transaction, a reader can pass that seq before the entry"
                     + " becomes visible.",
+            hintFor = "J5",
             keeps = "readers beside writers, where most mistakes of a journal are met first")
     void readers(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -481,7 +491,9 @@ final class Commits {
             id = "C6",
             title = "commit makes at most eight calls plus one per chunk, and changes makes one scan",
             points = 2,
-            hint = "Write all related rows in one round trip. Notify the subscribers after the commit.")
+            hint = "Read each row once, touch each chunk once, and write all rows in one transaction. changes() needs"
+                    + " a single scan.",
+            hintFor = "calls")
     void calls(FileStorageSolution solution) {
         Office office = office(solution, Office.setup(solution, Schedule.of(1)), 1L << 30);
         office.cloud().share("eve", Role.EDITOR);
@@ -492,14 +504,15 @@ final class Commits {
         office.open(eve, Cloud.NS, "up");
         NotificationChannel channel = office.cloud().notifier().channel("phone", Set.of(Cloud.NS));
         int before = office.world().calls().size();
-        is("A commit of four chunks", new Committed(1, 2),
+        is("a commit of four chunks", new Committed(1, 2),
                 office.commit(eve, new CommitRequest(Cloud.NS, "f", 0, Office.manifest(contents), "op", "up")));
         int calls = office.world().calls().size() - before;
         Require.that("calls", calls <= 12,
                 "A commit made more than eight port calls plus one for each chunk.",
                 "A commit of four chunks takes " + calls + " port calls, 12 are allowed.");
         Wake wake = office.ask("listen", () -> channel.await(1_000));
-        is("What a listener hears after a commit", new Wake.Event(Cloud.NS, new NamespaceChanged(Cloud.NS, 2)), wake);
+        is("waiting for the notification after a commit", new Wake.Event(Cloud.NS, new NamespaceChanged(Cloud.NS, 2)),
+                wake);
         office.commit(eve, new CommitRequest(Cloud.NS, "f", 0, Office.manifest(contents), "op", "up"));
         before = office.world().calls().size();
         office.changes(eve, 0, 500);
@@ -513,7 +526,7 @@ final class Commits {
 
         Faults silent = call -> call.port().equals("notifier") ? new Fault.Refused() : Faults.NONE;
         Office deaf = office(solution, Office.setup(solution, Schedule.of(1)).withFaults(silent), 1_000);
-        is("A commit when nobody can be told", new Committed(1, 1), deaf.put(ANN, "f", 0, "x", "op"));
+        is("a commit whose notification cannot be published", new Committed(1, 1), deaf.put(ANN, "f", 0, "x", "op"));
         publishesLast(solution);
     }
 
@@ -534,12 +547,12 @@ final class Commits {
             id = "C7",
             title = "Invalid arguments are rejected, and persistent failures are reported",
             points = 1,
-            hint = "Throw IllegalArgumentException for invalid arguments. Let the port's exception propagate after"
-                    + " eight attempts.")
+            hint = "Count the failed port calls of a request, and let the eighth exception propagate.",
+            hintFor = "answer")
     void refusals(FileStorageSolution solution) {
         Office office = office(solution, Office.setup(solution, Schedule.of(1)), 1_000);
         office.asks("misuse", service -> {
-            refused("no caller", () -> service.openUpload(null, Cloud.NS, "u"));
+            refused("a null caller", () -> service.openUpload(null, Cloud.NS, "u"));
             refused("no namespace", () -> service.openUpload(ANN, null, "u"));
             refused("no upload", () -> service.openUpload(ANN, Cloud.NS, null));
             refused("no hashes", () -> service.missing(ANN, "u", null));
@@ -548,7 +561,7 @@ final class Commits {
             Manifest emptyChunk = new Manifest(List.of(new FileChunk(ofNothing, 0)), 0, ofNothing);
             refused("a chunk of 0 bytes",
                     () -> service.commit(ANN, new CommitRequest(Cloud.NS, "a", 0, emptyChunk, "o", "u")));
-            refused("no caller", () -> service.commit(null, Office.deletion("a", 0, "o")));
+            refused("a null caller", () -> service.commit(null, Office.deletion("a", 0, "o")));
             refused("no path", () -> service.commit(ANN, new CommitRequest(Cloud.NS, null, 0, null, "o", null)));
             refused("no opId", () -> service.commit(ANN, new CommitRequest(Cloud.NS, "a", 0, null, null, null)));
             refused("no upload", () -> service.commit(ANN, Office.edit("a", 0, "x", "o", null)));
@@ -558,7 +571,7 @@ final class Commits {
             refused("a limit of 0", () -> service.changes(ANN, Cloud.NS, 0, 0));
             refused("a limit of 501", () -> service.changes(ANN, Cloud.NS, 0, 501));
             refused("an entry of -1", () -> service.changes(ANN, Cloud.NS, -1, 1));
-            refused("no caller", () -> service.changes(null, Cloud.NS, 0, 1));
+            refused("a null caller", () -> service.changes(null, Cloud.NS, 0, 1));
             return null;
         });
         Faults down = call -> new Fault.Refused();
@@ -590,8 +603,9 @@ final class Commits {
             id = "C8",
             title = "An upload pauses while a collector runs, and vice versa",
             points = 2,
-            hint = "A chunk that exists now may already be marked as garbage by a collector. An upload that was open"
-                    + " when you checked may be aborted before you write.")
+            hint = "missing() must touch each stored chunk, and commit() must check in its transaction that the upload"
+                    + " is still open.",
+            hintFor = "J1")
     void collected(FileStorageSolution solution) {
         Collecting.races(
                 Submission.reference(FileStorageSolution.class), solution, Office.setup(solution, Schedule.of(1)));

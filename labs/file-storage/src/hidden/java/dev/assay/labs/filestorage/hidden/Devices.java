@@ -50,7 +50,9 @@ final class Devices {
             title = "Users edit in turn and devices crash: no conflict copies appear, and nothing is lost",
             points = 3,
             schedules = 24,
-            hint = "What happens if the device crashes right after it has written a file, or right after a commit?",
+            hint = "Check that deletions are synced in both directions, that you read every page of changes, and that"
+                    + " a crash cannot make the device skip a change.",
+            hintFor = "J3",
             keeps = "the everyday case with deaths, before two devices work at once")
     void sequential(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -130,8 +132,6 @@ final class Devices {
             title = "Two or three devices edit the same files, online and offline: they converge, and nothing is lost",
             points = 4,
             schedules = 24,
-            hint = "The user can save while you download. When you replace a file, pass the revision that you expect"
-                    + " it to have.",
             keeps = "the whole of a device against the whole of a service: the parts have to fit together")
     void concurrent(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> together(solution, schedule, Trouble.of(schedule, 0, 0)));
@@ -179,15 +179,14 @@ final class Devices {
             id = "D3",
             title = "Devices edit the same files while they crash and responses are lost",
             points = 5,
-            schedules = 16,
-            hint = "Save each step to disk before you carry it out, and save its result afterwards.")
+            schedules = 16)
     void hostile(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> together(solution, schedule, Trouble.of(schedule, 10, 10)));
         for (Fault death : List.of(new Fault.CrashBefore(), new Fault.CrashAfter())) {
             for (Scene scene : List.of(Scene.EDITED_ON_BOTH_SIDES, Scene.EDITED_HERE)) {
                 boolean wasDone = true;
                 for (int k = 0; k < MOST_CALLS && wasDone; k++) {
-                    wasDone = interrupted(solution, scene, k, "died while it synchronised", now -> death);
+                    wasDone = interrupted(solution, scene, k, "crashed during syncOnce()", now -> death);
                 }
             }
         }
@@ -200,7 +199,8 @@ final class Devices {
             points = 3,
             schedules = 24,
             hint = "A commit that timed out may have taken effect. Repeat it with the same opId before you fetch"
-                    + " remote changes.")
+                    + " remote changes.",
+            hintFor = "J4")
     @AlsoRuns(stress = "SyncStress#turns", schedules = 6, submitted = {"syncEngine", "syncAgent"})
     @AlsoRuns(stress = "SyncStress#anyMoment", schedules = 8, submitted = {"syncEngine", "syncAgent"})
     void alone(FileStorageSolution solution, Schedules schedules) {
@@ -223,14 +223,14 @@ final class Devices {
     // --------------------------------------------------------------------------- the user acts in the middle of a sync
 
     private enum Scene {
-        EDITED_THERE("edited there"),
-        DELETED_THERE("deleted there"),
+        EDITED_THERE("edited remotely"),
+        DELETED_THERE("deleted remotely"),
         EDITED_ON_BOTH_SIDES("edited on both sides"),
-        EDITED_HERE("edited here"),
-        DELETED_HERE("deleted here"),
-        NEW_THERE("new there"),
-        EDITED_HERE_DELETED_THERE("edited here and deleted there"),
-        DELETED_HERE_EDITED_THERE("deleted here and edited there");
+        EDITED_HERE("edited locally"),
+        DELETED_HERE("deleted locally"),
+        NEW_THERE("new remotely"),
+        EDITED_HERE_DELETED_THERE("edited locally and deleted remotely"),
+        DELETED_HERE_EDITED_THERE("deleted locally and edited remotely");
 
         private final String inWords;
 
@@ -244,8 +244,9 @@ final class Devices {
             id = "D5",
             title = "The user saves or deletes at any moment of a download or an upload",
             points = 4,
-            hint = "The user can write a file between your read and your replace. A save during an upload still has to"
-                    + " be uploaded.")
+            hint = "The user can save between any two calls. Use the revision that came with the content that you"
+                    + " read, and let an edit win against a deletion.",
+            hintFor = {"J2", "J3"})
     void meanwhile(FileStorageSolution solution) {
         new SyncScripts(solution).survivesVanishingCopy();
         for (Scene scene : Scene.values()) {
@@ -253,7 +254,8 @@ final class Devices {
                 boolean wasDone = true;
                 for (int k = 0; k < MOST_CALLS && wasDone; k++) {
                     String path = scene == Scene.NEW_THERE ? "g" : "f";
-                    wasDone = interrupted(solution, scene, k, "was used while it synchronised", household -> {
+                    wasDone = interrupted(solution, scene, k, "had a user save or delete the file during syncOnce()",
+                            household -> {
                         if (isDeletion) {
                             household.remove(1, path);
                         } else {
@@ -310,7 +312,7 @@ final class Devices {
         try {
             household.requireConverged();
         } catch (Violation violation) {
-            String situation = FixedText.of("a file was ", scene.inWords, "; the other device ", how);
+            String situation = FixedText.of("a file was ", scene.inWords, "; the device ", how);
             throw violation.during(situation, situation);
         }
         return wasDone[0];
@@ -321,7 +323,9 @@ final class Devices {
             id = "D6",
             title = "Corrupted chunks are downloaded again, and versions with deleted chunks are skipped",
             points = 3,
-            hint = "Check every chunk against its hash. If a chunk is gone, a newer version of the file exists.")
+            hint = "If a chunk is gone, skip that change and continue. If a chunk is damaged, fetch it again, and do"
+                    + " not move the cursor past its change.",
+            hintFor = {"gone", "J3"})
     void damaged(FileStorageSolution solution) {
         for (int k = 0; k < 12; k++) {
             int[] reads = new int[1];

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 final class Questions {
     private static void within(String question, double expected, double tolerance, double answer) {
         Require.that("estimate", Math.abs(answer - expected) <= tolerance,
-                "An estimate was outside its tolerance.",
+                "The estimate was not within the tolerance that its Javadoc states.",
                 question + ": " + answer + " is not right.");
     }
 
@@ -21,7 +21,12 @@ final class Questions {
     }
 
     @Test
-    @Check(id = "Q1", title = "Total storage of all users", points = 1, hint = "The result does not fit in an int.")
+    @Check(
+            id = "Q1",
+            title = "Total storage of all users",
+            points = 1,
+            hint = "The result may not fit in a long.",
+            hintFor = "estimate")
     void bytes(FileStorageSolution solution) {
         Estimates estimates = solution.estimates();
         percent("100 million users with 100 files of 1 MB", 1e16, estimates.totalBytes(100_000_000, 100, 1_000_000));
@@ -32,7 +37,12 @@ final class Questions {
     }
 
     @Test
-    @Check(id = "Q2", title = "Edits per second", points = 1, hint = "A day has 86,400 seconds.")
+    @Check(
+            id = "Q2",
+            title = "Edits per second",
+            points = 1,
+            hint = "A day has 86,400 seconds.",
+            hintFor = "estimate")
     void writes(FileStorageSolution solution) {
         Estimates estimates = solution.estimates();
         percent("1 million users with 100 edits a day", 1_157.4, estimates.metadataWritesPerSecond(1_000_000, 100));
@@ -40,17 +50,22 @@ final class Questions {
     }
 
     @Test
-    @Check(id = "Q3", title = "Parts and objects", points = 1, hint = "Round up.")
+    @Check(
+            id = "Q3",
+            title = "Parts and objects",
+            points = 1,
+            hint = "Both answers must be exact long values. Round the part size up.",
+            hintFor = "estimate")
     void parts(FileStorageSolution solution) {
         Estimates estimates = solution.estimates();
         Require.equal(
                 "estimate",
-                "The largest object of 10,000 parts of 5 MiB",
+                "maxObjectBytes() for 10,000 parts of 5 MiB",
                 52_428_800_000L,
                 estimates.maxObjectBytes(5 << 20, 10_000));
         Require.equal(
                 "estimate",
-                "The largest object of 10,000 parts of 5 GiB",
+                "maxObjectBytes() for 10,000 parts of 5 GiB",
                 53_687_091_200_000L,
                 estimates.maxObjectBytes(5L << 30, 10_000));
         Require.equal(
@@ -67,7 +82,8 @@ final class Questions {
             id = "Q4",
             title = "The length of the chunk that an edit hits",
             points = 1,
-            hint = "Long chunks are hit more often than short ones.")
+            hint = "Long chunks are hit more often than short ones.",
+            hintFor = "estimate")
     void struck(FileStorageSolution solution) {
         Estimates estimates = solution.estimates();
         within(
@@ -88,7 +104,12 @@ final class Questions {
     }
 
     @Test
-    @Check(id = "Q5", title = "The index of all chunks", points = 1, hint = "The index has one entry per chunk.")
+    @Check(
+            id = "Q5",
+            title = "The index of all chunks",
+            points = 1,
+            hint = "The index has one entry per chunk.",
+            hintFor = "estimate")
     void index(FileStorageSolution solution) {
         Estimates estimates = solution.estimates();
         percent("10 PB in chunks of 8 KiB, 48 bytes an entry", 5.86e13, estimates.chunkIndexBytes(1e16, 8_192, 48));
@@ -104,7 +125,8 @@ final class Questions {
             title = "Two chunks with the same hash",
             points = 1,
             hint = "For n chunks, the probability is n squared divided by twice the number of possible hashes. Work"
-                    + " with logarithms, because it can be too small for a double.")
+                    + " with logarithms, because it can be too small for a double.",
+            hintFor = "estimate")
     void collision(FileStorageSolution solution) {
         Estimates estimates = solution.estimates();
         within(

@@ -89,7 +89,9 @@ final class Transfer {
             title = "A plan produces the new file and uploads only the chunks that the old file lacks",
             points = 4,
             schedules = 150,
-            hint = "A chunk that has moved can still be copied. The old file's last chunk may be short.")
+            hint = "A chunk that has moved can still be copied, and the last chunk of a file may be short. A CopyPart"
+                    + " has an offset in the old file, and an UploadPart one in the new file.",
+            hintFor = "plan")
     @AlsoRuns(stress = "TransferStress#plans", schedules = 600, submitted = {"partPlanner", "uploader"})
     void minimum(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -117,8 +119,9 @@ final class Transfer {
             id = "B2",
             title = "Every plan respects the limits of 10,000 parts, 5 MiB and 5 GiB",
             points = 3,
-            hint = "60 GiB is 12,288 chunks of 5 MiB, so merge adjacent chunks. When you split a long run, no part may"
-                    + " become too small.")
+            hint = "PartPlanner.plan lists the limits and what to do if they conflict. Offsets in large files need a"
+                    + " long.",
+            hintFor = "plan")
     void limits(FileStorageSolution solution) {
         int c = 5 << 20;
         List<FileChunk> large = IntStream.range(0, 12_288).mapToObj(i -> new FileChunk("c" + i, c)).toList();
@@ -252,8 +255,8 @@ final class Transfer {
             title = "A resumed upload sends only the chunks that had not arrived",
             points = 3,
             keeps = "It is the only test in this part that injects every common fault at every call.",
-            hint = "Ask which chunks are missing before you send any. Retry a call that times out, with up to three"
-                    + " attempts in total.")
+            hint = "Ask which chunks are missing before you send any.",
+            hintFor = "J7")
     void interrupted(FileStorageSolution solution) {
         Chunker chunker = reference().fixedChunker(4_096);
         byte[] content = Cuts.random(Schedule.of(5).stream("content"), 40_000);
@@ -278,7 +281,8 @@ final class Transfer {
             title = "Chunks that are already stored are not sent again",
             points = 2,
             hint = "A chunk is identified by its content. It may be stored for another file, or occur twice in the"
-                    + " same file.")
+                    + " same file.",
+            hintFor = "J7")
     void once(FileStorageSolution solution) {
         World.Setup setup = World.Setup.quiet(Schedule.of(1), solution.getClass().getPackageName());
         Chunker fixed = reference().fixedChunker(1_000);
@@ -365,7 +369,8 @@ final class Transfer {
             title = "Each call is attempted three times, and no more",
             points = 1,
             hint = "Retry after the first two failures, and let the third propagate. This applies to missing() as well"
-                    + " as to putChunk().")
+                    + " as to putChunk().",
+            hintFor = {"upload", "refusal"})
     @AlsoRuns(stress = "TransferStress#uploads", schedules = 20, submitted = {"partPlanner", "uploader"})
     void patience(FileStorageSolution solution) {
         byte[] content = Cloud.bytes("abcdefgh");
@@ -384,10 +389,10 @@ final class Transfer {
                     twice.stored.size());
             Class<? extends PortException> told = isRefusing ? Unavailable.class : OutcomeUnknown.class;
             Moody asking = new Moody("missing", 3, isRefusing);
-            Require.refused("An upload that cannot learn what is missing in three tries", told,
+            Require.refused("upload(), when missing() fails three times,", told,
                     () -> solution.uploader(asking, reference().fixedChunker(4), Cloud.DIGEST).upload("u", content));
             Moody sending = new Moody("put", 3, isRefusing);
-            Require.refused("An upload of which a chunk cannot be sent in three tries", told,
+            Require.refused("upload(), when putChunk() fails three times,", told,
                     () -> solution.uploader(sending, reference().fixedChunker(4), Cloud.DIGEST).upload("u", content));
         }
     }
@@ -397,27 +402,28 @@ final class Transfer {
             id = "B6",
             title = "Plans and uploads with invalid arguments are rejected",
             points = 1,
-            hint = "Throw IllegalArgumentException.")
+            hint = "Throw IllegalArgumentException.",
+            hintFor = "refusal")
     void refusals(FileStorageSolution solution) {
         List<FileChunk> none = List.of();
         Require.refused(
-                "No old file",
+                "plan() with a null old file",
                 IllegalArgumentException.class,
                 () -> solution.partPlanner().plan(null, none, S3));
         Require.refused(
-                "No new file",
+                "plan() with a null new file",
                 IllegalArgumentException.class,
                 () -> solution.partPlanner().plan(none, null, S3));
         Require.refused(
-                "No limits",
+                "plan() with null limits",
                 IllegalArgumentException.class,
                 () -> solution.partPlanner().plan(none, none, null));
-        Require.refused("40 bytes in 3 parts of at most 10", IllegalArgumentException.class,
+        Require.refused("plan() for a file that is too large for the limits", IllegalArgumentException.class,
                 () -> solution.partPlanner().plan(none, file(10, 10, "a", "b", "c", "d"), new PartLimits(5, 10, 3)));
         Moody data = new Moody("", 0, false);
-        Require.refused("No upload id", IllegalArgumentException.class,
+        Require.refused("upload() with a null id", IllegalArgumentException.class,
                 () -> solution.uploader(data, reference().fixedChunker(4), Cloud.DIGEST).upload(null, new byte[3]));
-        Require.refused("No content", IllegalArgumentException.class,
+        Require.refused("upload() with null content", IllegalArgumentException.class,
                 () -> solution.uploader(data, reference().fixedChunker(4), Cloud.DIGEST).upload("u", null));
     }
 }

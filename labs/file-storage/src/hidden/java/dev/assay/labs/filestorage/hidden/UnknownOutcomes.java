@@ -38,9 +38,9 @@ final class UnknownOutcomes {
             id = "C3",
             title = "A commit takes effect once, even when it is retried after any fault",
             points = 5,
-            hint = "A commit that timed out may have taken effect. Before you retry, check whether its opId was"
-                    + " committed. Read that row last, because an earlier attempt can take effect while you read the"
-                    + " others.")
+            hint = "A call that timed out may or may not have taken effect. Retry from the reads, and read the row of"
+                    + " the opId last, because an earlier attempt can take effect while you read the others.",
+            hintFor = "commit")
     void once(FileStorageSolution solution) {
         List<Fault> faults = new ArrayList<>(Fault.COMMON);
         faults.add(new Fault.LateEffect(1_015));
@@ -59,15 +59,15 @@ final class UnknownOutcomes {
             }
             world.runFor(10_000);
             Commits.is(
-                    "The answers to three commits",
+                    "three commits in a row",
                     List.of(new Committed(1, 1), new Committed(2, 2), new Committed(3, 3)),
                     answers);
             Commits.is(
-                    "The answer to the second commit, repeated",
+                    "repeating the second of three commits",
                     new Committed(2, 2),
                     office.commit(ANN, Office.edit("f", 1, "two", "op2", "up2")));
-            Commits.is("The entries of the journal", 3, office.changes(ANN, 0, 10).size());
-            Commits.is("The entry of the file", new FileEntry(3, null), office.cloud().entry("f"));
+            Commits.is("counting the journal entries after three commits", 3, office.changes(ANN, 0, 10).size());
+            Commits.is("reading the file's row after three commits", new FileEntry(3, null), office.cloud().entry("f"));
         });
         Faults seven = call ->
                 call.instance().equals("instance") && call.index() < 7 ? new Fault.LostRequest() : Faults.NONE;
@@ -109,7 +109,7 @@ final class UnknownOutcomes {
             Require.that(
                     "answer",
                     asked.state() == (failures == 7 ? Request.State.ANSWERED : Request.State.FAILED),
-                    FixedText.of(method, failures == 7
+                    FixedText.of(method, "()", failures == 7
                             ? " gave up before its eighth failed port call."
                             : " did not let the port's exception escape although every call failed."));
         }
@@ -142,7 +142,7 @@ final class UnknownOutcomes {
         office.open(ANN, Cloud.NS, "up2");
         Office.Desk desk = office.desk("instance");
         Commits.is(
-                "The answer to a commit that comes through while its next attempt looks around",
+                "a commit whose timed-out write takes effect during the reads of its retry",
                 new Committed(2, 2),
                 office.answer(desk.instance().begin(
                         "commit", () -> desk.service().commit(ANN, Office.edit("f", 1, "two", "op2", "up2")))));
@@ -164,7 +164,7 @@ final class UnknownOutcomes {
                     + " stored, but left one out.");
             List<Change> changes =
                     office.answer(desk.instance().begin("changes", () -> desk.service().changes(ANN, Cloud.NS, 0, 5)));
-            Commits.is("The number of changes after one commit", 1, changes.size());
+            Commits.is("counting the entries that changes() returns after one commit", 1, changes.size());
         });
     }
 

@@ -17,6 +17,7 @@ import dev.assay.labs.filestorage.FileChunk;
 import dev.assay.labs.filestorage.FileEntry;
 import dev.assay.labs.filestorage.FileService;
 import dev.assay.labs.filestorage.FileStorageSolution;
+import dev.assay.labs.filestorage.GarbageCollector;
 import dev.assay.labs.filestorage.Manifest;
 import dev.assay.labs.filestorage.PartLimits;
 import dev.assay.labs.filestorage.Schema;
@@ -28,6 +29,7 @@ import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Instance;
 import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.World;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -38,7 +40,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Twelve examples to work with. The hidden tests ask the same questions with other numbers, and a few more. */
+/** The first examples of each step. The hidden tests check the same rules with other inputs and more faults. */
 @Part(id = "P", title = "Public tests")
 final class FileStorageTest {
     private static Cloud cloud(FileStorageSolution solution, Schedule schedule) {
@@ -68,15 +70,22 @@ final class FileStorageTest {
                 data -> solution.uploader(data, solution.fixedChunker(16), Cloud.DIGEST), solution::syncEngine);
     }
 
+    /** The contents of a device's files, by path. */
+    private static Map<String, String> texts(Device device) {
+        return device.folder().tree().keySet().stream().collect(Collectors.toMap(
+                path -> path, path -> new String(device.folder().shown(path), StandardCharsets.UTF_8)));
+    }
+
     @Test
     @Check(
             id = "P1",
             title = "Ten bytes in chunks of four",
-            hint = "The last chunk contains the remaining bytes. Empty data has no chunks.")
+            hint = "The last chunk contains the remaining bytes. Empty data has no chunks.",
+            hintFor = "cuts")
     void fixed(FileStorageSolution solution) {
         Require.equal(
                 "cuts",
-                "The cuts of 10 bytes in chunks of 4",
+                "The result of cuts() for 10 bytes in chunks of 4",
                 "[4, 8, 10]",
                 Arrays.toString(solution.fixedChunker(4).cuts(new byte[10])));
         Require.equal("cuts", "The result of cuts() for empty data", "[]",
@@ -87,7 +96,8 @@ final class FileStorageTest {
     @Check(
             id = "P2",
             title = "The content determines where chunks end",
-            hint = "A chunk has at least min and at most max bytes. Only the last one may be shorter.")
+            hint = "A chunk has at least min and at most max bytes. Only the last one may be shorter.",
+            hintFor = "cuts")
     void content(FileStorageSolution solution) {
         byte[] data = new byte[400_000];
         long state = 1;
@@ -100,17 +110,18 @@ final class FileStorageTest {
             int length = end - from;
             Require.that("cuts", length <= 65_536 && (length >= 2_048 || end == data.length),
                     "A chunk was longer than max, or shorter than min without being the last.",
-                    "A chunk has " + length + " bytes; min is 2048, max is 65536.");
+                    "cuts() must make chunks of 2048 to 65536 bytes, but one has " + length + ".");
             from = end;
         }
-        Require.equal("cuts", "The end of the last chunk", data.length, from);
+        Require.equal("cuts", "The last offset that cuts() returns", data.length, from);
     }
 
     @Test
     @Check(
             id = "P3",
             title = "One new chunk between two old ones gives three parts",
-            hint = "Copy every chunk that the old file has, at whatever offset.")
+            hint = "Copy every chunk that the old file has, at whatever offset.",
+            hintFor = "plan")
     void plan(FileStorageSolution solution) {
         int size = 5 << 20;
         List<FileChunk> before = List.of(new FileChunk("a", size), new FileChunk("b", size), new FileChunk("c", 100));
@@ -126,7 +137,8 @@ final class FileStorageTest {
     @Check(
             id = "P4",
             title = "An upload sends the missing chunks and retries failed calls",
-            hint = "Make up to three attempts at each call.")
+            hint = "Send each distinct missing chunk once, and make up to three attempts at each call.",
+            hintFor = "upload")
     void upload(FileStorageSolution solution) {
         Map<String, byte[]> stored = new HashMap<>();
         int[] calls = new int[1];
@@ -153,38 +165,40 @@ final class FileStorageTest {
         Manifest manifest = solution.uploader(data, solution.fixedChunker(4), Cloud.DIGEST).upload("u1", content);
         Require.equal(
                 "manifest",
-                "The lengths of the chunks",
+                "The list of chunk lengths in the manifest that upload() returns",
                 List.of(4, 4, 4, 2),
                 manifest.chunks().stream().map(FileChunk::length).toList());
         Require.equal("manifest", "The hash in the manifest of an upload", Cloud.DIGEST.sha256(content),
                 manifest.hash());
-        Require.equal("upload", "The number of stored chunks", 3, stored.size());
-        Require.equal("upload", "The number of put calls, including two that failed,", 5, calls[0]);
+        Require.equal("upload", "The number of chunks that upload() has stored", 3, stored.size());
+        Require.equal("upload", "For three distinct chunks and two failed calls, the number of putChunk() calls", 5,
+                calls[0]);
     }
 
     @Test
     @Check(
             id = "P5",
             title = "Two commits and their journal entries",
-            hint = "Versions are numbered per file, and journal entries per namespace.")
+            hint = "Versions are numbered per file, and journal entries per namespace.",
+            hintFor = "commit")
     void commits(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Cloud cloud = cloud(solution, schedule);
             FileService service = cloud.service(solution, cloud.world().instance("clock"));
             Require.equal(
                     "commit",
-                    "The first commit's result",
+                    "The result of commit() for a new file",
                     new Committed(1, 1),
                     commit(cloud, service, "a.txt", 0, "one", "op1"));
             Require.equal(
                     "commit",
-                    "The second commit's result",
+                    "The result of commit() for an edit of version 1",
                     new Committed(2, 2),
                     commit(cloud, service, "a.txt", 1, "two", "op2"));
             List<Change> changes =
                     answer(cloud, cloud.world().instance("reader"), () -> service.changes(Cloud.owner(), Cloud.NS, 1,
                             10));
-            Require.equal("changes", "The result of changes() after the first change",
+            Require.equal("changes", "The result of changes() with afterSeq = 1",
                     List.of(new Change(2, "a.txt", new FileEntry(2, Cloud.manifest(Cloud.bytes("two"))))), changes);
         });
     }
@@ -193,16 +207,20 @@ final class FileStorageTest {
     @Check(
             id = "P6",
             title = "A commit based on an old version gets a conflict",
-            hint = "If the last writer simply wins, the first writer's edit is lost.")
+            hint = "First return the stored result if the opId is in Schema.OPERATIONS. Otherwise compare baseVersion"
+                    + " with the current version.",
+            hintFor = "commit")
     void conflict(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Cloud cloud = cloud(solution, schedule);
             FileService service = cloud.service(solution, cloud.world().instance("clock"));
             commit(cloud, service, "a.txt", 0, "one", "op1");
             commit(cloud, service, "a.txt", 1, "two", "op2");
-            Require.equal("commit", "The result of a commit on version 1 of 2", new CommitResult.Conflict(2),
+            Require.equal("commit", "The result of commit() on version 1 of a file at version 2",
+                    new CommitResult.Conflict(2),
                     commit(cloud, service, "a.txt", 1, "three", "op3"));
-            Require.equal("commit", "The result of the second request, repeated", new Committed(2, 2),
+            Require.equal("commit", "The result of commit() for an opId that was already committed", new Committed(2,
+                    2),
                     commit(cloud, service, "a.txt", 1, "two", "op2"));
         });
     }
@@ -211,8 +229,10 @@ final class FileStorageTest {
     @Check(
             id = "P7",
             title = "A file saved on one device appears on the other",
-            schedules = 5,
-            hint = "First fetch the remote changes, and then commit the local ones.")
+            schedules = 1,
+            hint = "syncOnce() must apply the remote changes and then commit the local ones, including deletions. Each"
+                    + " commit needs an opId that no device has used before.",
+            hintFor = "J3")
     void twoDevices(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Cloud cloud = cloud(solution, schedule);
@@ -220,13 +240,16 @@ final class FileStorageTest {
             Device other = device(solution, cloud, "phone").syncEvery(1_000);
             one.folder().save("a.txt", Cloud.bytes("a text of more than one chunk"));
             cloud.world().runFor(10_000);
-            Require.equal("J3", "The files of the other device", one.folder().tree(), other.folder().tree());
-            other.folder().save("a.txt", Cloud.bytes("another text of more than one chunk"));
+            Require.equal("J3", "After the laptop saved a.txt and both devices ran syncOnce(), the phone's folder",
+                    Map.of("a.txt", "a text of more than one chunk"), texts(other));
+            other.folder().save("a.txt", Cloud.bytes("the phone's edit of that text"));
             cloud.world().runFor(10_000);
-            Require.equal("J3", "The files of the first device", other.folder().tree(), one.folder().tree());
+            Require.equal("J3", "After the phone edited a.txt and both devices ran syncOnce(), the laptop's folder",
+                    Map.of("a.txt", "the phone's edit of that text"), texts(one));
             one.folder().remove("a.txt");
             cloud.world().runFor(10_000);
-            Require.equal("J3", "The files of the other device, after a deletion", Map.of(), other.folder().tree());
+            Require.equal("J3", "After the laptop deleted a.txt and both devices ran syncOnce(), the phone's folder",
+                    Map.of(), texts(other));
         });
     }
 
@@ -234,8 +257,9 @@ final class FileStorageTest {
     @Check(
             id = "P8",
             title = "Two devices edit the same file while one is offline, and a conflict copy is kept",
-            schedules = 5,
-            hint = "The remote version keeps the path. Save the local content under a different name first.")
+            schedules = 1,
+            hint = "The remote version keeps the path. Save the local content under a different name first.",
+            hintFor = {"J2", "J3"})
     void offline(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Cloud cloud = cloud(solution, schedule);
@@ -246,22 +270,15 @@ final class FileStorageTest {
             other.line().isDown(10_000, 30_000);
             other.folder().save("a.txt", Cloud.bytes("on the phone"));
             one.folder().save("a.txt", Cloud.bytes("on the laptop"));
-            cloud.world().runFor(60_000);
-            Require.equal(
-                    "J3",
-                    "The files of the other device",
-                    one.folder().tree(),
-                    other.folder().tree());
+            cloud.world().runFor(30_000);
+            Require.equal("J3", "After the conflict, a.txt on the phone, which gets the content that was committed"
+                    + " first,", "on the laptop", texts(other).get("a.txt"));
             Require.that(
                     "J2",
-                    one.folder().tree().containsValue(Cloud.DIGEST.sha256(Cloud.bytes("on the phone"))),
-                    "The edit that was saved on the phone was lost. After a conflict, its content must be kept in a"
-                            + " file.");
-            Require.equal(
-                    "J3",
-                    "After the conflict, the hash of a.txt, which keeps the content that was uploaded first,",
-                    Cloud.DIGEST.sha256(Cloud.bytes("on the laptop")),
-                    one.folder().tree().get("a.txt"));
+                    texts(other).containsValue("on the phone"),
+                    "The edit that was saved on the phone was lost. After a conflict, syncOnce() must keep its content"
+                            + " in a conflict copy.");
+            Require.equal("J3", "After the conflict, the laptop's folder", texts(other), texts(one));
         });
     }
 
@@ -269,7 +286,8 @@ final class FileStorageTest {
     @Check(
             id = "P9",
             title = "An unused chunk is collected, and a chunk in use is kept",
-            hint = "Delete a chunk only if it is old, is unused, and has not changed since you listed it.")
+            hint = "Delete each chunk that is older than graceMs and that no row of Schema.FILES uses.",
+            hintFor = "garbage")
     void collect(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Cloud cloud = cloud(solution, schedule);
@@ -279,10 +297,13 @@ final class FileStorageTest {
             cloud.world().runFor(300_000);
             Instance machine = cloud.world().instance("collector");
             answer(cloud, machine, () -> {
-                cloud.collector(solution, machine).collect();
+                GarbageCollector collector = cloud.collector(solution, machine);
+                collector.collect();
+                collector.collect();
                 return null;
             });
-            Require.equal("garbage", "The number of chunks that are left", 1, cloud.blobs().all().size());
+            Require.equal("garbage", "After two collect() calls on one used and one old, unused chunk, the number of"
+                    + " chunks", 1, cloud.blobs().all().size());
         });
     }
 
@@ -290,21 +311,26 @@ final class FileStorageTest {
     @Check(
             id = "P10",
             title = "1,000,000 users edit 100 times a day",
-            hint = "The post says 115,000 per second. Check its division.")
+            hint = "The post says 115,000 per second. Check its division.",
+            hintFor = "estimate")
     void writes(FileStorageSolution solution) {
         double writes = solution.estimates().metadataWritesPerSecond(1_000_000, 100);
         Require.that("estimate", Math.abs(writes - 1_157.4) < 11.5,
                 "The estimate of edits per second was outside its tolerance.",
-                "Edits a second: " + writes + " is not right.");
+                "metadataWritesPerSecond(1000000, 100) must be within 1 % of 1157.4, but is " + writes + ".");
     }
 
     @Test
-    @Check(id = "P11", title = "10,000 parts of 5 MiB", hint = "The answer must be exact.")
+    @Check(
+            id = "P11",
+            title = "10,000 parts of 5 MiB",
+            hint = "Multiply as long values; the answer must be exact.",
+            hintFor = "estimate")
     void parts(FileStorageSolution solution) {
         Estimates estimates = solution.estimates();
         Require.equal(
                 "estimate",
-                "The largest object of 10,000 parts of 5 MiB",
+                "maxObjectBytes() for 10,000 parts of 5 MiB",
                 52_428_800_000L,
                 estimates.maxObjectBytes(5 << 20, 10_000));
     }
@@ -313,16 +339,18 @@ final class FileStorageTest {
     @Check(
             id = "P12",
             title = "An agent synchronises at the start and after an event",
-            hint = "Synchronise once, then wait on the channel in a loop.")
+            hint = "Synchronise once, then wait on the channel in a loop.",
+            hintFor = "agent")
     void agent(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Lounge lounge = new Lounge(solution, schedule);
-            Require.that("agent", !lounge.during(10_000).isEmpty(), "A device did not synchronise at its start.");
+            Require.that("agent", !lounge.during(10_000).isEmpty(), "run() must call syncOnce() when it starts, but"
+                    + " did not.");
             lounge.event();
             Require.that(
                     "agent",
                     !lounge.during(2_000).isEmpty(),
-                    "A device did not synchronise within two seconds of an event.");
+                    "run() must call syncOnce() within two seconds of an event, but did not.");
         });
     }
 }

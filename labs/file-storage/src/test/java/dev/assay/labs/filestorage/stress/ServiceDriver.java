@@ -236,7 +236,8 @@ final class ServiceDriver {
                     "commit",
                     heard.contains(event),
                     "A commit did not publish NamespaceChanged with its journal entry.",
-                    "After " + committed + " a listener heard " + heard + ", and not " + event + ".");
+                    "After " + committed + ", commit() must publish " + event + ", but a listener received " + heard
+                            + ".");
         }
     }
 
@@ -263,7 +264,7 @@ final class ServiceDriver {
                     "commit",
                     isRight,
                     "A commit did not give the result that the tables required while it ran.",
-                    inWords(commit) + " answered " + result + ". While it ran, the tables allowed " + allowed
+                    inWords(commit) + " returned " + result + ", but the tables allowed only " + allowed
                             + ", and its opId is " + (known == null ? "not committed." : "stored as " + known + "."));
             return result;
         });
@@ -328,13 +329,13 @@ final class ServiceDriver {
                 .toList();
         long since = cloud.world().nowMillis();
         Set<String> answer = ask("missing", service -> service.missing(Cloud.owner(), id, hashes));
-        Require.equal("commit", "The result of missing", verdicts.missing(hashes), answer);
+        Require.equal("commit", "The result of missing()", verdicts.missing(hashes), answer);
         Require.that(
                 "J1",
                 cloud.blobs().all().stream()
                         .filter(blob -> hashes.contains(blob.key().substring(Schema.CHUNKS.length())))
                         .allMatch(blob -> blob.modifiedAt() >= since),
-                "missing reported a chunk as stored without giving it a new time of change.");
+                "missing() must touch each chunk that is stored, but a chunk kept its old modification time.");
     }
 
     private void changes(Caller who, String ns, RandomStream random) {
@@ -416,7 +417,7 @@ final class ServiceDriver {
         Require.that(
                 "answer",
                 request.state() == Request.State.FAILED,
-                "A port never answered, and a request did not let its exception escape.");
+                "Every call to one port failed, but the service did not throw the port's exception.");
     }
 
     private void refused(String call, Consumer<FileService> action) {

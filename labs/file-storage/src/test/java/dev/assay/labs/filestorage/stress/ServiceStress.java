@@ -41,7 +41,8 @@ final class ServiceStress {
             id = "X5",
             title = "Random requests to the service, one at a time, racing, and with failed calls",
             schedules = 10,
-            hint = "Compare the request in the message with the list of results at FileService.commit.")
+            hint = "Compare the request in the message with the list of results at FileService.commit.",
+            hintFor = "commit")
     void requests(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream swarm = schedule.stream("swarm");
@@ -62,7 +63,9 @@ final class ServiceStress {
             id = "X6",
             title = "A collector in a store of any size, with any settings",
             schedules = 3,
-            hint = "Chunks of current files and chunks within the grace period stay. Read every page.")
+            hint = "Read every page of the chunk list, and count only the current versions of files as users of a"
+                    + " chunk.",
+            hintFor = "garbage")
     void collections(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("store");
@@ -123,7 +126,7 @@ final class ServiceStress {
                         "A chunk was deleted within its grace period.",
                         "With " + config + ", a chunk was deleted that was " + age + " ms old.");
             }
-            Garbage.requireClean(cloud, "after two collections, later than the grace");
+            Garbage.requireClean(cloud, "after two collections past the grace period");
         });
     }
 
@@ -132,7 +135,8 @@ final class ServiceStress {
             id = "X7",
             title = "Uploads and collections pause, fail and overtake each other",
             schedules = 50,
-            hint = "An upload or a collection can pause for minutes between any two calls.")
+            hint = "An upload or a collection can pause for minutes between any two calls.",
+            hintFor = {"J1", "session"})
     void races(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("uploads");
@@ -179,7 +183,7 @@ final class ServiceStress {
                 world.runFor(130_000);
                 office.answer(collect(cloud.collector(solution, last), last));
             }
-            Garbage.requireClean(cloud, "after two collections, later than the grace");
+            Garbage.requireClean(cloud, "after two collections past the grace period");
         });
     }
 

@@ -7,8 +7,8 @@ import dev.assay.exam.Schedules;
 import dev.assay.exam.play.ClientMoves;
 import dev.assay.labs.filestorage.ConflictNames;
 import dev.assay.labs.filestorage.FileStorageSolution;
-import dev.assay.labs.filestorage.GarbageCollector;
 import dev.assay.labs.filestorage.NamespaceChanged;
+import dev.assay.labs.filestorage.Schema;
 import dev.assay.labs.filestorage.testbed.Cloud;
 import dev.assay.labs.filestorage.testbed.Disk;
 import dev.assay.labs.filestorage.testbed.Folder;
@@ -30,7 +30,9 @@ import dev.assay.simulator.service.World;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -52,7 +54,6 @@ final class SyncStress {
 
     /** Two devices whose calls fail while {@link #isStormy} is set. */
     private static final class Home implements Faults {
-        private final FileStorageSolution solution;
         private final Household household;
         private final FaultSwarm swarm;
         private final Faults damage;
@@ -61,7 +62,6 @@ final class SyncStress {
         private boolean isStormy = true;
 
         Home(FileStorageSolution solution, Schedule schedule, int devices) {
-            this.solution = solution;
             swarm = new FaultSwarm(schedule)
                     .on(
                             Line.NAME,
@@ -100,14 +100,22 @@ final class SyncStress {
             }
         }
 
-        /** After the grace period, the collector deletes the chunks of replaced versions. */
+        /** Deletes the chunks of replaced versions while no device is syncing. This does not use your collector. */
         void collect() {
             household.world().runFor(130_000);
             Instance machine =
                     household.world().instance("collector " + household.world().nowMillis());
-            GarbageCollector collector = household.cloud().collector(solution, machine);
+            Cloud cloud = household.cloud();
+            Set<String> used = cloud.store().rows(Schema.FILES).stream()
+                    .filter(row -> row.value().manifest() != null)
+                    .flatMap(row -> row.value().manifest().chunks().stream())
+                    .map(chunk -> Schema.chunkKey(chunk.hash()))
+                    .collect(Collectors.toSet());
             machine.begin("collect", () -> {
-                collector.collect();
+                cloud.blobs().all().stream()
+                        .filter(blob -> !used.contains(blob.key()))
+                        .toList()
+                        .forEach(blob -> cloud.blobs().deleteIf(blob.key(), blob.generation()));
                 return null;
             });
             household.world().runUntil(machine::isIdle, 60_000);
@@ -119,7 +127,8 @@ final class SyncStress {
             id = "X8",
             title = "Two users take turns with one file while their devices crash and calls fail",
             schedules = 8,
-            hint = "Compare the base, the local file and the remote one. See the list of cases at SyncEngine.")
+            hint = "Compare the base, the local file and the remote one. See the list of cases at SyncEngine.",
+            hintFor = "J3")
     void turns(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Home home = new Home(solution, schedule, 2);
@@ -207,7 +216,9 @@ final class SyncStress {
             id = "X9",
             title = "Users edit and delete at any moment, also in the middle of a synchronisation",
             schedules = 10,
-            hint = "A file can change between any two calls. Replace or delete only the revision that you read.")
+            hint = "A file can change between any two calls. Keep local edits as conflict copies, and replace or"
+                    + " delete only the revision that you read.",
+            hintFor = "J2")
     void anyMoment(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("users");
@@ -247,8 +258,7 @@ final class SyncStress {
     @Check(
             id = "X10",
             title = "An agent meets events, idle hours, a failing engine and a lost connection",
-            schedules = 5,
-            hint = "See the list at SyncAgent.")
+            schedules = 5)
     void agent(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Lounge lounge = new Lounge(solution, schedule);
@@ -276,7 +286,7 @@ final class SyncStress {
                 } else if (kind == 3 && isConnected) {
                     lounge.fails(Integer.MAX_VALUE);
                     lounge.event();
-                    requireRate(lounge, 200_000, 60, 202, "one whose engine keeps failing");
+                    requireRate(lounge, 200_000, 60, 202, "retrying a failing engine");
                     lounge.fails(0);
                     requireSoon(lounge, 61_000, "the recovery of its engine");
                 } else if (kind == 4 && isConnected) {

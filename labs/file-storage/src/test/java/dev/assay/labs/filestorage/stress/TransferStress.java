@@ -36,7 +36,8 @@ final class TransferStress {
             id = "X1",
             title = "Chunkers cut data of any length and content within their bounds",
             schedules = 20,
-            hint = "Chunks have min to max bytes, and the same bytes are always cut in the same places.")
+            hint = "Chunks have min to max bytes, and the same bytes are always cut in the same places.",
+            hintFor = {"bounds", "pure"})
     void bounds(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("input");
@@ -65,9 +66,10 @@ final class TransferStress {
             }
             int invalid = -Draw.scaled(random, 0, Integer.MAX_VALUE);
             Require.refused("A size below 1", IllegalArgumentException.class, () -> solution.fixedChunker(invalid));
-            Require.refused("No parameters", IllegalArgumentException.class, () -> solution.contentChunker(null));
-            Require.refused("No data", NullPointerException.class, () -> fixed.cuts(null));
-            Require.refused("No data", NullPointerException.class, () -> content.cuts(null));
+            Require.refused(
+                    "contentChunker(null)", IllegalArgumentException.class, () -> solution.contentChunker(null));
+            Require.refused("cuts(null)", NullPointerException.class, () -> fixed.cuts(null));
+            Require.refused("cuts(null)", NullPointerException.class, () -> content.cuts(null));
         });
     }
 
@@ -75,7 +77,8 @@ final class TransferStress {
     @Check(
             id = "X2",
             title = "Content-defined chunks have the right average, are cheap, and survive an insertion",
-            hint = "A cut depends only on the bytes just before it, through a rolling hash.")
+            hint = "A cut depends only on the bytes just before it, through a rolling hash.",
+            hintFor = {"locality", "work"})
     void locality(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("input");
@@ -116,7 +119,8 @@ final class TransferStress {
             id = "X3",
             title = "Plans for random files under random limits",
             schedules = 200,
-            hint = "A plan must respect the limits, produce the new file, and copy every chunk that it can.")
+            hint = "A plan must respect the limits, produce the new file, and copy every chunk that it can.",
+            hintFor = "plan")
     void plans(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("input");
@@ -198,7 +202,8 @@ final class TransferStress {
             id = "X4",
             title = "Uploads of repetitive contents while calls fail",
             schedules = 30,
-            hint = "Send each missing chunk once. Try each call three times, and then let its exception escape.")
+            hint = "Send each missing chunk once. Try each call three times, and then let its exception escape.",
+            hintFor = {"upload", "J7"})
     void uploads(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("input");
@@ -232,8 +237,12 @@ final class TransferStress {
                             "An upload gave up before a call had failed three times.");
                 }
             }
-            Require.refused("No upload id", IllegalArgumentException.class, () -> uploader.upload(null, new byte[1]));
-            Require.refused("No content", IllegalArgumentException.class, () -> uploader.upload("u", null));
+            Require.refused(
+                    "upload() with a null id",
+                    IllegalArgumentException.class,
+                    () -> uploader.upload(null, new byte[1]));
+            Require.refused(
+                    "upload() with null content", IllegalArgumentException.class, () -> uploader.upload("u", null));
         });
     }
 }

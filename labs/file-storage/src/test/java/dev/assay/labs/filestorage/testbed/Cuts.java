@@ -24,19 +24,20 @@ public final class Cuts {
                     "bounds",
                     size > 0,
                     "A chunk had no bytes: cuts must be strictly ascending.",
-                    "Chunk " + i + " of " + what + " has no bytes: it has " + size + ".");
+                    "cuts() must return ascending offsets, but chunk " + i + " of " + what + " has " + size
+                            + " bytes.");
             Require.that(
                     "bounds",
                     size <= max,
                     "A chunk was longer than the maximum.",
-                    "Chunk " + i + " of " + what + " is too long: " + size + " bytes, and at most " + max
-                            + " are allowed.");
+                    "cuts() must make chunks of at most " + max + " bytes, but chunk " + i + " of " + what + " has "
+                            + size + ".");
             Require.that(
                     "bounds",
                     size >= min || i == cuts.length - 1,
                     "A chunk other than the last was shorter than the minimum.",
-                    "Chunk " + i + " of " + what + ", which is not the last, is too short: " + size
-                            + " bytes, and at least " + min + " are asked for.");
+                    "cuts() must make chunks of at least " + min + " bytes, except for the last, but chunk " + i
+                            + " of " + what + " has " + size + ".");
             from = cuts[i];
         }
         Require.that(
@@ -47,7 +48,7 @@ public final class Cuts {
                 "partition",
                 from == length,
                 "The last cut was not at the end of the data.",
-                "The last cut of " + what + " is at " + from + ", and the data ends at " + length + ".");
+                "The last offset that cuts() returns for " + what + " must be " + length + ", but is " + from + ".");
     }
 
     /** Random bytes. */

@@ -31,8 +31,8 @@ public final class Garbage {
         Require.that(
                 "garbage",
                 left == 0,
-                "Chunks that no current file has were left after two collections later than the grace period.",
-                "Garbage is left: " + left + " chunks, " + when + ".");
+                "collect() ran twice after the grace period, but chunks that no current file uses were still stored.",
+                "collect() must delete all unused chunks, but " + left + " were left " + when + ".");
         needed.forEach(
                 key -> Require.that("J1", cloud.blobs().has(key), "A chunk that a current file needs was deleted."));
     }
@@ -43,7 +43,7 @@ public final class Garbage {
                 "answer",
                 upload.isAnswered(),
                 "An upload got no answer while it or a collection was paused.",
-                "No answer comes to " + what + ": " + upload.state() + ".");
+                "commit() must return a result for " + what + ", but the request is " + upload.state() + ".");
         long took = began == Long.MAX_VALUE ? 0 : upload.endedNanos() / 1_000_000 - began;
         boolean mayExpire = took > SESSION_MS - SLACK_MS;
         boolean hasExpired = upload.result() instanceof CommitResult.UploadExpired
@@ -54,8 +54,8 @@ public final class Garbage {
         throw Violation.of(
                 "session",
                 "An upload that was younger than maxSessionMs could not be committed while a collection ran.",
-                "The answer " + upload.result().getClass().getSimpleName() + " to " + what
-                        + " is wrong: an upload can be committed for " + SESSION_MS / 1_000 + " s.");
+                "commit() returned " + upload.result().getClass().getSimpleName() + " for " + what + ", but an upload"
+                        + " must stay committable for " + SESSION_MS / 1_000 + " s while collect() runs.");
     }
 
     /** The same port, which refuses large pages and deletions of what was deleted. */
@@ -67,13 +67,14 @@ public final class Garbage {
                                 "pages",
                                 (int) arguments[position] <= 100,
                                 "A list or scan asked for more than 100 entries.",
-                                "A " + method + " asks for " + arguments[position] + " entries; 100 are allowed.");
+                                "collect() may ask for 100 entries per page, but it called " + method + "() with a"
+                                        + " limit of " + arguments[position] + ".");
                     }
                     if (called.getName().equals("deleteIf")) {
                         Require.that(
                                 "calls",
                                 deleted.add((String) arguments[0]),
-                                "A chunk is deleted twice in one collection.");
+                                "collect() called deleteIf() twice for the same chunk in one collection.");
                     }
                     try {
                         return called.invoke(port, arguments);

@@ -108,7 +108,7 @@ public final class Household {
         if (!saved.containsKey(text(content))) {
             throw Violation.of("J6",
                     "A device wrote bytes to a file that no user had saved.",
-                    "Bytes that nobody saved were written to " + path + ".");
+                    "syncOnce() wrote content to " + path + " that no user had saved.");
         }
     }
 
@@ -171,12 +171,14 @@ public final class Household {
             if (!shown.equals(tree)) {
                 Set<String> paths = new java.util.TreeSet<>(tree.keySet());
                 paths.addAll(shown.keySet());
-                paths.removeIf(path -> java.util.Objects.equals(tree.get(path), shown.get(path)));
+                paths.removeIf(one -> java.util.Objects.equals(tree.get(one), shown.get(one)));
+                String path = paths.iterator().next();
                 throw Violation.of(
                         "J3",
-                        "After all faults had ended, a device still had other files than the service.",
-                        "After all faults have ended, " + name(d) + " shows other files than the service has: see "
-                                + paths.iterator().next() + ".");
+                        "After several syncs without faults, a device's files still differed from the service's.",
+                        "After several syncOnce() calls without faults, " + name(d) + " must have the same files as"
+                                + " the service, but " + path + " is " + describe(shown.get(path)) + " on the device"
+                                + " and " + describe(tree.get(path)) + " on the service.");
             }
         }
         Set<String> contents = new HashSet<>(tree.values());
@@ -191,6 +193,14 @@ public final class Household {
         });
     }
 
+    private String describe(String hash) {
+        return hash == null ? "absent" : saved.keySet().stream()
+                .filter(content -> Cloud.DIGEST.sha256(Cloud.bytes(content)).equals(hash))
+                .map(content -> '"' + content + '"')
+                .findFirst()
+                .orElse("content that no user saved");
+    }
+
     public void requireNoCopies() {
         cloud.tree().keySet().stream()
                 .filter(path -> path.contains(COPY))
@@ -199,7 +209,8 @@ public final class Household {
                     throw Violation.of(
                             "J4",
                             "A conflict copy was made although no two users edited at the same time.",
-                            "There is a conflict copy, " + path + ", although nobody edited at the same time.");
+                            "syncOnce() made the conflict copy " + path + ", although no two users edited that file"
+                                    + " concurrently.");
                 });
     }
 

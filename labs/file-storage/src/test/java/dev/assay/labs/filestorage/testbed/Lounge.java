@@ -93,7 +93,10 @@ public final class Lounge {
                 "agent",
                 run.state() == Request.State.RUNNING,
                 "The agent's run method ended; it must run forever.",
-                "run ends: " + run.state() + ".");
+                "The agent's run() must loop forever, but it "
+                        + (run.failure() == null
+                                ? "returned"
+                                : "threw " + run.failure().getClass().getSimpleName()) + ".");
         return began.stream().filter(at -> at >= from).toList();
     }
 

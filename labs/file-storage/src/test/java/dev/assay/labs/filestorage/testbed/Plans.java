@@ -38,7 +38,8 @@ public final class Plans {
                 "plan",
                 sent == least,
                 "A plan uploaded chunks that the old file has, although the limits allowed copying them.",
-                "The plan uploads " + sent + " bytes, " + least + " suffice.");
+                "plan() must upload only the " + least + " bytes that the old file lacks, but it uploads " + sent
+                        + ".");
     }
 
     /** Requires that a plan keeps to the limits and makes the new file; how many bytes it sends. */
@@ -47,7 +48,7 @@ public final class Plans {
                 "plan",
                 plan.size() <= limits.maxParts(),
                 "A plan had more than maxParts parts.",
-                "The plan has " + plan.size() + " parts, " + limits.maxParts() + " are allowed.");
+                "plan() returned " + plan.size() + " parts, but maxParts is " + limits.maxParts() + ".");
         long total = length(before);
         long wanted = length(after);
         Cursor source = new Cursor(before);
@@ -61,7 +62,8 @@ public final class Plans {
                     "plan",
                     part.length() >= 1 && part.length() <= limits.maxPart(),
                     "A part was empty or larger than maxPart.",
-                    "Part " + number + " has " + part.length() + " bytes; " + limits.maxPart() + " are allowed.");
+                    "Part " + number + " of the plan must have 1 to " + limits.maxPart() + " bytes, but has "
+                            + part.length() + ".");
             Require.that(
                     "plan",
                     part.length() >= limits.minPart() || i == plan.size() - 1,
@@ -78,14 +80,16 @@ public final class Plans {
                         "plan",
                         upload.targetOffset() == at,
                         "The targetOffset of an UploadPart was not the part's position in the new file.",
-                        "Part " + number + " is for offset " + upload.targetOffset() + ", but stands at " + at + ".");
+                        "The targetOffset of part " + number + " of the plan must be " + at + ", but is "
+                                + upload.targetOffset() + ".");
                 sent += upload.length();
             } else if (part instanceof CopyPart copy) {
                 Require.that(
                         "plan",
                         copy.sourceOffset() >= 0 && copy.sourceOffset() + copy.length() <= total,
                         "A CopyPart reached outside the old file.",
-                        "Part " + number + " copies what is not in the old file.");
+                        "Part " + number + " of the plan, " + copy + ", reaches outside the old file of " + total
+                                + " bytes.");
                 target.to(at);
                 source.to(copy.sourceOffset());
                 for (long left = copy.length(); left > 0; ) {
@@ -93,7 +97,8 @@ public final class Plans {
                             "plan",
                             source.chunk().hash().equals(target.chunk().hash()) && source.inner() == target.inner(),
                             "A CopyPart copied other bytes than the new file has at its position.",
-                            "Part " + number + " copies other bytes than the new file has at " + target.at + ".");
+                            "Part " + number + " of the plan, " + copy + ", copies the wrong bytes to offset "
+                                    + target.at + " of the new file.");
                     long step = Math.min(left, source.chunk().length() - source.inner());
                     source.skip(step);
                     target.skip(step);
@@ -106,7 +111,7 @@ public final class Plans {
                 "plan",
                 at == wanted,
                 "The parts did not add up to the length of the new file.",
-                "The parts make " + at + " bytes; the new file has " + wanted + ".");
+                "The parts of the plan must add up to the new file's " + wanted + " bytes, but add up to " + at + ".");
         return sent;
     }
 

@@ -48,9 +48,9 @@ final class Witness {
         if (!files.isEmpty()) {
             throw Violation.of(
                     "J1",
-                    "A chunk was deleted although the current version of a file has it.",
+                    "A chunk was deleted although the current version of a file uses it.",
                     "The chunk " + shown(key) + " was deleted although the file "
-                            + files.keySet().iterator().next() + " has it.");
+                            + files.keySet().iterator().next() + " uses it.");
         }
     }
 
@@ -79,8 +79,9 @@ final class Witness {
         if (change.before() != null) {
             throw Violation.of("J5",
                     "Two commits got the same journal entry, and the second overwrote the first.",
-                    "Two commits got the entry " + ((Change) change.before().value()).seq()
-                    + " of the journal; the first one's was overwritten.");
+                    "commit() overwrote journal entry " + ((Change) change.before().value()).seq() + ", which another"
+                            + " commit had written.")
+                    .withHint("Take the next seq from the namespace's row, and check that row in the transaction.");
         }
         entries.merge(change.id().substring(0, change.id().indexOf('/')), 1, Integer::sum);
     }
@@ -92,14 +93,15 @@ final class Witness {
             throw Violation.of(
                     "J5",
                     "The row of a file was removed. A deleted file must keep its row and version as a tombstone.",
-                    "The row of the file " + id + " was removed; a deleted file keeps its row, with its version.");
+                    "commit() removed the row of " + id + ". A deleted file must keep its row as a tombstone.");
         }
         FileEntry after = (FileEntry) change.after().value();
         if (after.version() != before.version() + 1) {
             throw Violation.of(
                     "J5",
                     "The version of a file did not grow by exactly one.",
-                    "The file " + id + " went from version " + before.version() + " to " + after.version() + ".");
+                    "commit() must raise a file's version by one, but " + id + " went from version "
+                            + before.version() + " to " + after.version() + ".");
         }
         hold(id, before.manifest(), -1);
         hold(id, after.manifest(), 1);
@@ -109,39 +111,41 @@ final class Witness {
                     throw Violation.of(
                             "J1",
                             "A file was committed although one of its chunks was not stored.",
-                            "The file " + id + " was committed in version " + after.version() + " although its chunk "
+                            "commit() wrote version " + after.version() + " of " + id + " although its chunk "
                                     + shown(chunk.hash()) + " is not stored.");
                 }
             }
         }
         String ns = id.substring(0, id.indexOf('/'));
         NamespaceRow namespace = value(all, Schema.NAMESPACES.name(), ns, NamespaceRow.class)
-                .orElseThrow(() -> together(id, "the namespace's row"));
+                .orElseThrow(() -> together(id, "its row in Schema.NAMESPACES"));
         Change entry = value(all, Schema.JOURNAL.name(), Schema.journalId(ns, namespace.lastSeq()), Change.class)
-                .orElseThrow(() -> together(id, "the journal's entry " + namespace.lastSeq()));
+                .orElseThrow(() -> together(id, "entry " + namespace.lastSeq() + " of Schema.JOURNAL"));
         if (entry.seq() != namespace.lastSeq()
                 || !Schema.fileId(ns, entry.path()).equals(id)
                 || !after.equals(entry.entry())) {
             throw Violation.of(
                     "J5",
                     "A journal entry did not match the change of its file.",
-                    "The journal's entry " + namespace.lastSeq() + " is not what the file " + id + " became.");
+                    "Journal entry " + namespace.lastSeq() + " must have that seq and the path and FileEntry of " + id
+                            + ", but commit() wrote " + entry + ".");
         }
         long dense = entries.getOrDefault(ns, 0);
         if (dense != namespace.lastSeq()) {
             throw Violation.of(
                     "J5",
                     "The journal's entries were not numbered 1, 2, 3 and so on without gaps.",
-                    "The journal's last entry is " + namespace.lastSeq() + ", but it has " + dense + " entries.");
+                    "commit() set lastSeq to " + namespace.lastSeq() + ", but the journal has " + dense + " entries."
+                            + " They must be numbered without gaps.");
         }
         used.merge(namespace.owner(), size(after.manifest()) - size(before.manifest()), Long::sum);
         quota(namespace.owner());
         if (all.stream().noneMatch(other -> other.table().equals(Schema.OPERATIONS.name()))) {
-            throw together(id, "the operation's row");
+            throw together(id, "the opId's row in Schema.OPERATIONS");
         }
         if (after.manifest() != null && all.stream().noneMatch(other -> other.table().equals(Schema.UPLOADS.name())
                 && ((UploadRow) other.after().value()).state() == UploadState.DONE)) {
-            throw together(id, "the upload, which is done then,");
+            throw together(id, "the state DONE in Schema.UPLOADS");
         }
     }
 
@@ -150,7 +154,7 @@ final class Witness {
                 "J5",
                 "A file changed, but its namespace, journal entry, operation or upload did not change in the same"
                         + " transaction.",
-                "The file " + id + " has changed, and " + what + " has not changed in the same transaction.");
+                "commit() changed the file " + id + ", but did not write " + what + " in the same transaction.");
     }
 
     private static <V extends Record> Optional<V> value(
@@ -184,13 +188,17 @@ final class Witness {
             throw Violation.of(
                     "J5",
                     "A quota row was not the sum of the sizes of its owner's current files.",
-                    "The quota of " + owner + " says " + says + " bytes; the files have " + sum + ".");
+                    "After commit(), usedBytes of " + owner + " must be " + sum + ", the size of the current files,"
+                            + " but is " + says + ".")
+                    .withHint("Update the row of the namespace's owner in the commit's transaction: add the new size,"
+                            + " subtract the old size, and check that the row is unchanged.");
         }
         if (sum > quotaBytes) {
             throw Violation.of(
                     "J5",
                     "The files of a user took more than the quota.",
-                    "The files of " + owner + " take " + sum + " bytes; " + quotaBytes + " are allowed.");
+                    "commit() let the files of " + owner + " grow to " + sum + " bytes, but the quota is "
+                            + quotaBytes + ".");
         }
     }
 }
