@@ -11,7 +11,7 @@ import dev.assay.labs.adclick.RowKey;
 import java.util.List;
 import java.util.Map;
 
-/** Counts everything again. */
+/** Recounts the whole raw log, and lists the served counts that were wrong. */
 final class BatchReconciler implements Reconciler {
     @Override
     public List<Correction> reconcile(

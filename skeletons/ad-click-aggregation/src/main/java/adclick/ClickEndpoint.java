@@ -29,7 +29,8 @@ final class ClickEndpoint implements ClickProcessor {
         if (request == null) {
             throw new IllegalArgumentException("there is no request");
         }
-        // TODO Where does the browser go? Is the token valid? What can fail before you respond?
+        // TODO Look up the ad, and check the token. Unless the cache knows the impression, append the click
+        // and then add it to the cache. Redirect whatever fails.
         throw new UnsupportedOperationException("ClickEndpoint.handle");
     }
 }

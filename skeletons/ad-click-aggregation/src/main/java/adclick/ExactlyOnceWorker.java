@@ -16,7 +16,7 @@ import dev.assay.labs.adclick.LogEvent;
 import dev.assay.labs.adclick.Result;
 import dev.assay.labs.adclick.WorkerPorts;
 
-/** Reads, aggregates, commits, and now and then saves what it remembers. */
+/** Reads a partition's clicks, aggregates them, commits each result exactly once, and saves checkpoints. */
 final class ExactlyOnceWorker implements AggregationWorker {
     private static final int BATCH = 50;
     private static final long WAIT_MS = 1_000;
@@ -28,7 +28,7 @@ final class ExactlyOnceWorker implements AggregationWorker {
     private final Retry retry;
 
     /**
-     * What is kept of an aggregator.
+     * An aggregator's snapshot, and its position in the log.
      *
      * @param next the offset of the first record that is not in the state
      */
@@ -47,10 +47,9 @@ final class ExactlyOnceWorker implements AggregationWorker {
                 || assignment.partition() >= ports.clickTopic().partitions()) {
             throw new IllegalArgumentException("no such assignment: " + assignment);
         }
-        // TODO Own the partition, find where to go on from, and then:
-        // while (true) {
-        //     read a batch; aggregate it; commit its results and the position together;
-        //     save a checkpoint now and then
-        // }
+        // TODO Open the partition in the results log, and restore an aggregator from the partition's
+        // checkpoint. Then loop until you are fenced: read a batch, aggregate it, commit the results that are
+        // new together with the next offset, and save a checkpoint every CHECKPOINT_EVERY records.
+        throw new UnsupportedOperationException("ExactlyOnceWorker.run");
     }
 }

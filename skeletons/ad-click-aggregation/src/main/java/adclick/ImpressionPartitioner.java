@@ -31,7 +31,8 @@ final class ImpressionPartitioner implements ClickPartitioner {
         if (click == null) {
             throw new IllegalArgumentException("there is no click");
         }
-        // TODO Which split applied when the impression was served? Then spread the ad by impression.
+        // TODO Find the split that applied when the impression was served. Hash the ad to select that many
+        // partitions, and hash the impression to select one of them.
         throw new UnsupportedOperationException("ImpressionPartitioner.partitionOf");
     }
 }

@@ -13,7 +13,7 @@ import dev.assay.labs.adclick.Tables;
 import dev.assay.labs.adclick.WriterPorts;
 import dev.assay.labs.adclick.WriterPosition;
 
-/** Copies rows into the database, a batch and its position in one step. */
+/** Copies the rows of one partition from the results log into the database. */
 final class RowWriter implements DbWriter {
     private static final int BATCH = 12;
     private static final long WAIT_MS = 1_000;
@@ -31,6 +31,9 @@ final class RowWriter implements DbWriter {
         if (partition < 0 || partition >= ports.resultTopic().partitions()) {
             throw new IllegalArgumentException("there is no partition " + partition);
         }
-        // TODO Where do you resume? Then copy in an endless loop; the key of a row is RowKey.rowId(partition).
+        // TODO Loop forever: read results from the position in Tables.WRITERS, and store each Row in
+        // Tables.ROWS under RowKey.rowId(partition), unless a higher tier is stored. Move the position only
+        // with or after the rows.
+        throw new UnsupportedOperationException("RowWriter.run");
     }
 }

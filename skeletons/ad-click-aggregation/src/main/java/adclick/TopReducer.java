@@ -11,12 +11,12 @@ import dev.assay.labs.adclick.TopN;
 import java.util.Arrays;
 import java.util.List;
 
-/** Adds partial counts up, and then looks for the largest. */
+/** Adds up the partitions' counts, and reports the top ads of each complete window. */
 final class TopReducer implements Reducer {
     private final AdConfig config;
     private final int n;
     private final long[] watermarks;
-    // TODO What must you remember about incomplete windows?
+    // TODO Add a field for the sums of the incomplete windows, by window, filter and ad.
 
     TopReducer(AdConfig config, int partitions, int n) {
         if (config == null || partitions < 1 || n < 1) {
@@ -33,7 +33,8 @@ final class TopReducer implements Reducer {
         if (result == null || result.partition() < 0 || result.partition() >= watermarks.length) {
             throw new IllegalArgumentException("with " + watermarks.length + " partitions comes " + result);
         }
-        // TODO Add up the FINAL rows, and return the windows that are complete.
+        // TODO Add a FINAL row to its window's sums, or record a partition's Progress. Then remove and return
+        // the windows that all partitions have completed.
         throw new UnsupportedOperationException("TopReducer.accept");
     }
 }

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Counts everything again. */
+/** Recounts the whole raw log, and lists the served counts that were wrong. */
 final class BatchReconciler implements Reconciler {
     @Override
     public List<Correction> reconcile(

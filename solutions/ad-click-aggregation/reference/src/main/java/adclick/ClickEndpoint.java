@@ -31,7 +31,8 @@ final class ClickEndpoint implements ClickProcessor {
             throw new IllegalArgumentException("there is no request");
         }
         // BEGIN SOLUTION
-        // STUB: // TODO Where does the browser go? Is the token valid? What can fail before you respond?
+        // STUB: // TODO Look up the ad, and check the token. Unless the cache knows the impression, append the click
+        // STUB: // and then add it to the cache. Redirect whatever fails.
         // STUB: throw new UnsupportedOperationException("ClickEndpoint.handle");
         Optional<String> location = request.adId() == null ? Optional.empty() : ports.ads().redirectUrl(request.adId());
         if (location.isEmpty()) {

@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads, aggregates, commits, and now and then saves what it remembers. */
+/** Reads a partition's clicks, aggregates them, commits each result exactly once, and saves checkpoints. */
 final class ExactlyOnceWorker implements AggregationWorker {
     private static final int BATCH = 50;
     private static final long WAIT_MS = 1_000;
@@ -31,7 +31,7 @@ final class ExactlyOnceWorker implements AggregationWorker {
     private final Retry retry;
 
     /**
-     * What is kept of an aggregator.
+     * An aggregator's snapshot, and its position in the log.
      *
      * @param next the offset of the first record that is not in the state
      */
@@ -51,11 +51,10 @@ final class ExactlyOnceWorker implements AggregationWorker {
             throw new IllegalArgumentException("no such assignment: " + assignment);
         }
         // BEGIN SOLUTION
-        // STUB: // TODO Own the partition, find where to go on from, and then:
-        // STUB: // while (true) {
-        // STUB: //     read a batch; aggregate it; commit its results and the position together;
-        // STUB: //     save a checkpoint now and then
-        // STUB: // }
+        // STUB: // TODO Open the partition in the results log, and restore an aggregator from the partition's
+        // STUB: // checkpoint. Then loop until you are fenced: read a batch, aggregate it, commit the results that are
+        // STUB: // new together with the next offset, and save a checkpoint every CHECKPOINT_EVERY records.
+        // STUB: throw new UnsupportedOperationException("ExactlyOnceWorker.run");
         try {
             new Run(assignment).work();
         } catch (Fenced newer) {

@@ -32,7 +32,8 @@ final class ImpressionPartitioner implements ClickPartitioner {
             throw new IllegalArgumentException("there is no click");
         }
         // BEGIN SOLUTION
-        // STUB: // TODO Which split applied when the impression was served? Then spread the ad by impression.
+        // STUB: // TODO Find the split that applied when the impression was served. Hash the ad to select that many
+        // STUB: // partitions, and hash the impression to select one of them.
         // STUB: throw new UnsupportedOperationException("ImpressionPartitioner.partitionOf");
         TreeMap<Long, Integer> plan = ways.get(click.adId());
         Map.Entry<Long, Integer> split = plan == null ? null : plan.floorEntry(click.servedAtMs());

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/** Minutes, and hours and days that follow them. */
+/** Keeps minute counts with hourly and daily totals. */
 final class RollupCube implements ClickCube {
     private final CountTable table;
 
@@ -20,11 +20,12 @@ final class RollupCube implements ClickCube {
 
     @Override
     public void set(String adId, long minuteStartMs, int filterId, long count) {
-        // BEGIN SOLUTION
-        // STUB: throw new UnsupportedOperationException("RollupCube.set");
-        require(adId != null && !adId.isBlank(), "an ad without a name");
+        require(adId != null && !adId.isBlank(), "adId is null or blank");
         require(count >= 0, "a count of " + count);
         requireRange(minuteStartMs, minuteStartMs, filterId);
+        // BEGIN SOLUTION
+        // STUB: // TODO Store the minute's count, and add the difference from its old count to its hour and its day.
+        // STUB: throw new UnsupportedOperationException("RollupCube.set");
         long change = count - table.get(Granularity.MINUTE, adId, minuteStartMs, filterId);
         if (change == 0) {
             return;
@@ -39,10 +40,11 @@ final class RollupCube implements ClickCube {
 
     @Override
     public long count(String adId, long fromMs, long toMs, int filterId) {
-        // BEGIN SOLUTION
-        // STUB: throw new UnsupportedOperationException("RollupCube.count");
-        require(adId != null && !adId.isBlank(), "an ad without a name");
+        require(adId != null && !adId.isBlank(), "adId is null or blank");
         requireRange(fromMs, toMs, filterId);
+        // BEGIN SOLUTION
+        // STUB: // TODO Cover the range with the fewest aligned minutes, hours and days, and add up their counts.
+        // STUB: throw new UnsupportedOperationException("RollupCube.count");
         long[] sum = new long[1];
         tile(fromMs, toMs, (granularity, bucket) -> sum[0] += table.get(granularity, adId, bucket, filterId));
         return sum[0];
@@ -51,10 +53,11 @@ final class RollupCube implements ClickCube {
 
     @Override
     public List<AdCount> top(long fromMs, long toMs, int n, int filterId) {
-        // BEGIN SOLUTION
-        // STUB: throw new UnsupportedOperationException("RollupCube.top");
         require(n >= 0, "a list of " + n);
         requireRange(fromMs, toMs, filterId);
+        // BEGIN SOLUTION
+        // STUB: // TODO Scan the buckets that cover the range, add up each ad's counts, and return the n largest.
+        // STUB: throw new UnsupportedOperationException("RollupCube.top");
         Map<String, Long> sums = new HashMap<>();
         tile(fromMs, toMs, (granularity, bucket) -> table.scan(granularity, bucket, filterId)
                 .forEach(ad -> sums.merge(ad.adId(), ad.count(), Long::sum)));
@@ -81,6 +84,7 @@ final class RollupCube implements ClickCube {
             at += fitting.millis();
         }
     }
+    // END SOLUTION
 
     private static void requireRange(long fromMs, long toMs, int filterId) {
         long minute = Granularity.MINUTE.millis();
@@ -92,8 +96,7 @@ final class RollupCube implements ClickCube {
 
     private static void require(boolean holds, String otherwise) {
         if (!holds) {
-            throw new IllegalArgumentException(otherwise);
+            throw new IllegalArgumentException("invalid argument: " + otherwise);
         }
     }
-    // END SOLUTION
 }

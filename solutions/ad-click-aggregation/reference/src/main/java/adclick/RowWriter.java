@@ -17,7 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Copies rows into the database, a batch and its position in one step. */
+/** Copies the rows of one partition from the results log into the database. */
 final class RowWriter implements DbWriter {
     private static final int BATCH = 12;
     private static final long WAIT_MS = 1_000;
@@ -36,7 +36,10 @@ final class RowWriter implements DbWriter {
             throw new IllegalArgumentException("there is no partition " + partition);
         }
         // BEGIN SOLUTION
-        // STUB: // TODO Where do you resume? Then copy in an endless loop; the key of a row is RowKey.rowId(partition).
+        // STUB: // TODO Loop forever: read results from the position in Tables.WRITERS, and store each Row in
+        // STUB: // Tables.ROWS under RowKey.rowId(partition), unless a higher tier is stored. Move the position only
+        // STUB: // with or after the rows.
+        // STUB: throw new UnsupportedOperationException("RowWriter.run");
         String writer = "writer/" + partition;
         while (true) {
             var position = retry.idempotent(() -> ports.database().get(Tables.WRITERS, writer));

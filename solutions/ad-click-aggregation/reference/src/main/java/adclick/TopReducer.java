@@ -16,13 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Adds partial counts up, and then looks for the largest. */
+/** Adds up the partitions' counts, and reports the top ads of each complete window. */
 final class TopReducer implements Reducer {
     private final AdConfig config;
     private final int n;
     private final long[] watermarks;
     // BEGIN SOLUTION
-    // STUB: // TODO What must you remember about incomplete windows?
+    // STUB: // TODO Add a field for the sums of the incomplete windows, by window, filter and ad.
     /** By window, filter and ad. */
     private final TreeMap<Long, TreeMap<Integer, Map<String, Long>>> windows = new TreeMap<>();
     // END SOLUTION
@@ -43,7 +43,8 @@ final class TopReducer implements Reducer {
             throw new IllegalArgumentException("with " + watermarks.length + " partitions comes " + result);
         }
         // BEGIN SOLUTION
-        // STUB: // TODO Add up the FINAL rows, and return the windows that are complete.
+        // STUB: // TODO Add a FINAL row to its window's sums, or record a partition's Progress. Then remove and return
+        // STUB: // the windows that all partitions have completed.
         // STUB: throw new UnsupportedOperationException("TopReducer.accept");
         switch (result) {
             case Row row -> add(row);

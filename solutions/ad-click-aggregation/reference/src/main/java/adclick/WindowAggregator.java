@@ -24,9 +24,12 @@ import java.util.TreeMap;
 final class WindowAggregator implements ClickAggregator {
     private final AdConfig config;
     private final int partition;
-    // BEGIN SOLUTION
-    // STUB: // TODO Which state do you need? All of it must go into a snapshot.
     private long lastOffset = -1;
+    // BEGIN SOLUTION
+    // STUB: // TODO Add fields for the largest event time, the remembered impressions and the open windows.
+    // STUB:
+    // STUB: // TODO Add a component to this snapshot record for each field that you add.
+    // STUB: record State(long lastOffset) {}
     /** The largest time of records that were not rejected. */
     private long newest = Long.MIN_VALUE;
     /** When an impression was counted. */
@@ -54,11 +57,13 @@ final class WindowAggregator implements ClickAggregator {
 
     WindowAggregator(AdConfig config, int partition, Record snapshot) {
         this(config, partition);
-        // BEGIN SOLUTION
         if (!(snapshot instanceof State state)) {
-            throw new IllegalArgumentException("no snapshot of this aggregator: " + snapshot);
+            throw new IllegalArgumentException("not a snapshot of this aggregator: " + snapshot);
         }
         lastOffset = state.lastOffset();
+        // BEGIN SOLUTION
+        // STUB: // TODO Copy the other components of the state into your fields.
+        // STUB: throw new UnsupportedOperationException("WindowAggregator.new");
         newest = state.newest();
         state.counted().forEach(this::remember);
         state.open().forEach(count -> open.computeIfAbsent(count.key().windowStartMs(), any -> new LinkedHashMap<>())
@@ -68,13 +73,15 @@ final class WindowAggregator implements ClickAggregator {
 
     @Override
     public Effect accept(LogEntry<LogEvent> entry) {
-        // BEGIN SOLUTION
-        // STUB: throw new UnsupportedOperationException("WindowAggregator.accept");
         if (entry == null || entry.partition() != partition || entry.offset() <= lastOffset) {
             throw new IllegalArgumentException(
                     "after the offset " + lastOffset + " of the partition " + partition + " comes " + entry);
         }
         lastOffset = entry.offset();
+        // BEGIN SOLUTION
+        // STUB: // TODO Reject the record if it is invalid. Otherwise advance the watermark, forget expired
+        // STUB: // impressions, decide the verdict, count the click, and return the results that are now due.
+        // STUB: throw new UnsupportedOperationException("WindowAggregator.accept");
         LogEvent event = entry.value();
         if (isRejected(event, entry.timestamp())) {
             return new Effect(Verdict.REJECTED, List.of());
@@ -159,6 +166,7 @@ final class WindowAggregator implements ClickAggregator {
     @Override
     public Record snapshot() {
         // BEGIN SOLUTION
+        // STUB: // TODO Return a State with lastOffset and copies of your other fields.
         // STUB: throw new UnsupportedOperationException("WindowAggregator.snapshot");
         List<Impression> impressions = new ArrayList<>();
         countedByTime.forEach((time, ids) -> ids.forEach(id -> impressions.add(new Impression(id, time))));
@@ -171,6 +179,7 @@ final class WindowAggregator implements ClickAggregator {
     @Override
     public long watermarkMs() {
         // BEGIN SOLUTION
+        // STUB: // TODO Return the largest event time minus config.outOfOrderMs(), or Long.MIN_VALUE if there is none.
         // STUB: throw new UnsupportedOperationException("WindowAggregator.watermarkMs");
         return newest == Long.MIN_VALUE ? Long.MIN_VALUE : newest - config.outOfOrderMs();
         // END SOLUTION

@@ -2,7 +2,7 @@ package dev.assay.labs.adclick;
 
 import java.util.Optional;
 
-/** Which ads there are. No port call, never fails. */
+/** The ads that exist. A lookup is not a port call, and never fails. */
 public interface AdCatalog {
     /** Where a click on the ad leads; empty if there is no such ad. */
     Optional<String> redirectUrl(String adId);

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.function.ToIntFunction;
 
 /**
- * How the tests reach a solution. Every method gives a new object. No argument is {@code null}, except where a test
+ * The entry point through which the tests reach a solution. Every method returns a new object. No argument is {@code
+ * null}, except where a test
  * says so.
  */
 @Entry("adclick.Solution")
@@ -52,6 +53,6 @@ public interface AdClickSolution extends Aggregators {
     /** A reconciler. */
     Reconciler reconciler();
 
-    /** Capacity. */
+    /** The capacity estimates. */
     Estimates estimates();
 }

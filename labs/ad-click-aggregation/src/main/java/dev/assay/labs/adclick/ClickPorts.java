@@ -14,6 +14,6 @@ import dev.assay.kit.port.Topic;
  * @param log where clicks go; times out after 300 ms
  * @param clickTopic their topic
  * @param signer makes tokens' signatures
- * @param time this machine's clock, which is right
+ * @param time this machine's clock, which is accurate
  */
 public record ClickPorts(AdCatalog ads, Cache cache, Log log, Topic<LogEvent> clickTopic, Signer signer, Time time) {}

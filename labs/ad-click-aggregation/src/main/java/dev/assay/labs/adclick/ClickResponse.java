@@ -1,7 +1,7 @@
 package dev.assay.labs.adclick;
 
 /**
- * The answer.
+ * The endpoint's response.
  *
  * @param status 302, or 404 if there is no such ad
  * @param location where the browser goes; {@code null} with 404

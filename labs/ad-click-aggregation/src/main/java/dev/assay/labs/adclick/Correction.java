@@ -1,7 +1,7 @@
 package dev.assay.labs.adclick;
 
 /**
- * A count that was served and is not true.
+ * A served count that differs from the true count.
  *
  * @param served what was served; 0 if nothing was
  * @param truth what it should be

@@ -1,20 +1,20 @@
 package dev.assay.labs.adclick;
 
-/** Capacity on the back of an envelope. Answers within 1 % are right. Arguments are positive. */
+/** Back-of-the-envelope capacity estimates. Answers must be within 1 %. Arguments are positive. */
 public interface Estimates {
-    /** Mean clicks a second. A day has 86,400 seconds. */
+    /** The average number of clicks per second. A day has 86,400 seconds. */
     double averageQps(double clicksPerDay);
 
-    /** Clicks a second at a peak that is so many times the mean. */
+    /** The clicks per second at a peak of {@code factor} times the average. */
     double peakQps(double clicksPerDay, double factor);
 
-    /** Bytes of raw clicks of so many days. */
+    /** The size of the raw clicks of {@code days} days, in bytes. */
     double rawBytes(double clicksPerDay, double bytesPerClick, double days);
 
     /**
-     * After how many years the load has doubled.
+     * The number of years after which the load has doubled.
      *
-     * @param growth a year, 0.3 for 30 %
+     * @param growth the growth per year, 0.3 for 30 %
      */
     double doublingYears(double growth);
 

@@ -1,7 +1,7 @@
 package dev.assay.labs.adclick;
 
-/** What the raw log holds. */
+/** A record of the raw log. */
 public sealed interface LogEvent permits Click, Heartbeat {
-    /** The time that the event speaks of, by the clock of whoever sent it. */
+    /** The event time, by the sender's clock. */
     long timeMs();
 }

@@ -1,7 +1,7 @@
 package dev.assay.labs.adclick;
 
 /**
- * How far a partition has come: all {@link Tier#FINAL} rows of windows with
+ * A partition's watermark: all {@link Tier#FINAL} rows of windows with
  * {@code end + allowedLatenessMs <= watermarkMs} have been emitted before this result.
  */
 public record Progress(int partition, long watermarkMs) implements Result {}

@@ -1,7 +1,7 @@
 package dev.assay.labs.adclick;
 
-/** What an aggregator tells: see {@link ClickAggregator#accept}. */
+/** An output of an aggregator: see {@link ClickAggregator#accept}. */
 public sealed interface Result permits Row, Progress {
-    /** Of which partition it speaks. */
+    /** The partition that it belongs to. */
     int partition();
 }

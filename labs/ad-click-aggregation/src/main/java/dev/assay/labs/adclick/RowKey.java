@@ -3,7 +3,7 @@ package dev.assay.labs.adclick;
 import dev.assay.kit.port.Keys;
 
 /**
- * What a count is about.
+ * Identifies a count.
  *
  * @param windowStartMs the window's beginning
  * @param filterId which clicks; 0 stands for all

@@ -1,10 +1,10 @@
 package dev.assay.labs.adclick;
 
-/** What has become of one record of the raw log. */
+/** How an aggregator classified one record of the raw log. */
 public enum Verdict {
-    /** It counts. */
+    /** The click was counted. */
     COUNTED,
-    /** Its impression counts already. */
+    /** Its impression was already counted. */
     DUPLICATE,
     /** Its window is closed. */
     LATE,

@@ -13,7 +13,7 @@ import dev.assay.kit.port.TransactionalLog;
  * @param clickTopic their topic
  * @param results where results go
  * @param resultTopic their topic
- * @param checkpoints where snapshots are kept
+ * @param checkpoints where snapshots are kept; the workers of all partitions share it, so use one key per partition
  * @param time for sleeping only; {@code now} returns an arbitrary number
  */
 public record WorkerPorts(Log clicks, Topic<LogEvent> clickTopic, TransactionalLog results, Topic<Result> resultTopic,

@@ -1,7 +1,7 @@
 package dev.assay.labs.adclick;
 
 /**
- * How far a writer has come.
+ * A writer's position in the results log.
  *
  * @param next the offset of the first result that is not yet stored
  */

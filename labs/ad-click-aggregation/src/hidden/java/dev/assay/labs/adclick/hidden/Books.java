@@ -88,8 +88,9 @@ final class Books {
             title = "Every wrong count is reported, and no correct one",
             points = 4,
             schedules = 16,
-            hint = "A served count also needs a correction if the log has no clicks for its key. The input can be in"
-                    + " any order.")
+            hint = "Reconciler.reconcile says which click counts, which windows are in the range, and how to sort. A"
+                    + " served key without clicks needs a correction too.",
+            hintFor = "corrections")
     @AlsoRuns(stress = "Aggregation#reconciler", schedules = 4, submitted = "reconciler")
     void corrections(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -166,8 +167,9 @@ final class Books {
             id = "F2",
             title = "Duplicates across partitions, and the boundaries of the range",
             points = 2,
-            hint = "If an impression has several clicks, the one with the smallest (timestamp, partition, offset)"
-                    + " counts.")
+            hint = "Reject the same clicks as the aggregator does. Of the others, count the one with the smallest"
+                    + " (timestamp, partition, offset) for each impression.",
+            hintFor = "corrections")
     void edges(AdClickSolution solution) {
         List<LogEntry<LogEvent>> log = List.of(
                 entry(2, 0, 0, click("a", HOUR + 120_000)),

@@ -20,7 +20,12 @@ final class Capacity {
     }
 
     @Test
-    @Check(id = "Q1", title = "Clicks per second", points = 1, hint = "A day has 86,400 seconds.")
+    @Check(
+            id = "Q1",
+            title = "Clicks per second",
+            points = 1,
+            hint = "A day has 86,400 seconds.",
+            hintFor = "estimate")
     void rates(AdClickSolution solution) {
         Estimates estimates = solution.estimates();
         near("averageQps", 2_893.52, estimates.averageQps(2.5e8));
@@ -32,7 +37,12 @@ final class Capacity {
     }
 
     @Test
-    @Check(id = "Q2", title = "Storage and growth", points = 1, hint = "Growth compounds.")
+    @Check(
+            id = "Q2",
+            title = "Storage and growth",
+            points = 1,
+            hint = "Storage is the product of the three arguments, and growth compounds.",
+            hintFor = "estimate")
     void storage(AdClickSolution solution) {
         Estimates estimates = solution.estimates();
         near("rawBytes", 3.5e11, estimates.rawBytes(2.5e8, 200, 7));
@@ -49,7 +59,8 @@ final class Capacity {
             title = "Bloom filters",
             points = 1,
             hint = "A false-positive rate of p needs ln(1/p) / (ln 2)^2 bits per element. With b bits and an integer"
-                    + " number k of hash functions, the rate is (1 - e^(-k/b))^k.")
+                    + " number k of hash functions, the rate is (1 - e^(-k/b))^k.",
+            hintFor = "estimate")
     void bloom(AdClickSolution solution) {
         Estimates estimates = solution.estimates();
         near("bloomBitsPerElement", 9.58506, estimates.bloomBitsPerElement(0.01));
@@ -66,7 +77,8 @@ final class Capacity {
             title = "Minutes with clicks, and catching up",
             points = 1,
             hint = "A minute has no click with probability e^-mean. New records keep arriving while the worker catches"
-                    + " up.")
+                    + " up.",
+            hintFor = "estimate")
     void minutes(AdClickSolution solution) {
         Estimates estimates = solution.estimates();
         near(

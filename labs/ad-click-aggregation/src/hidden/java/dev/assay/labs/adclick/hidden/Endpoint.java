@@ -7,8 +7,11 @@ import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.adclick.AdClickSolution;
 import dev.assay.labs.adclick.Click;
+import dev.assay.labs.adclick.ClickPorts;
+import dev.assay.labs.adclick.ClickProcessor;
 import dev.assay.labs.adclick.ClickRequest;
 import dev.assay.labs.adclick.ClickResponse;
+import dev.assay.labs.adclick.Topics;
 import dev.assay.labs.adclick.testbed.Entrance;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Schedule;
@@ -17,8 +20,10 @@ import dev.assay.simulator.service.Client;
 import dev.assay.simulator.service.Explorer;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
+import dev.assay.simulator.service.Instance;
 import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.Request;
+import dev.assay.simulator.service.SimulatedSigner;
 import dev.assay.simulator.service.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,8 +54,9 @@ final class Endpoint {
             id = "D1",
             title = "A fault at any port call, with and without the cache",
             points = 5,
-            hint = "Write to the log first and to the cache afterwards, so that the cache never lists a click that is"
-                    + " not in the log. Redirect the browser whatever fails.")
+            hint = "Report tracked only if an append succeeded or the cache has the impression. Add to the cache only"
+                    + " after a successful append, retry a failed append, and ignore failures of the cache.",
+            hintFor = "tracked")
     void faults(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             List<Fault> kinds = new ArrayList<>(Fault.COMMON);
@@ -88,7 +94,8 @@ final class Endpoint {
             Require.that(
                     "tracked",
                     wasTracked && entrance.logged("imp-1") > 0,
-                    "A click was repeated eight times and never tracked.");
+                    "The browser sent a click eight times, and handle() never tracked it, although the faults had"
+                            + " ended.");
             if (!crashes && length == 1) {
                 int calls = world.calls().size();
                 Request<ClickResponse> other =
@@ -124,13 +131,13 @@ final class Endpoint {
             Require.that(
                     "tracked",
                     request.result().tracked(),
-                    "A click was given up after one failed append. It must be tried at least twice.",
+                    "handle() gave up after one failed append. It must make at least two attempts.",
                     "One failed append (" + fault.getClass().getSimpleName() + "), and the click is given up: at"
                             + " least two tries.");
             Require.that(
                     "tries",
                     appends[0] <= 3,
-                    "A click was appended in more than three tries.",
+                    "handle() made more than three attempts to append a click.",
                     "A click was appended in " + appends[0] + " tries; 3 are the most.");
         }
         World world = new World(setup(solution, schedule));
@@ -162,7 +169,7 @@ final class Endpoint {
             Require.that(
                     "tries",
                     tries >= 2 && tries <= 3,
-                    "While the log was down, a click was not tried two or three times.",
+                    "While the log was down, handle() did not make two or three attempts to append a click.",
                     "The log is down, and a click was appended in " + tries + " tries; two or three are right.");
         }
         World refusing = new World(setup(solution, schedule)
@@ -184,8 +191,9 @@ final class Endpoint {
             id = "D2",
             title = "Tokens that are forged, expired or issued for a different ad",
             points = 2,
-            hint = "A valid signature shows only that the token is authentic. You must still compare its fields with"
-                    + " the request and the clock.")
+            hint = "Before you ask the cache, check the whole signature, the ad and the age of the token. Exactly 24"
+                    + " hours old and exactly 5 minutes ahead are still valid.",
+            hintFor = "token")
     void tokens(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             World world = new World(setup(solution, schedule));
@@ -253,19 +261,14 @@ final class Endpoint {
             notTracked(entrance, entrance.token("g-1", "ad-1", entrance.now() - DAY - 1_000), "g-1");
             notTracked(entrance, entrance.token("g-1", "ad-2", now), "g-1");
             toTheMillisecond(solution, schedule);
-            entrance.handle(0, null);
-            try {
-                world.runFor(3_000);
-            } catch (Violation refused) {
-                Require.that(
-                        "API",
-                        refused.sentence().contains("IllegalArgumentException"),
-                        "handle(null) threw something other than IllegalArgumentException.",
-                        "A missing request must be refused with IllegalArgumentException: " + refused.sentence());
-                return;
-            }
-            throw Violation.of(
-                    "API", "handle(null) must be refused with IllegalArgumentException, but it was accepted.");
+            Instance machine = world.instance("misused");
+            ClickPorts ports = new ClickPorts(Entrance::redirectUrl, entrance.cache(), entrance.log(), Topics.clicks(4),
+                    new SimulatedSigner("unused"), machine.clock());
+            ClickProcessor processor = solution.processor(ports, click -> 0);
+            world.await(machine.begin("click", () -> {
+                Require.refused("handle(null)", IllegalArgumentException.class, () -> processor.handle(null));
+                return null;
+            }), 3_000);
         });
     }
 
@@ -319,8 +322,8 @@ final class Endpoint {
             id = "D3",
             title = "Without faults, each impression is appended once across all machines",
             points = 3,
-            hint = "Keep each logged impression in the shared cache for as long as its token is valid. The cache may"
-                    + " lose an entry; a second copy in the log is then harmless.")
+            hint = "Keep each logged impression in the shared cache for as long as its token can be valid.",
+            hintFor = "appends")
     @AlsoRuns(stress = "Browsers#clicks", schedules = 6)
     void economy(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

@@ -33,8 +33,9 @@ final class HotAds {
             title = "All clicks of an impression go to one partition, even when the plan changes",
             points = 4,
             schedules = 12,
-            hint = "Choose the split by the time at which the impression was served, not by the time of the click. The"
-                    + " % operator can return a negative number, so use Math.floorMod.")
+            hint = "Use the ad's latest split with fromServedAtMs <= servedAtMs, and choose among exactly that many"
+                    + " partitions by the impression id alone. Use Math.floorMod, because % can be negative.",
+            hintFor = {"range", "together", "ways"})
     @AlsoRuns(stress = "Rankings#partitioner", schedules = 2, submitted = {"partitioner", "reducer"})
     void together(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -156,7 +157,8 @@ final class HotAds {
             id = "E2",
             title = "Load is spread evenly, and invalid plans are rejected",
             points = 2,
-            hint = "Consecutive ids must not end up in the same partition, so mix the bits of the hash.")
+            hint = "Similar ids must spread evenly, so hash the whole id and mix the bits of the hash.",
+            hintFor = {"ways", "balance"})
     @Explore(exhaustive = 12)
     void even(AdClickSolution solution, Schedules schedules) {
         int[] ways = {1, 1, 1, 2, 2, 2, 16, 16, 16, 3, 4, 8};

@@ -30,7 +30,9 @@ final class Recovery {
             id = "C5",
             title = "Recovery works with a truncated log, and an old owner does not roll back the checkpoint",
             points = 2,
-            hint = "Save checkpoints often enough, and never replace a newer checkpoint with an older one.")
+            hint = "Open the partition before you load its checkpoint, and use one key per partition. Save at least"
+                    + " every 1,000 records, also after a VersionConflict, but never over a newer checkpoint.",
+            hintFor = {"again", "progress", "commit"})
     void retention(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Scene scene = Scene.of(solution, schedule, 3_600);
@@ -139,7 +141,7 @@ final class Recovery {
         World world = new World(Scene.setup(scene.solution(), schedule).withFaults(pauses));
         Site site = scene.site(world).load(scene.log());
         Owner first = site.own(0, "first");
-        site.await("Call " + k, Scene.LONG_ENOUGH, () -> first.instance().calls() > k);
+        site.await("records up to its call " + k, Scene.LONG_ENOUGH, () -> first.instance().calls() > k);
         int saves = first.saves();
         Owner second = site.own(0, "second");
         site.runFor(4_000);
@@ -164,7 +166,7 @@ final class Recovery {
         int last = scene.log().size() - 1;
         site[0] = scene.site(world).load(scene.log().subList(0, last));
         site[0].own(0, "first");
-        site[0].await("Call " + k, Scene.LONG_ENOUGH, () -> world.calls().size() > k);
+        site[0].await("records up to its call " + k, Scene.LONG_ENOUGH, () -> world.calls().size() > k);
         Owner second = site[0].own(0, "second");
         committed(site[0], last - 100, old);
         site[0].runFor(25_000); // the first one thaws, and is fenced
@@ -177,7 +179,7 @@ final class Recovery {
 
     /** Waits until so much is committed. Until then the log forgets, if it is to, what no recovery may need. */
     private static void committed(Site site, int committed, Old old) {
-        site.await("The first " + committed + " records to be committed", Scene.LONG_ENOUGH, () -> {
+        site.await("the first " + committed + " records", Scene.LONG_ENOUGH, () -> {
             long position = site.results().position(site.resultTopic(), 0);
             int batch = site.owners().stream().mapToInt(Owner::largestBatch).max().orElse(0);
             if (old == Old.FORGOTTEN) {

@@ -30,7 +30,8 @@ final class Rollups {
             points = 5,
             schedules = 12,
             hint = "Rank ads by their totals over the whole range. When a minute's count is corrected, change its hour and its day by the difference, which may be"
-                    + " negative.")
+                    + " negative.",
+            hintFor = {"count", "top"})
     @AlsoRuns(stress = "Rankings#cube", schedules = 2)
     void corrections(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -93,7 +94,8 @@ final class Rollups {
             points = 4,
             schedules = 4,
             hint = "Read minutes up to the next full hour, hours up to the next full day, and then days. Cover the"
-                    + " rest with hours and minutes.")
+                    + " rest with hours and minutes.",
+            hintFor = "reads")
     void reads(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("ranges");
@@ -122,8 +124,9 @@ final class Rollups {
             id = "B3",
             title = "The winner of a range need not win any minute",
             points = 2,
-            hint = "You cannot merge per-minute top lists, so add up the counts first. Counts are longs, and their"
-                    + " difference may not fit in an int.")
+            hint = "Add up each ad's counts over the whole range before you rank them, and break ties by ad id. Counts"
+                    + " are longs, and their difference may not fit in an int.",
+            hintFor = "top")
     void winner(AdClickSolution solution) {
         ClickCube cube = solution.cube(new MemoryTable());
         for (int i = 0; i < 8; i++) {
@@ -166,7 +169,8 @@ final class Rollups {
             id = "B4",
             title = "Invalid input is rejected",
             points = 1,
-            hint = "Reject a range whose start or end is not a whole minute.")
+            hint = "ClickCube lists the invalid arguments.",
+            hintFor = "refusal")
     void badInput(AdClickSolution solution) {
         MemoryTable table = new MemoryTable();
         ClickCube cube = solution.cube(table);

@@ -45,7 +45,7 @@ record Scene(AdClickSolution solution, List<LogEntry<LogEvent>> log, List<List<R
         }
         site.keepOwned(0, "worker");
         site.await(
-                "Everything to be committed",
+                "all records",
                 LONG_ENOUGH,
                 () -> site.results().position(site.resultTopic(), 0) == log.size());
         site.runFor(5_000);

@@ -46,8 +46,9 @@ final class TopLists {
             title = "Top lists of ads that are spread over partitions",
             points = 4,
             schedules = 30,
-            hint = "Add up the counts of all partitions before you select the top ads. A per-partition top list drops"
-                    + " counts that the sum needs.")
+            hint = "Add up the FINAL rows of all partitions before you select the top ads. Take the window length and"
+                    + " the lateness from AdConfig.",
+            hintFor = "top")
     @AlsoRuns(stress = "Rankings#reducer", schedules = 8, submitted = {"partitioner", "reducer"})
     void tops(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -82,7 +83,8 @@ final class TopLists {
                 Require.equal(
                         "top",
                         "The list of windows that the reducer returned for a result, with interleaved partitions,",
-                        "What is told after " + Compared.describe(next) + " of the partition " + next.partition(),
+                        "The result of accept() for " + Compared.describe(next) + " of the partition "
+                                + next.partition(),
                         expected,
                         reducer.accept(next));
             }
@@ -136,8 +138,9 @@ final class TopLists {
             id = "E4",
             title = "A silent partition delays all windows, and the overall winner wins no partition",
             points = 2,
-            hint = "Wait for the slowest partition, including one that has not reported anything yet. Counts are"
-                    + " longs, and their difference may not fit in an int.")
+            hint = "Report a window once, when the slowest partition has passed it, even one that has been silent so"
+                    + " far. Use only FINAL rows, and compare counts as longs.",
+            hintFor = "top")
     void silent(AdClickSolution solution) {
         Reducer reducer = solution.reducer(CONFIG, 3, 1);
         for (int partition = 0; partition < 3; partition++) {
@@ -174,7 +177,7 @@ final class TopLists {
         Require.equal(
                 "top",
                 "The list of windows that the reducer returned for a result",
-                "What is told after " + Compared.describe(result) + " of the partition " + result.partition(),
+                "The result of accept() for " + Compared.describe(result) + " of the partition " + result.partition(),
                 expected,
                 reducer.accept(result));
     }

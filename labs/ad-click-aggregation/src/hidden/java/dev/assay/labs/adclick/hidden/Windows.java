@@ -102,8 +102,9 @@ final class Windows {
             title = "Every record gets the right verdict, and every row is emitted when it is due",
             points = 6,
             schedules = 30,
-            hint = "Use only event time. The watermark determines which clicks are late and when a window's rows are"
-                    + " due.")
+            hint = "Follow the rules of ClickAggregator in their order. Use event times, and take all durations and"
+                    + " filters from AdConfig.",
+            hintFor = {"verdict", "watermark", "results"})
     @AlsoRuns(stress = "Aggregation#aggregator", schedules = 6)
     void random(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -120,8 +121,9 @@ final class Windows {
             id = "A2",
             title = "Boundary cases of windows, the watermark and lateness",
             points = 4,
-            hint = "Windows are half-open, so a click at the end of a window belongs to the next one. The watermark"
-                    + " has reached a time as soon as it equals that time.")
+            hint = "Check the boundaries and the order of the rules in ClickAggregator. Intervals are half-open, and"
+                    + " the watermark has reached a time as soon as it equals that time.",
+            hintFor = {"verdict", "results"})
     void edges(AdClickSolution solution) {
         Require.equal(
                 "watermark",
@@ -203,8 +205,9 @@ final class Windows {
             id = "A3",
             title = "Invalid records change nothing",
             points = 3,
-            hint = "One machine with a wrong clock must not close all windows. Compare the event time with the log's"
-                    + " timestamp.")
+            hint = "Check clicks and heartbeats against all reasons for rejection in ClickAggregator, before you"
+                    + " change any state.",
+            hintFor = {"verdict", "watermark"})
     void impossible(AdClickSolution solution) {
         List<LogEntry<LogEvent>> log = new ArrayList<>();
         LogEvent[] events = {
@@ -231,18 +234,19 @@ final class Windows {
         follows(SMALL, solution.aggregator(SMALL, 0), log);
         ClickAggregator aggregator = solution.aggregator(SMALL, 0);
         aggregator.accept(new LogEntry<>(0, 7, null, new Heartbeat(HOUR), HOUR));
-        Require.refused("A record with the offset of the last one", IllegalArgumentException.class,
+        Require.refused("accept() of the previous offset again", IllegalArgumentException.class,
                 () -> aggregator.accept(new LogEntry<>(0, 7, null, new Heartbeat(HOUR), HOUR)));
-        Require.refused("A record of another partition", IllegalArgumentException.class,
+        Require.refused("accept() of a record of another partition", IllegalArgumentException.class,
                 () -> aggregator.accept(new LogEntry<>(1, 9, null, new Heartbeat(HOUR), HOUR)));
-        Require.refused("A null record", IllegalArgumentException.class, () -> aggregator.accept(null));
+        Require.refused("accept(null)", IllegalArgumentException.class, () -> aggregator.accept(null));
         Require.refused("A null configuration", IllegalArgumentException.class, () -> solution.aggregator(null, 0));
         Require.refused("A negative partition", IllegalArgumentException.class, () -> solution.aggregator(SMALL, -1));
         Require.refused(
-                "A snapshot of something else",
+                "restored() from a record that is not your snapshot",
                 IllegalArgumentException.class,
                 () -> solution.restored(SMALL, 0, new Heartbeat(1)));
-        Require.refused("A null snapshot", IllegalArgumentException.class, () -> solution.restored(SMALL, 0, null));
+        Require.refused("restored() from null", IllegalArgumentException.class, () -> solution.restored(SMALL, 0,
+                null));
     }
 
     private static Click click(String impression, String ad, long timeMs) {
@@ -254,7 +258,8 @@ final class Windows {
             id = "A4",
             title = "Heartbeats alone close windows",
             points = 2,
-            hint = "A heartbeat advances the watermark even when there are no clicks.",
+            hint = "A heartbeat advances the watermark, and a Progress can be due even when there are no rows.",
+            hintFor = {"watermark", "results"},
             keeps = "a stream that falls silent, apart from all others, so that its message is plain")
     void idle(AdClickSolution solution) {
         Hand hand = new Hand().click("a", 1_000).click("b", 2_000).click("c", 61_000);
@@ -276,7 +281,8 @@ final class Windows {
             points = 4,
             schedules = 4,
             hint = "Copy everything that accept() depends on into the snapshot: the counts, the impressions and their"
-                    + " times, the largest event time and the last offset.")
+                    + " times, the largest event time and the last offset.",
+            hintFor = {"verdict", "results", "watermark", "refusal"})
     void snapshots(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             List<LogEntry<LogEvent>> log = Traffic.log(schedule.stream("log"), 2, 150);
@@ -291,7 +297,7 @@ final class Windows {
             ClickAggregator last = aggregator;
             LogEntry<LogEvent> again = log.getLast();
             Require.refused(
-                    "After a snapshot, a record that it holds already",
+                    "After restored(), accept() of an offset that the snapshot already includes",
                     IllegalArgumentException.class,
                     () -> solution.restored(Traffic.CONFIG, 2, last.snapshot()).accept(again));
             ClickAggregator whole = solution.aggregator(Traffic.CONFIG, 2);
@@ -331,7 +337,8 @@ final class Windows {
             title = "Old state is dropped, and a record costs the same after hours",
             points = 3,
             hint = "Drop an impression when it passes the horizon, and a window when it is final. Do not scan the"
-                    + " whole state for each record.")
+                    + " whole state for each record.",
+            hintFor = {"state", "cost"})
     void bounded(AdClickSolution solution) {
         int records = 6_000;
         List<LogEntry<LogEvent>> log = new ArrayList<>();

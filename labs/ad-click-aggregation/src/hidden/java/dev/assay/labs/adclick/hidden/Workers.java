@@ -38,6 +38,7 @@ final class Workers {
             hint = "Commit the results and the offset together, and save a checkpoint only after its commit. After a"
                     + " restart, reread the records since the checkpoint and suppress the results that were already"
                     + " committed.",
+            hintFor = "results",
             keeps = "every single crash, before chance chooses pairs of them")
     void crashes(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -52,7 +53,9 @@ final class Workers {
             id = "C2",
             title = "A timeout at any port call, which took effect, had no effect, or takes effect later",
             points = 5,
-            hint = "Call committed() before you commit again.")
+            hint = "After Unavailable, repeat the commit. After OutcomeUnknown, call committed(), and repeat the"
+                    + " commit only if it has not taken effect.",
+            hintFor = "results")
     void timeouts(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Scene scene = Scene.of(solution, schedule, 430);
@@ -73,7 +76,9 @@ final class Workers {
             title = "Many crashes and many timeouts",
             points = 4,
             schedules = 40,
-            hint = "The worker can also crash during recovery.")
+            hint = "Commit exactly the results of the records from the committed offset on, also after a crash during"
+                    + " recovery.",
+            hintFor = "results")
     @AlsoRuns(stress = "Pipeline#workers", schedules = 4, submitted = "worker")
     @AlsoRuns(stress = "Pipeline#takeover", schedules = 2, submitted = "worker")
     void storms(AdClickSolution solution, Schedules schedules) {
@@ -120,8 +125,9 @@ final class Workers {
             title = "A paused owner resumes after a newer owner has taken over",
             points = 6,
             keeps = "It tests fencing on its own, without the truncated log of C5.",
-            hint = "Fenced means that you are no longer the owner, so stop. VersionConflict means only that another"
-                    + " worker has saved a checkpoint, so the newest owner must continue.")
+            hint = "A new owner must continue at the committed offset, which may lie inside a batch of an earlier"
+                    + " owner.",
+            hintFor = "results")
     void zombies(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Scene scene = Scene.of(solution, schedule, 430);
@@ -221,8 +227,8 @@ final class Workers {
             id = "C6",
             title = "Efficiency: few checkpoints, few calls, and rows on time",
             points = 2,
-            hint = "One checkpoint per batch is too many, and one per hour is too few. Commit a batch even if it is"
-                    + " not full.")
+            hint = "Commit each batch that you have read, even if it is not full.",
+            hintFor = "time")
     void economy(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Scene scene = Scene.of(solution, schedule, 3_000);
@@ -237,8 +243,8 @@ final class Workers {
                     "calls",
                     calls <= most,
                     "With a backlog, a worker made more than one port call for every two records.",
-                    calls + " port calls for a backlog of " + scene.log().size() + " records; " + most
-                            + " are the most.");
+                    "For a backlog of " + scene.log().size() + " records, run() may make " + most + " port calls, but"
+                            + " it made " + calls + ".");
             fresh(solution, schedule);
             refusals(solution, schedule);
         });
@@ -264,7 +270,7 @@ final class Workers {
                         "While records kept trickling in, a row was not committed within 30 s after its last record.");
             } else if (i % 10 == 9 || !scene.due().get(i).isEmpty()) {
                 int last = i;
-                site.await("The rows of a record that came", 30_000, () -> hasRows(scene, site, last));
+                site.await("the rows of a new record", 30_000, () -> hasRows(scene, site, last));
             } else {
                 site.runFor(700);
             }

@@ -102,7 +102,7 @@ final class Writers {
             return null;
         });
         int size = results.size();
-        site.await("The results", 10_000, () -> site.results().entries(site.resultTopic(), partition).size() == size);
+        site.await("the results", 10_000, () -> site.results().entries(site.resultTopic(), partition).size() == size);
     }
 
     private static boolean isStored(Site site, Map<String, StoredRow> expected) {
@@ -139,8 +139,9 @@ final class Writers {
             id = "W1",
             title = "Rows in the database: a fault at any port call, delayed writes, and two writers",
             points = 6,
-            hint = "Set each count instead of adding to it. Make writes conditional on the version, so that a delayed"
-                    + " write fails.")
+            hint = "Store the count of the highest tier; do not add counts. Move the position only with or after the"
+                    + " rows, and do not assume that a write that timed out took effect.",
+            hintFor = "stored")
     void rows(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             // The commits come first; what goes wrong, goes wrong with a writer.
@@ -224,6 +225,7 @@ final class Writers {
             points = 2,
             schedules = 8,
             hint = "This test runs all of your components together. Fix the failures in the other parts first.",
+            hintFor = {"stored", "tracked", "books", "results", "progress"},
             keeps = "The parts are judged one by one elsewhere; here they have to fit together.")
     @AlsoRuns(stress = "Pipeline#writers", schedules = 4, submitted = "writer")
     void together(AdClickSolution solution, Schedules schedules) {

@@ -44,7 +44,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Examples to work with. The hidden tests ask the same questions with other numbers, and a few more. */
+/** The first examples of each step. The hidden tests check the same rules with other inputs and more faults. */
 @Part(id = "P", title = "Public tests")
 final class AdClickTest {
     private static final long NOON = 43_200_000;
@@ -79,7 +79,9 @@ final class AdClickTest {
     @Check(
             id = "P1",
             title = "Three windows, with one click that is late but still counts",
-            hint = "A window accepts clicks until the watermark reaches its end plus the allowed lateness.")
+            hint = "Count by event time. Clicks and heartbeats move the watermark, and a window is FINAL when the"
+                    + " watermark reaches its end plus the allowed lateness.",
+            hintFor = "windows")
     void windows(AdClickSolution solution) {
         AdConfig config = new AdConfig(60_000, 5_000, 15_000, 300_000, 600_000, List.of());
         List<LogEvent> events = List.of(
@@ -93,10 +95,11 @@ final class AdClickTest {
         Map<Long, Long> counts = new TreeMap<>();
         rows(effects, Tier.FINAL).forEach(row -> counts.put(row.key().windowStartMs(), row.count()));
         Require.equal(
-                "windows", "Final counts by window", Map.of(NOON, 2L, NOON + 60_000, 1L, NOON + 120_000, 2L), counts);
+                "windows", "The map of FINAL counts from accept(), by window start,", Map.of(NOON, 2L, NOON + 60_000,
+                        1L, NOON + 120_000, 2L), counts);
         Require.equal(
                 "progress",
-                "The first record's results",
+                "The list of results of accept() for the first record",
                 List.of(new Progress(0, NOON + 5_000)),
                 effects.getFirst().results());
     }
@@ -105,7 +108,8 @@ final class AdClickTest {
     @Check(
             id = "P2",
             title = "An impression counts once",
-            hint = "A second click on the same impression is a duplicate, even if its time is different.")
+            hint = "A second click on the same impression is a duplicate, even if its time is different.",
+            hintFor = "verdict")
     void duplicates(AdClickSolution solution) {
         List<Effect> effects = effects(
                 solution.aggregator(AdConfig.standard(List.of()), 0),
@@ -113,10 +117,11 @@ final class AdClickTest {
                         click("imp-7", "ad-1", NOON),
                         click("imp-7", "ad-1", NOON + 2_000),
                         new Heartbeat(NOON + 300_000)));
-        Require.equal("verdict", "The second click's verdict", Verdict.DUPLICATE, effects.get(1).verdict());
+        Require.equal("verdict", "The verdict of accept() for a second click on an impression", Verdict.DUPLICATE,
+                effects.get(1).verdict());
         Require.equal(
                 "rows",
-                "The final rows",
+                "The list of FINAL rows from accept()",
                 List.of(new Row(0, new RowKey("ad-1", NOON, 0), Tier.FINAL, 1)),
                 rows(effects, Tier.FINAL));
     }
@@ -125,7 +130,8 @@ final class AdClickTest {
     @Check(
             id = "P3",
             title = "Two filters that overlap",
-            hint = "Filter 0 counts all clicks. A null field in a filter matches any value.")
+            hint = "Filter 0 counts all clicks. A null field in a filter matches any value.",
+            hintFor = "filters")
     void filters(AdClickSolution solution) {
         AdConfig config = AdConfig.standard(List.of(new Filter(1, "DE", null, null), new Filter(2, "DE", "u-2", null)));
         List<LogEvent> events = List.of(
@@ -136,30 +142,32 @@ final class AdClickTest {
         Map<Integer, Long> counts = new TreeMap<>();
         rows(effects(solution.aggregator(config, 0), events), Tier.FINAL)
                 .forEach(row -> counts.put(row.key().filterId(), row.count()));
-        Require.equal("filters", "Counts by filter", Map.of(0, 3L, 1, 2L, 2, 1L), counts);
+        Require.equal("filters", "The map of FINAL counts from accept(), by filter id,", Map.of(0, 3L, 1, 2L, 2, 1L),
+                counts);
     }
 
     @Test
     @Check(
             id = "P4",
             title = "An aggregator resumes from a snapshot",
-            hint = "The snapshot needs the counted impressions, the watermark and the counts of the open windows.")
+            hint = "The snapshot needs the counted impressions, the watermark and the counts of the open windows.",
+            hintFor = "snapshot")
     void snapshot(AdClickSolution solution) {
         AdConfig config = AdConfig.standard(List.of());
         ClickAggregator first = solution.aggregator(config, 0);
         first.accept(entry(0, click("a", "ad-1", NOON)));
         first.accept(entry(1, click("b", "ad-1", NOON + 30_000)));
         ClickAggregator second = solution.restored(config, 0, first.snapshot());
-        Require.equal("snapshot", "The watermark after the restore", NOON + 25_000, second.watermarkMs());
+        Require.equal("snapshot", "watermarkMs() after restored()", NOON + 25_000, second.watermarkMs());
         Require.equal(
                 "snapshot",
-                "The verdict on a duplicate after the restore",
+                "After restored(), the verdict of accept() for a duplicate",
                 Verdict.DUPLICATE,
                 second.accept(entry(2, click("a", "ad-1", NOON))).verdict());
         List<Effect> rest = List.of(second.accept(entry(3, new Heartbeat(NOON + 300_000))));
         Require.equal(
                 "snapshot",
-                "The final rows after the restore",
+                "After restored(), the list of FINAL rows from accept()",
                 List.of(new Row(0, new RowKey("ad-1", NOON, 0), Tier.FINAL, 2)),
                 rows(rest, Tier.FINAL));
     }
@@ -168,7 +176,9 @@ final class AdClickTest {
     @Check(
             id = "P5",
             title = "Counts over minutes and hours",
-            hint = "The range from 10:00 to 11:01 is one hour plus one minute, so it takes two reads.")
+            hint = "Use the largest aligned buckets that fit. The range from 12:00 to 13:01 is one hour plus one"
+                    + " minute, so it takes two reads.",
+            hintFor = "reads")
     void rollups(AdClickSolution solution) {
         MemoryTable table = new MemoryTable();
         ClickCube cube = solution.cube(table);
@@ -177,18 +187,27 @@ final class AdClickTest {
         cube.set("ad-1", NOON + 3_600_000, 0, 2);
         int before = table.gets();
         Require.equal(
-                "count", "The clicks of an hour and a minute", 14L, cube.count("ad-1", NOON, NOON + 3_660_000, 0));
-        Require.equal("reads", "The number of table reads for one count()", 2, table.gets() - before);
+                "count", "The result of count() for an hour and a minute", 14L, cube.count("ad-1", NOON, NOON
+                        + 3_660_000, 0));
+        Require.equal("reads", "The number of table reads for count() of an hour and a minute", 2,
+                table.gets() - before);
+        before = table.gets();
+        cube.count("ad-1", 0, 86_400_000, 0);
+        Require.equal("reads", "The number of table reads for count() of exactly one day", 1, table.gets() - before);
         cube.set("ad-1", NOON, 0, 1);
         Require.equal(
                 "count",
-                "The clicks of the hour after a correction",
+                "The result of count() for an hour, after set() lowered one of its minutes,",
                 8L,
                 cube.count("ad-1", NOON, NOON + 3_600_000, 0));
     }
 
     @Test
-    @Check(id = "P6", title = "The most clicked ads of two minutes", hint = "Sort ads with equal counts by their id.")
+    @Check(
+            id = "P6",
+            title = "The most clicked ads of two minutes",
+            hint = "Add up each ad's counts over the range. Sort by count, largest first, and then by ad id.",
+            hintFor = "top")
     void top(AdClickSolution solution) {
         ClickCube cube = solution.cube(new MemoryTable());
         cube.set("ad-3", NOON, 0, 4);
@@ -218,7 +237,7 @@ final class AdClickTest {
         var owner = site.keepOwned(0, "worker");
         if (crashes) {
             site.await(
-                    "The first half to be committed",
+                    "the first 150 records",
                     600_000,
                     () -> site.results().position(site.resultTopic(), 0) >= 150);
             owner.instance().crash();
@@ -232,9 +251,9 @@ final class AdClickTest {
         site.results().entries(site.resultTopic(), 0).forEach(entry -> actual.add(entry.value().toString()));
         expected.sort(null);
         actual.sort(null);
-        Require.equal("results", "The number of results", expected.size(), actual.size());
+        Require.equal("results", "The number of results that run() committed", expected.size(), actual.size());
         for (int i = 0; i < expected.size(); i++) {
-            Require.equal("results", "A result", expected.get(i), actual.get(i));
+            Require.equal("results", "A result that run() committed", expected.get(i), actual.get(i));
         }
     }
 
@@ -242,7 +261,8 @@ final class AdClickTest {
     @Check(
             id = "P7",
             title = "A worker commits its aggregator's results",
-            hint = "Write the results and the input offset in one commit.")
+            hint = "Commit the results of every record, together with the offset of the next record to read.",
+            hintFor = "results")
     void worker(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> works(solution, schedule, false));
     }
@@ -251,13 +271,20 @@ final class AdClickTest {
     @Check(
             id = "P8",
             title = "A worker crashes and resumes",
-            hint = "Resume from the checkpoint, and suppress the results that were already committed.")
+            hint = "After a restart, reread the log from the checkpoint, or from 0 if there is none. Suppress the"
+                    + " results of the records before the committed offset.",
+            hintFor = "results")
     void workerCrash(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> works(solution, schedule, true));
     }
 
     @Test
-    @Check(id = "P9", title = "A writer stores the highest tier of each row", hint = "A FINAL row replaces a FAST row.")
+    @Check(
+            id = "P9",
+            title = "A writer stores the highest tier of each row",
+            hint = "Store each Row under RowKey.rowId(partition), skip Progress, and let a FINAL row replace a FAST"
+                    + " row.",
+            hintFor = "stored")
     void writer(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Site site =
@@ -283,7 +310,7 @@ final class AdClickTest {
                 Require.equal(
                         "stored",
                         "A stored row",
-                        "The stored row of ad-" + i,
+                        "The row that the writer's run() stored for ad-" + i,
                         expected,
                         row == null ? null : row.value());
             }
@@ -298,18 +325,22 @@ final class AdClickTest {
     @Check(
             id = "P10",
             title = "A click is logged, and the browser is redirected",
-            hint = "Respond with 302 and the ad's URL, or with 404 if the ad does not exist.")
+            hint = "Respond with 302, the ad's URL and tracked = true for a valid click, and with 404 if the ad does"
+                    + " not exist.",
+            hintFor = "answer")
     void endpoint(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Entrance entrance = new Entrance(solution, new World(setup(solution, schedule)), 1, 4, click -> 2);
             Require.equal("answer", "The response of handle() to a valid click", new ClickResponse(302,
                     "https://shop.example/ad-1", true),
                     answer(entrance, entrance.handle(0, entrance.click("imp-1", "ad-1"))));
-            Require.equal("log", "The number of clicks in the log", 1L, entrance.logged("imp-1"));
+            Require.equal("log", "After one valid click, the number of clicks that handle() logged", 1L,
+                    entrance.logged("imp-1"));
             Require.equal("answer", "The response of handle() to a click on an unknown ad", new ClickResponse(404,
                     null, false),
                     answer(entrance, entrance.handle(0, entrance.click("imp-2", "ad-77"))));
-            Require.equal("log", "The number of clicks in the log", 1, entrance.all().size());
+            Require.equal("log", "After one valid click and one on an unknown ad, the number of clicks that handle()"
+                    + " logged", 1, entrance.all().size());
         });
     }
 
@@ -317,19 +348,21 @@ final class AdClickTest {
     @Check(
             id = "P11",
             title = "A second click on the same impression is not logged again",
-            hint = "Use the cache to record which impressions are in the log.")
+            hint = "Use the cache to record which impressions are in the log.",
+            hintFor = "log")
     void doubleClick(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Entrance entrance = new Entrance(solution, new World(setup(solution, schedule)), 1, 4, click -> 2);
             for (int i = 0; i < 3; i++) {
                 Require.equal(
                         "answer",
-                        "Whether the click is tracked",
+                        "In the response of handle() to a valid click, tracked",
                         true,
                         answer(entrance, entrance.handle(0, entrance.click("imp-1", "ad-1")))
                                 .tracked());
             }
-            Require.equal("log", "The number of clicks in the log", 1L, entrance.logged("imp-1"));
+            Require.equal("log", "After three clicks on one impression, the number of clicks that handle() logged",
+                    1L, entrance.logged("imp-1"));
         });
     }
 
@@ -337,52 +370,61 @@ final class AdClickTest {
     @Check(
             id = "P12",
             title = "All clicks of an impression go to the same partition",
-            hint = "The partition must not depend on the time of the click or on its user.")
+            hint = "The partition must not depend on the time of the click or on its user.",
+            hintFor = "partition")
     void partitions(AdClickSolution solution) {
         ClickPartitioner partitioner = solution.partitioner(8, List.of(new Split("ad-1", NOON, 4)));
         boolean[] used = new boolean[8];
         for (int i = 0; i < 200; i++) {
             int one = partitioner.partitionOf(new Click("imp-" + i, NOON, "ad-1", NOON + 5, "u-1", "a", "DE"));
             int other = partitioner.partitionOf(new Click("imp-" + i, NOON, "ad-1", NOON + 90_000, "u-2", "b", "FR"));
-            Require.equal("partition", "The partition of the second click of an impression", one, other);
+            Require.equal("partition", "partitionOf() for a second click on the same impression",
+                    one, other);
             used[one] = true;
         }
         int count = 0;
         for (boolean one : used) {
             count += one ? 1 : 0;
         }
-        Require.equal("ways", "The number of partitions that a four-way ad uses", 4, count);
+        Require.equal("ways", "The number of partitions that partitionOf() uses for an ad that is split four ways", 4,
+                count);
     }
 
     @Test
     @Check(
             id = "P13",
             title = "A reducer adds up the counts of all partitions",
-            hint = "A window is complete when the slowest partition has passed it.")
+            hint = "A window is complete when the slowest partition has passed it.",
+            hintFor = "complete")
     void reducer(AdClickSolution solution) {
         Reducer reducer = solution.reducer(AdConfig.standard(List.of()), 2, 2);
         List<TopN> told = new ArrayList<>();
         for (Result result : List.of(
                 new Row(0, new RowKey("ad-1", NOON, 0), Tier.FINAL, 3),
+                new Row(0, new RowKey("ad-2", NOON, 0), Tier.FAST, 1),
                 new Row(0, new RowKey("ad-2", NOON, 0), Tier.FINAL, 2),
                 new Progress(0, NOON + 115_000),
                 new Row(1, new RowKey("ad-2", NOON, 0), Tier.FINAL, 2))) {
             told.addAll(reducer.accept(result));
         }
-        Require.equal("complete", "The reducer's output before the second partition has passed the window",
+        Require.equal("complete", "The result of the reducer's accept() before the second partition has passed the"
+                + " window",
                 List.of(), told);
         Require.equal(
                 "top",
-                "The reducer's output when both partitions have passed the window",
+                "The result of the reducer's accept() when both partitions have passed the window",
                 List.of(new TopN(NOON, 0, List.of(new AdCount("ad-2", 4), new AdCount("ad-1", 3)))),
                 reducer.accept(new Progress(1, NOON + 115_000)));
+        Require.equal("top", "The result of the reducer's accept() after the window was reported", List.of(),
+                reducer.accept(new Progress(1, NOON + 175_000)));
     }
 
     @Test
     @Check(
             id = "P14",
             title = "The batch job corrects a click that arrived too late",
-            hint = "The reconciler counts the whole log, including late clicks.")
+            hint = "The reconciler counts the whole log, including late clicks.",
+            hintFor = "corrections")
     void reconcile(AdClickSolution solution) {
         List<LogEntry<LogEvent>> log = List.of(
                 entry(0, click("a", "ad-1", NOON)),
@@ -400,8 +442,7 @@ final class AdClickTest {
     @Test
     @Check(
             id = "P15",
-            title = "Estimates for one billion clicks a day",
-            hint = "A day has 86,400 seconds. The number of hash functions is k = round(bits * ln 2).")
+            title = "Estimates for one billion clicks a day")
     void estimates(AdClickSolution solution) {
         Estimates estimates = solution.estimates();
         near("averageQps(1e9)", 11_574, estimates.averageQps(1e9));

@@ -48,8 +48,9 @@ final class Aggregation {
             id = "X1",
             title = "Random logs under random settings, with snapshots",
             schedules = 8,
-            hint = "Follow the rules of ClickAggregator in their order. A snapshot is a copy of everything that"
-                    + " accept() looks at.")
+            hint = "Follow the rules of ClickAggregator in their order, with the settings in AdConfig. If the message"
+                    + " mentions a restart, check also that the snapshot copies all your state.",
+            hintFor = {"verdict", "watermark", "results"})
     void aggregator(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("log");
@@ -95,7 +96,7 @@ final class Aggregation {
             refused("aggregator() for the partition -1", () -> solution.aggregator(config, -1));
             refused("restored() from null", () -> solution.restored(config, 0, null));
             refused(
-                    "restored() from a record that is no snapshot",
+                    "restored() from a record that is not your snapshot",
                     () -> solution.restored(config, 0, new Heartbeat(1)));
         });
     }
@@ -113,7 +114,8 @@ final class Aggregation {
     @Check(
             id = "X2",
             title = "The cost of a record when many impressions are remembered",
-            hint = "Keep the impressions in the order in which they expire, and look only at the oldest.")
+            hint = "Keep the impressions in the order in which they expire, and look only at the oldest.",
+            hintFor = "cost")
     void cost(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             int many = 1_200 + schedule.stream("size").nextInt(300);
@@ -143,8 +145,9 @@ final class Aggregation {
             id = "X3",
             title = "Reconciliation of random logs",
             schedules = 6,
-            hint = "If an impression has several clicks that are not rejected, the one with the smallest (timestamp,"
-                    + " partition, offset) counts.")
+            hint = "Reconciler.reconcile says which click of an impression counts, which windows are in the range, and"
+                    + " how the corrections are sorted.",
+            hintFor = "corrections")
     void reconciler(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("books");

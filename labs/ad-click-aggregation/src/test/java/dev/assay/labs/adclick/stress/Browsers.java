@@ -60,7 +60,8 @@ final class Browsers {
             title = "Random clicks while the cache and the log fail",
             schedules = 8,
             hint = "Check the token first, then append, and write to the cache last. Redirect the browser whatever"
-                    + " fails.")
+                    + " fails.",
+            hintFor = {"tracked", "token"})
     void clicks(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             boolean hasFaults = schedule.stream("mode").chance(600);
@@ -100,7 +101,7 @@ final class Browsers {
             world.runFor(MARGIN_MILLIS);
             Require.equal(
                     "answer",
-                    "The answer for an ad that does not exist",
+                    "The response of handle() for an ad that does not exist",
                     new ClickResponse(404, null, false),
                     unknown.result());
             requireLogExplained(entrance, attempts);
@@ -183,7 +184,10 @@ final class Browsers {
                     "A valid click was not tracked, although fewer than two appends had failed.",
                     attempt.request() + " was not tracked at the time " + entrance.now() + ", although it is valid and"
                             + " fewer than two appends failed.");
-            Require.that("tries", appends <= 3L * burst.size(), "A click was appended in more than three tries.");
+            Require.that(
+                    "tries",
+                    appends <= 3L * burst.size(),
+                    "handle() made more than three attempts to append a" + " click.");
             if (!hasFaults && copies.get(i) > 0) {
                 Require.equal(
                         "appends",

@@ -7,6 +7,7 @@ import dev.assay.exam.Schedules;
 import dev.assay.kit.port.LogEntry;
 import dev.assay.labs.adclick.AdClickSolution;
 import dev.assay.labs.adclick.AdConfig;
+import dev.assay.labs.adclick.ClickAggregator;
 import dev.assay.labs.adclick.LogEvent;
 import dev.assay.labs.adclick.Progress;
 import dev.assay.labs.adclick.Result;
@@ -16,7 +17,6 @@ import dev.assay.labs.adclick.StoredRow;
 import dev.assay.labs.adclick.Tables;
 import dev.assay.labs.adclick.Tier;
 import dev.assay.labs.adclick.testbed.Ledger;
-import dev.assay.labs.adclick.testbed.Oracle;
 import dev.assay.labs.adclick.testbed.Owner;
 import dev.assay.labs.adclick.testbed.Site;
 import dev.assay.simulator.Draw;
@@ -62,11 +62,17 @@ final class Pipeline {
         return swarm;
     }
 
+    /** The results of each record, by the solution's own aggregator: a wrong count is not the worker's mistake. */
+    private static List<List<Result>> due(AdClickSolution solution, AdConfig config, List<LogEntry<LogEvent>> log) {
+        ClickAggregator aggregator = solution.aggregator(config, log.getFirst().partition());
+        return log.stream().map(entry -> aggregator.accept(entry).results()).toList();
+    }
+
     /** A random log for a partition, whose commits are watched from now on. */
     private static List<LogEntry<LogEvent>> watchedLog(
-            Site site, RandomLog source, RandomStream random, int partition, int records) {
+            AdClickSolution solution, Site site, RandomLog source, RandomStream random, int partition, int records) {
         List<LogEntry<LogEvent>> log = source.entries(random, partition, records);
-        Ledger.watch(site, partition, Ledger.due(new Oracle(source.config, log), log.size()));
+        Ledger.watch(site, partition, due(solution, source.config, log));
         return log;
     }
 
@@ -75,8 +81,9 @@ final class Pipeline {
             id = "X7",
             title = "A worker while ports fail, processes pause or crash, and newer owners take over",
             schedules = 6,
-            hint = "Commit the results and the offset together, save a checkpoint only afterwards, and call"
-                    + " committed() when a commit times out.")
+            hint = "Commit each result once, and call committed() after a timeout. A restarted worker also relies on"
+                    + " your snapshot() and restored(), so make sure that X1 passes.",
+            hintFor = "results")
     void workers(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("workers");
@@ -84,7 +91,7 @@ final class Pipeline {
             RandomLog source = new RandomLog(random);
             Site site = new Site(
                     world(solution, schedule, Latency.millis(1, 4), swarm), solution, solution, source.config, 1);
-            List<LogEntry<LogEvent>> log = watchedLog(site, source, random, 0, 700);
+            List<LogEntry<LogEvent>> log = watchedLog(solution, site, source, random, 0, 700);
             swarm.start();
             site.keepOwned(0, "worker 0");
             for (int loaded = 0, step = 1; loaded < log.size(); step++) {
@@ -116,7 +123,8 @@ final class Pipeline {
             id = "X8",
             title = "Two workers with a backlog, a restart, and records that trickle in",
             hint = "Work in batches, commit what you have without waiting for more, and save a checkpoint for each"
-                    + " partition every few hundred records.")
+                    + " partition every few hundred records.",
+            hintFor = {"calls", "time", "checkpoints", "again"})
     void economy(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("economy");
@@ -127,8 +135,9 @@ final class Pipeline {
                     solution,
                     source.config,
                     2);
-            List<LogEntry<LogEvent>> backlog = watchedLog(site, source, random, 0, 1_200 + random.nextInt(1_800));
-            List<LogEntry<LogEvent>> trickle = watchedLog(site, source, random, 1, 260);
+            List<LogEntry<LogEvent>> backlog =
+                    watchedLog(solution, site, source, random, 0, 1_200 + random.nextInt(1_800));
+            List<LogEntry<LogEvent>> trickle = watchedLog(solution, site, source, random, 1, 260);
             Owner busy = site.keepOwned(0, "busy");
             Owner idle = site.keepOwned(1, "idle");
             site.load(backlog).awaitConsumed(0, PATIENCE_MILLIS);
@@ -137,9 +146,10 @@ final class Pipeline {
                     "calls",
                     calls <= backlog.size() / 2,
                     "With a backlog, a worker made more than one port call for every two records.",
-                    calls + " port calls for a backlog of " + backlog.size() + " records.");
+                    "For a backlog of " + backlog.size() + " records, run() may make " + backlog.size() / 2 + " port"
+                            + " calls, but it made " + calls + ".");
             site.requireFewCheckpoints(busy);
-            trickle(site, trickle, random);
+            trickle(site, trickle, due(solution, source.config, trickle), random);
             site.runFor(30_000);
             site.requireFewCheckpoints(idle);
             List.of(busy, idle).forEach(Pipeline::crash);
@@ -149,8 +159,8 @@ final class Pipeline {
     }
 
     /** Loads records one by one at a steady pace, and later in bursts. Every row must be committed within 30 s. */
-    private static void trickle(Site site, List<LogEntry<LogEvent>> log, RandomStream random) {
-        Oracle oracle = new Oracle(site.config(), log);
+    private static void trickle(
+            Site site, List<LogEntry<LogEvent>> log, List<List<Result>> results, RandomStream random) {
         int gapMillis = 500 + random.nextInt(400);
         for (int loaded = 0; loaded < log.size(); ) {
             boolean isSteady = loaded < 70;
@@ -158,7 +168,7 @@ final class Pipeline {
             site.load(log.subList(loaded, end));
             loaded = end;
             int due = IntStream.range(0, isSteady ? end - 1 - 30_000 / gapMillis : end)
-                    .map(i -> oracle.results(i).size())
+                    .map(i -> results.get(i).size())
                     .sum();
             BooleanSupplier isCommitted =
                     () -> site.results().entries(site.resultTopic(), 1).size() >= due;
@@ -176,7 +186,8 @@ final class Pipeline {
             title = "An owner pauses at a random call while a newer one takes over",
             schedules = 2,
             hint = "Open the partition before you load the checkpoint. Continue after a VersionConflict, and never"
-                    + " replace a newer checkpoint with an older one.")
+                    + " replace a newer checkpoint with an older one.",
+            hintFor = "again")
     void takeover(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("takeover");
@@ -193,7 +204,7 @@ final class Pipeline {
             RandomLog source = new RandomLog(random);
             Site site = new Site(
                     world(solution, schedule, Latency.millis(1, 4), faults), solution, solution, source.config, 1);
-            site.load(watchedLog(site, source, random, 0, 2_000));
+            site.load(watchedLog(solution, site, source, random, 0, 2_000));
             site.own(0, "first");
             site.world().runUntil(() -> callsLeft[0] < 0, 10_000);
             Owner second = site.own(0, "second");
@@ -213,7 +224,8 @@ final class Pipeline {
             title = "Writers while ports fail and writes take effect late",
             schedules = 6,
             hint = "Set rows instead of adding to them, never lower a tier, and move the position only with or after"
-                    + " the rows.")
+                    + " the rows.",
+            hintFor = "stored")
     void writers(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("writers");

@@ -55,7 +55,8 @@ final class Rankings {
             title = "Random minutes and ranges in a cube",
             schedules = 3,
             hint = "A correction changes the hour and the day by the difference. Tile a range with the largest aligned"
-                    + " buckets that fit.")
+                    + " buckets that fit.",
+            hintFor = {"count", "reads"})
     void cube(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("cube");
@@ -131,8 +132,9 @@ final class Rankings {
             id = "X5",
             title = "Random plans for a partitioner",
             schedules = 3,
-            hint = "Use the split that was in force when the impression was served. Mix the bits of the hash, and use"
-                    + " Math.floorMod.")
+            hint = "Use the split that applied when the impression was served, and only the ad and the impression id"
+                    + " for hashing. Mix the bits of the hash, and use Math.floorMod.",
+            hintFor = {"range", "ways", "together"})
     void partitioner(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("plan");
@@ -231,7 +233,8 @@ final class Rankings {
             title = "Results of several partitions in a random interleaving",
             schedules = 10,
             hint = "Add up the FINAL rows of all partitions, and report a window once, when the slowest partition has"
-                    + " passed it.")
+                    + " passed it. Counts are longs.",
+            hintFor = "top")
     void reducer(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("results");
@@ -279,7 +282,7 @@ final class Rankings {
                         "top",
                         "The list of windows that the reducer returned",
                         "With windows of " + config.windowMs() + " ms and a lateness of " + config.allowedLatenessMs()
-                                + " ms, the answer to " + next,
+                                + " ms, the result of accept(" + next + ")",
                         expected,
                         reducer.accept(next));
             }

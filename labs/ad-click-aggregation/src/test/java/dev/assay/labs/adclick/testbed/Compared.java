@@ -23,13 +23,14 @@ public final class Compared {
      */
     public static void effect(String where, Effect actual, Verdict verdict, List<Result> expected) {
         if (actual == null) {
-            throw Violation.of("verdict", "accept() returned null.", "What accept gives for " + where + " is null.");
+            throw Violation.of("verdict", "accept() returned null.", "accept() returned null for " + where + ".");
         }
         if (actual.verdict() != verdict) {
             throw Violation.of(
                     "verdict",
                     FixedText.of("A record that had to be ", verdict.name(), " got another verdict."),
-                    "The verdict on " + where + " must be " + verdict + ", but is " + actual.verdict() + ".");
+                    "The verdict of accept() for " + where + " must be " + verdict + ", but is " + actual.verdict()
+                            + ".");
         }
         Violation problem = difference(where, expected, actual.results());
         if (problem != null) {
@@ -40,7 +41,7 @@ public final class Compared {
                 throw Violation.of(
                         "progress",
                         "In the results of a record, the Progress came before a row. It must" + " be last.",
-                        "The results of " + where + " tell the progress before the rows.");
+                        "The results of " + where + " must end with the Progress, but a row follows it.");
             }
         }
     }
@@ -74,7 +75,7 @@ public final class Compared {
                     return Violation.of(
                             "results",
                             "A Progress had the wrong watermark.",
-                            "Among the results of " + where + ", the watermark of the progress must be "
+                            "Among the results of " + where + ", the watermark of the Progress must be "
                                     + right.watermarkMs() + ", but is " + wrong.watermarkMs() + ".");
                 }
             }
@@ -107,13 +108,13 @@ public final class Compared {
     public static String describe(Result result) {
         return switch (result) {
             case Row row -> describe(row.key(), row.tier()) + " with the count " + row.count();
-            case Progress progress -> "the progress " + progress.watermarkMs();
+            case Progress progress -> "a Progress with the watermark " + progress.watermarkMs();
             case null -> "null";
         };
     }
 
     private static String describe(RowKey key, Tier tier) {
-        return "the row (" + key.adId() + ", window " + key.windowStartMs() + ", filter " + key.filterId() + ") "
-                + tier;
+        return "the " + tier + " row (" + key.adId() + ", window " + key.windowStartMs() + ", filter " + key.filterId()
+                + ")";
     }
 }

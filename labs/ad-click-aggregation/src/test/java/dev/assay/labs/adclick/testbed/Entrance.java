@@ -129,18 +129,19 @@ public final class Entrance {
                     "answer",
                     FixedText.of("handle() let ", Blame.kind(request.failure()),
                             " escape. It must redirect whatever fails."),
-                    "A browser gets no answer, but the exception " + thrown + ".");
+                    "handle() must redirect whatever fails, but it threw " + thrown + ".");
         }
         Require.that(
                 "answer",
                 request.isAnswered() && request.result() != null,
                 "handle() returned null or did not return.",
-                "A browser gets no answer: the request is " + request.state() + ".");
+                "handle() must return a response, but it " + (request.isAnswered() ? "returned null." : "was still"
+                        + " running after 10 s."));
         ClickResponse response = request.result();
         Require.equal(
                 "redirect",
                 "The status or location in the answer to a click on an existing ad",
-                "The answer for " + ad,
+                "The response of handle() for " + ad,
                 new ClickResponse(302, "https://shop.example/" + ad, response.tracked()),
                 response);
         long millis = (request.endedNanos() - request.beganNanos()) / 1_000_000;
@@ -148,12 +149,12 @@ public final class Entrance {
                 "time",
                 millis <= 2_000,
                 "A redirect took longer than 2,000 ms.",
-                "A redirect took " + millis + " ms; 2,000 are the most.");
+                "handle() must respond within 2,000 ms, but took " + millis + " ms.");
         if (response.tracked()) {
             Require.that(
                     "tracked",
                     logged(impression) > 0,
-                    "The answer said tracked, but the click was not in the log.");
+                    "handle() returned tracked = true, but the click is not in the log.");
         }
         return request;
     }

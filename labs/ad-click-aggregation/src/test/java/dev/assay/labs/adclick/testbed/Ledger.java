@@ -44,7 +44,7 @@ public final class Ledger {
     }
 
     private void committed(Commit commit) {
-        String where = "the records from " + commit.from() + " to " + (commit.to() - 1) + ", committed by epoch "
+        String where = "the commit from offset " + commit.from() + " to " + commit.to() + " by the worker of epoch "
                 + commit.epoch();
         if (commit.to() > due.size()) {
             site.wrong(Violation.of("commit", "A commit moved the position beyond the end of the log.",
@@ -68,8 +68,8 @@ public final class Ledger {
         site.wrong(old.map(result -> Violation.of(
                         "results",
                         "A commit contained a result of records that had been committed before.",
-                        "Among the results of " + where + " is " + Compared.describe(result) + ", which was due before"
-                                + " them."))
+                        "Among the results of " + where + " is " + Compared.describe(result) + ", which belongs to an"
+                                + " earlier record that was already committed."))
                 .orElse(problem));
     }
 
@@ -87,9 +87,10 @@ public final class Ledger {
                     && row.tier() == Tier.FINAL
                     && row.key().windowStartMs() + site.config().windowMs() + site.config().allowedLatenessMs()
                             <= reached) {
-                site.wrong(Violation.of("order", "A FINAL row was committed after the Progress that says it came"
-                        + " before.", "Among the results of " + where + ", " + Compared.describe(row) + " comes after"
-                        + " the progress " + reached + ", which says that it came before."));
+                site.wrong(Violation.of("order", "A FINAL row was committed after the Progress that closes its window."
+                        + " Keep the aggregator's order.", "Among the results of " + where + ", "
+                        + Compared.describe(row) + " must come before the Progress with the watermark " + reached + ","
+                        + " but comes after it."));
             }
         }
     }

@@ -69,7 +69,8 @@ public final class MemoryTable implements CountTable {
             throw Violation.of(
                     "bucket",
                     "The table was asked for a bucket whose start is not a multiple of its length.",
-                    "The table was asked for a " + granularity + " that begins at " + startMs + ": none does.");
+                    "A bucket must start at a multiple of its length, but the cube used the " + granularity + " bucket"
+                            + " at " + startMs + ".");
         }
         return new Bucket(granularity, startMs, filterId);
     }

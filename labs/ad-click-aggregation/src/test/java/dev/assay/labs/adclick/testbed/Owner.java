@@ -84,8 +84,8 @@ public final class Owner {
                 "again",
                 readAgain <= 1_000 + largestBatch,
                 "After a restart, a worker read more than 1,000 committed records and one batch again.",
-                "After a restart, " + readAgain + " records that were committed already were read again; 1,000"
-                        + " and one batch is the most.");
+                "After a restart, run() may reread 1,000 committed records and one batch, but it reread " + readAgain
+                        + ".");
     }
 
     /** How many records one read gave it at most. */

@@ -165,7 +165,8 @@ public final class Site {
                     "worker",
                     "Constructing a worker threw IllegalStateException. It must not call ports before it runs.",
                     "Making a worker threw " + Blame.describe(thrown, solution.getClass().getPackageName())
-                            + ". It must not call ports before it runs.");
+                            + ". It must not call ports before it runs.")
+                    .withHint("Move the port calls from the constructor into run().");
         }
     }
 
@@ -211,12 +212,13 @@ public final class Site {
             wrong(Violation.of("tier", "A stored row was deleted.", "The row " + change.id() + " was deleted."));
         } else if (((StoredRow) after.value()).tier().compareTo(before) < 0) {
             wrong(Violation.of("tier", "A stored row went back to a lower tier.",
-                    "The row " + change.id() + " went from " + before + " back to " + ((StoredRow) after.value()).tier()
+                    "The writer must never lower a tier, but it changed the row " + change.id() + " from " + before
+                            + " to " + ((StoredRow) after.value()).tier()
                     + "."));
         }
     }
 
-    /** Lets time pass until something holds, for at most so long. Throws what is wrong by then. */
+    /** Runs until the condition holds, and fails after the time limit. {@code what} names the awaited records. */
     public void await(String what, long mostMillis, BooleanSupplier holds) {
         boolean came = world.runUntil(() -> problem != null || holds.getAsBoolean(), mostMillis);
         require();
@@ -224,7 +226,7 @@ public final class Site {
             throw Violation.of(
                     "progress",
                     "Records in the log were not committed within the time allowed.",
-                    what + " has not come about after " + mostMillis / 1_000 + " s.");
+                    "The worker's run() must commit " + what + " within " + mostMillis / 1_000 + " s, but did not.");
         }
     }
 
@@ -249,23 +251,25 @@ public final class Site {
                         failure == null ? "The newest owner's run returned although it had not been fenced."
                                 : FixedText.of("The newest owner's run ended with ", Blame.kind(failure),
                                 " although it had not been fenced."),
-                        failure == null ? "The worker of epoch " + owner.epoch() + " has ended and was not fenced."
-                                : "The worker of epoch " + owner.epoch() + " was not fenced and has ended with "
+                        failure == null ? "run() of the worker of epoch " + owner.epoch() + " returned. It must loop"
+                                + " until it is fenced."
+                                : "run() of the worker of epoch " + owner.epoch() + " must loop until it is fenced,"
+                                        + " but it threw "
                                 + failure.getClass().getSimpleName() + ".");
             }
             if (owner.writesAfterFenced() > 0) {
                 throw Violation.of(
                         "fenced",
-                        "A worker wrote something after it had been told Fenced.",
-                        "The worker of epoch " + owner.epoch() + " was told that it is fenced, and wrote something"
-                                + " after that.");
+                        "A worker wrote something after it had received Fenced.",
+                        "The worker of epoch " + owner.epoch() + " must not write after a port has thrown Fenced, but"
+                                + " it did.");
             }
             if (owner.callsSinceFenced() > MOST_CALLS_AFTER_FENCED && owner.run().state() == Request.State.RUNNING) {
                 throw Violation.of(
                         "fenced",
-                        "A worker made more than five port calls after it had been told Fenced.",
-                        "The worker of epoch " + owner.epoch() + " was told that it is fenced and goes on: it has"
-                                + " made " + owner.callsSinceFenced() + " more calls.");
+                        "A worker made more than five port calls after it had received Fenced.",
+                        "The worker of epoch " + owner.epoch() + " may make 5 port calls after a port has thrown"
+                                + " Fenced, but it made " + owner.callsSinceFenced() + ".");
             }
         }
         for (Request<?> writer : writers) {
@@ -276,8 +280,9 @@ public final class Site {
                         failure == null ? "A writer's run returned. It must run forever."
                                 : FixedText.of("A writer's run ended with ", Blame.kind(failure),
                                 ". It must run forever."),
-                        failure == null ? "A writer has ended, though nobody ended it."
-                                : "A writer has ended with " + failure.getClass().getSimpleName() + ".");
+                        failure == null ? "The writer's run() returned. It must loop forever."
+                                : "The writer's run() must loop forever, but it threw "
+                                        + failure.getClass().getSimpleName() + ".");
             }
         }
     }
@@ -286,7 +291,7 @@ public final class Site {
     public void awaitConsumed(int partition, long mostMillis) {
         long end = clicks.entries(clickTopic, partition).size();
         await(
-                "Everything in partition " + partition + " to be committed",
+                "all records of partition " + partition,
                 mostMillis,
                 () -> results.position(resultTopic, partition) == end);
     }
@@ -299,8 +304,9 @@ public final class Site {
             Require.that(
                     "fenced",
                     owner.run().state() != Request.State.RUNNING,
-                    "A worker that had been told Fenced did not end its run.",
-                    "The run of epoch " + owner.epoch() + " was told that it is fenced, and has not ended "
+                    "A worker that had received Fenced did not end its run.",
+                    "run() of the worker of epoch " + owner.epoch() + " must end when a port throws Fenced, but it was"
+                            + " still running "
                             + millis / 1_000 + " s later.");
         }
     }
@@ -314,7 +320,7 @@ public final class Site {
                 "checkpoints",
                 owner.saves() <= most,
                 "A worker saved more checkpoints than records / 100 + seconds / 10.",
-                owner.saves() + " checkpoints for " + records + " records in " + seconds + " s; " + most
-                        + " are the most.");
+                "For " + records + " records in " + seconds + " s, run() may save " + most + " checkpoints, but it"
+                        + " saved " + owner.saves() + ".");
     }
 }
