@@ -9,7 +9,7 @@ import java.util.List;
 
 /** A Multi-Paxos server: proposer, acceptor and learner in one. */
 public final class PaxosServer implements PaxosNode {
-    // TODO Design your messages. Any record will do, for example:
+    // TODO Declare a record for each message that your servers send each other, for example:
     // private record Hello(Ballot ballot, List<String> commands) {}
 
     private PaxosContext ctx;
@@ -19,26 +19,30 @@ public final class PaxosServer implements PaxosNode {
     public void start(PaxosContext context) {
         ctx = context;
         disk = ctx.stable();
-        // TODO Call ctx.setTimer, so that this server campaigns if it hears from no leader.
+        // TODO Call ctx.setTimer with a random delay, so that this server campaigns if it hears from no leader.
     }
 
     @Override
     public void submit(String command) {
-        // TODO If this server leads, propose the command for the next free slot.
+        // TODO Step 2: if this server leads, propose the command for the next free slot. Otherwise you may ignore it.
     }
 
     @Override
     public void receive(int from, Record message) {
-        // TODO Switch over your records: switch (message) { case Hello hello -> ...; default -> ...; }
+        // TODO Handle each of your messages: switch (message) { case Hello hello -> ...; default -> ...; }
+        // Begin with phase one: promise a ballot unless you have promised a higher one, and count the answers.
+        throw new UnsupportedOperationException("PaxosServer.receive");
     }
 
     @Override
     public void timer(String name) {
-        // TODO Start phase one, or as the leader send heartbeats and repeat what has not been answered.
+        // TODO If this server does not lead, start phase one with a higher ballot. If it leads, send heartbeats,
+        // and from step 3 on, resend the open proposals. Then set the timer again.
+        throw new UnsupportedOperationException("PaxosServer.timer");
     }
 
     @Override
     public boolean isLeader() {
-        return false; // TODO Traces show this.
+        return false; // TODO Return true once a majority has promised your current ballot. Traces show it.
     }
 }

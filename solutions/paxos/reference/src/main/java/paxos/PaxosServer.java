@@ -16,7 +16,7 @@ import java.util.TreeMap;
 /** A Multi-Paxos server: proposer, acceptor and learner in one. */
 public final class PaxosServer implements PaxosNode {
     // BEGIN SOLUTION
-    // STUB: // TODO Design your messages. Any record will do, for example:
+    // STUB: // TODO Declare a record for each message that your servers send each other, for example:
     // STUB: // private record Hello(Ballot ballot, List<String> commands) {}
     private record Prepare(Ballot ballot, long firstSlot) {}
 
@@ -61,7 +61,7 @@ public final class PaxosServer implements PaxosNode {
         ctx = context;
         disk = ctx.stable();
         // BEGIN SOLUTION
-        // STUB: // TODO Call ctx.setTimer, so that this server campaigns if it hears from no leader.
+        // STUB: // TODO Call ctx.setTimer with a random delay, so that this server campaigns if it hears from no leader.
         appliedBy = new long[ctx.clusterSize()];
         awaitLeader();
         // END SOLUTION
@@ -70,7 +70,7 @@ public final class PaxosServer implements PaxosNode {
     @Override
     public void submit(String command) {
         // BEGIN SOLUTION
-        // STUB: // TODO If this server leads, propose the command for the next free slot.
+        // STUB: // TODO Step 2: if this server leads, propose the command for the next free slot. Otherwise you may ignore it.
         if (role == Role.LEADER) {
             propose(command);
         }
@@ -80,7 +80,9 @@ public final class PaxosServer implements PaxosNode {
     @Override
     public void receive(int from, Record message) {
         // BEGIN SOLUTION
-        // STUB: // TODO Switch over your records: switch (message) { case Hello hello -> ...; default -> ...; }
+        // STUB: // TODO Handle each of your messages: switch (message) { case Hello hello -> ...; default -> ...; }
+        // STUB: // Begin with phase one: promise a ballot unless you have promised a higher one, and count the answers.
+        // STUB: throw new UnsupportedOperationException("PaxosServer.receive");
         switch (message) {
             case Prepare prepare -> onPrepare(from, prepare);
             case Promise promise -> onPromise(from, promise);
@@ -97,7 +99,9 @@ public final class PaxosServer implements PaxosNode {
     @Override
     public void timer(String name) {
         // BEGIN SOLUTION
-        // STUB: // TODO Start phase one, or as the leader send heartbeats and repeat what has not been answered.
+        // STUB: // TODO If this server does not lead, start phase one with a higher ballot. If it leads, send heartbeats,
+        // STUB: // and from step 3 on, resend the open proposals. Then set the timer again.
+        // STUB: throw new UnsupportedOperationException("PaxosServer.timer");
         if (role == Role.LEADER) {
             sendHeartbeats();
         } else {
@@ -109,7 +113,7 @@ public final class PaxosServer implements PaxosNode {
     @Override
     public boolean isLeader() {
         // BEGIN SOLUTION
-        // STUB: return false; // TODO Traces show this.
+        // STUB: return false; // TODO Return true once a majority has promised your current ballot. Traces show it.
         return role == Role.LEADER;
         // END SOLUTION
     }

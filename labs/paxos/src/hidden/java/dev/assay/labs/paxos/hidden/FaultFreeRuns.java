@@ -13,12 +13,7 @@ import org.junit.jupiter.api.Test;
 @Part(id = "A", title = "No faults")
 final class FaultFreeRuns {
     @Test
-    @Check(
-            id = "A1",
-            title = "Clusters of 1 to 7 servers apply single and concurrent commands",
-            points = 10,
-            hint = "A server's own promise and vote count, and alone they may be a majority. Treat commands as opaque"
-                    + " strings.")
+    @Check(id = "A1", title = "Clusters of 1 to 7 servers apply single and concurrent commands", points = 10)
     void everySizeAgrees(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int size = 1; size <= 7; size++) {
@@ -31,12 +26,7 @@ final class FaultFreeRuns {
     }
 
     @Test
-    @Check(
-            id = "A2",
-            title = "A leader runs phase one once, and needs few messages per command",
-            points = 5,
-            hint =
-                    "One phase one covers all later slots. Keep followers from timing out, also while no commands arrive.")
+    @Check(id = "A2", title = "A leader runs phase one once, and needs few messages per command", points = 5)
     void stableLeaderIsCheap(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int size : new int[] {3, 5}) {
@@ -49,11 +39,7 @@ final class FaultFreeRuns {
     }
 
     @Test
-    @Check(
-            id = "A3",
-            title = "Fifty commands at once are applied within 500 ms",
-            points = 3,
-            hint = "Propose a command without waiting for the previous slot to be chosen, or send commands in batches.")
+    @Check(id = "A3", title = "Fifty commands at once are applied within 500 ms", points = 3)
     void burstsArePipelined(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int size : new int[] {3, 5}) {

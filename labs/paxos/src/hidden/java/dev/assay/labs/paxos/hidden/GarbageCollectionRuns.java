@@ -14,12 +14,7 @@ import org.junit.jupiter.api.Test;
 @Part(id = "D", title = "Garbage collection")
 final class GarbageCollectionRuns {
     @Test
-    @Check(
-            id = "D1",
-            title = "Slots are kept while a server is away, and discarded after it has caught up",
-            points = 6,
-            hint = "Discard up to the lowest applied slot of all servers. A server that you have not heard from counts"
-                    + " as 0.")
+    @Check(id = "D1", title = "Slots are kept while a server is away, and discarded after it has caught up", points = 6)
     void absentServerBlocksDiscarding(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int size : new int[] {3, 5}) {
@@ -40,9 +35,7 @@ final class GarbageCollectionRuns {
     @Check(
             id = "D2",
             title = "Discarding survives lost messages and restarts, and the log continues afterwards",
-            points = 4,
-            hint = "Keep exchanging applied slots while idle. An old message can name a slot that is gone, and a disk"
-                    + " without votes does not mean that the log is empty.")
+            points = 4)
     void discardingIsRobust(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int size = 1; size <= 3; size++) {

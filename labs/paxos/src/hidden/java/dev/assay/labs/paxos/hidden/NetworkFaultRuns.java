@@ -23,8 +23,7 @@ final class NetworkFaultRuns {
             title = "A majority makes progress, and a minority or one half does not",
             points = 5,
             schedules = 2,
-            keeps = "It is the only test of progress in every majority of a partitioned cluster.",
-            hint = "A majority is more than half of all servers. Any majority must be enough, in both phases.")
+            keeps = "It is the only test of progress in every majority of a partitioned cluster.")
     void onlyMajoritiesDecide(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int size : new int[] {5, 4, 2}) {
@@ -58,10 +57,7 @@ final class NetworkFaultRuns {
             title = "A new leader fills the holes in the log",
             points = 4,
             schedules = 8,
-            keeps = "Random faults rarely leave holes, so they find these bugs only under some seeds.",
-            hint =
-                    "If a slot has no vote but a later slot has one, propose a no-op for it. Keep the later command in its"
-                            + " own slot.")
+            keeps = "Random faults rarely leave holes, so they find these bugs only under some seeds.")
     void holesAreFilled(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("holes");
@@ -96,9 +92,7 @@ final class NetworkFaultRuns {
             title = "Votes are counted once, and only in their own ballot",
             points = 3,
             schedules = 3,
-            keeps = "Random faults rarely bring an old acknowledgement to the right leader.",
-            hint = "An acknowledgement must name its ballot and slot. Keep a set of voters, and start a new one in each"
-                    + " ballot. A decision confirms your own vote only if the whole ballot is the same.")
+            keeps = "Random faults rarely bring an old acknowledgement to the right leader.")
     void oldVotesDoNotCount(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             PaxosCluster cluster = new PaxosCluster(solution, 5, schedule);
@@ -163,8 +157,7 @@ final class NetworkFaultRuns {
     @Check(
             id = "B4",
             title = "A server that has missed 200 slots catches up, as a follower or as the leader",
-            points = 4,
-            hint = "Find out how far each server has applied, and send it many missing slots at once.")
+            points = 4)
     void longAbsenceIsRepaired(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             PaxosCluster cluster = new PaxosCluster(solution, 3, schedule);
@@ -208,9 +201,7 @@ final class NetworkFaultRuns {
             id = "B5",
             title = "The cluster recovers from lost messages in every phase",
             points = 3,
-            keeps = "It loses each kind of message on purpose, under a leader that stays.",
-            hint = "Any message can be lost, even if the leader stays. Repeat campaigns, proposals and decisions until"
-                    + " they have had their effect.")
+            keeps = "It loses each kind of message on purpose, under a leader that stays.")
     void lostMessagesAreRepeated(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             PaxosCluster cluster = new PaxosCluster(solution, 3, schedule);
@@ -255,8 +246,7 @@ final class NetworkFaultRuns {
             title = "Promises are counted once, and only in their own ballot",
             points = 3,
             schedules = 3,
-            keeps = "It reaches late promises under every seed, and without restarts.",
-            hint = "A promise must name its ballot. Keep a set of supporters, and start a new one for each campaign.")
+            keeps = "It reaches late promises under every seed, and without restarts.")
     void oldPromisesDoNotCount(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             PaxosCluster cluster = new PaxosCluster(solution, 5, schedule);
@@ -277,9 +267,7 @@ final class NetworkFaultRuns {
             title = "A new leader recovers the vote with the highest ballot",
             points = 4,
             schedules = 3,
-            keeps = "Random faults rarely leave three competing votes in one slot.",
-            hint = "For each slot, compare the ballots of all reported votes, your own included. The order of the"
-                    + " promises and the number of equal votes do not matter.")
+            keeps = "Random faults rarely leave three competing votes in one slot.")
     void highestVoteWins(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             // S0 and S1 vote for one command. Then the others choose another, and S2 is the only witness that is asked.

@@ -24,8 +24,7 @@ final class RandomFaultRuns {
             title = "Three servers survive a fault after every few promises and votes",
             points = 10,
             schedules = 50,
-            keeps = "It searches for bugs in designs that the scripted scenarios do not foresee.",
-            hint = "Run ./assay stress, which injects the same kinds of fault and gives you a trace.")
+            keeps = "It searches for bugs in designs that the scripted scenarios do not foresee.")
     void churnOfThree(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> churn(new PaxosCluster(solution, 3, schedule), schedule));
     }
@@ -36,8 +35,7 @@ final class RandomFaultRuns {
             title = "Five servers survive a fault after every few promises and votes",
             points = 8,
             schedules = 20,
-            keeps = "Some counting bugs are harmless with three servers.",
-            hint = "With five servers, one answer is not enough for a majority. Run ./assay stress to get a trace.")
+            keeps = "Some counting bugs are harmless with three servers.")
     void churnOfFive(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> churn(new PaxosCluster(solution, 5, schedule), schedule));
     }
@@ -52,7 +50,6 @@ final class RandomFaultRuns {
             id = "E3",
             title = "Long delays, one-way cuts and reordered events do no harm",
             points = 4,
-            hint = "Safety must not depend on timing. Run ./assay stress to get a trace.",
             keeps = "It is the only test with delays of seconds and with other orders of events than that of time.")
     @Explore(timed = 8, walk = 4, pct = 4)
     void swarmOfFaults(PaxosSolution solution, Schedules schedules) {
@@ -71,9 +68,7 @@ final class RandomFaultRuns {
             title = "Many leaders in a row leave competing votes, and old messages return",
             points = 8,
             schedules = 100,
-            keeps = "It reaches long histories of ballots in one slot, which churn rarely does.",
-            hint = "Forget everything about a ballot when you leave it, except what is on the disk. Run ./assay stress"
-                    + " to get a trace.")
+            keeps = "It reaches long histories of ballots in one slot, which churn rarely does.")
     @AlsoRuns(stress = "PaxosStress#takeovers", schedules = 15)
     @AlsoRuns(stress = "PaxosStress#churn", schedules = 6)
     @AlsoRuns(stress = "PaxosStress#retries", schedules = 3)

@@ -25,8 +25,7 @@ final class RestartRuns {
             id = "C1",
             title = "A follower crashes at each point of promising, voting and applying",
             points = 6,
-            keeps = "It tries every crash point of a follower; random crashes hit few of them.",
-            hint = "Write a promise or a vote to the disk before you send the message that reports it.")
+            keeps = "It tries every crash point of a follower; random crashes hit few of them.")
     void followerCrashesAnywhere(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> crashAtEveryWrite(
                 solution, schedule, 1, steering -> steering.campaign(2, 1).reachOnly(1)));
@@ -37,10 +36,7 @@ final class RestartRuns {
             id = "C2",
             title = "A leader crashes at each point of campaigning and proposing",
             points = 5,
-            keeps = "It tries every crash point of a leader; random crashes hit few of them.",
-            hint =
-                    "After a restart, you do not know what you have sent. Run phase one again, in a ballot that is higher"
-                            + " than the promise on your disk.")
+            keeps = "It tries every crash point of a leader; random crashes hit few of them.")
     void leaderCrashesAnywhere(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> crashAtEveryWrite(
                 solution, schedule, 0, steering -> steering.campaign(0, 2).reachOnly(2)));
@@ -112,8 +108,7 @@ final class RestartRuns {
             title = "Restarted servers keep their promises, votes and applied slots",
             points = 5,
             schedules = 3,
-            keeps = "It reaches old messages after a restart under every seed.",
-            hint = "Read your state from the disk after a boot. Messages from before the crash can still arrive.")
+            keeps = "It reaches old messages after a restart under every seed.")
     void disksOutliveRestarts(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             PaxosCluster cluster = new PaxosCluster(solution, 3, schedule);

@@ -20,39 +20,27 @@ import org.junit.jupiter.api.Test;
 @Part(id = Part.STRESS, title = "Stress")
 final class PaxosStress {
     @Test
-    @Check(
-            id = "X1",
-            title = "Leaders replace each other, and each reaches only a few servers",
-            schedules = 25,
-            hint = "Count an answer once, and only in its own ballot. Recover the vote with the highest ballot.")
+    @Check(id = "X1", title = "Leaders replace each other, and each reaches only a few servers", schedules = 25)
     void takeovers(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             PaxosCluster cluster = new PaxosCluster(solution, Math.max(2, size(schedule)), schedule);
             new Takeovers(cluster, schedule).run(7);
-            recover(cluster);
+            cluster.awaitRecovery("the faults ended");
         });
     }
 
     @Test
-    @Check(
-            id = "X2",
-            title = "A fault follows every few promises and votes",
-            schedules = 8,
-            hint = "A crash can follow any write or send, and any message can arrive again later.")
+    @Check(id = "X2", title = "A fault follows every few promises and votes", schedules = 8)
     void churn(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             PaxosCluster cluster = new PaxosCluster(solution, size(schedule), schedule);
             new Churn(cluster, schedule).run(40);
-            recover(cluster);
+            cluster.awaitRecovery("the faults ended");
         });
     }
 
     @Test
-    @Check(
-            id = "X3",
-            title = "Links are slow, lossy or cut in one direction, and servers crash",
-            schedules = 3,
-            hint = "Keep sending whatever has not been answered. Safety must not depend on timing.")
+    @Check(id = "X3", title = "Links are slow, lossy or cut in one direction, and servers crash", schedules = 3)
     void swarm(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             PaxosCluster cluster = new PaxosCluster(solution, size(schedule), schedule);
@@ -65,8 +53,7 @@ final class PaxosStress {
     @Check(
             id = "X4",
             title = "A cluster handles any command within the limits, and continues without any one server",
-            schedules = 2,
-            hint = "PaxosNode lists the limits. Treat commands as opaque strings, and send missed slots in batches.")
+            schedules = 2)
     void limits(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("workload");
@@ -95,11 +82,7 @@ final class PaxosStress {
     }
 
     @Test
-    @Check(
-            id = "X5",
-            title = "A client retries at the next leader, so one command has votes in two slots",
-            schedules = 3,
-            hint = "Recover each slot by itself. A command that may be chosen in a slot must stay there.")
+    @Check(id = "X5", title = "A client retries, so one command has votes in two slots", schedules = 3)
     void retries(PaxosSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             PaxosCluster cluster = new PaxosCluster(solution, 3, schedule);
@@ -112,7 +95,16 @@ final class PaxosStress {
             steering.campaign(ids.getLast(), witness).reachOnly().propose();
             steering.reachOnly(witness).propose(retried);
             steering.campaign(ids.getFirst(), witness).reachOnly(witness).propose();
-            recover(cluster);
+            cluster.awaitRecovery("the faults ended");
+
+            // A leader that sends its open slots together never gets into the situation above, but into this one.
+            PaxosCluster unanswered = new PaxosCluster(solution, 3, schedule);
+            String repeated = unanswered.newCommand();
+            Steering leaders = new Steering(unanswered);
+            leaders.campaign(ids.getFirst(), witness).reachOnly(witness).loseAnswers();
+            leaders.propose(repeated).propose().propose(repeated);
+            leaders.campaign(ids.getLast(), witness).reachOnly(witness).propose();
+            unanswered.awaitRecovery("the faults ended");
         });
     }
 }

@@ -1,15 +1,15 @@
 package dev.assay.labs.paxos.testbed;
 
+import dev.assay.labs.paxos.Ballot;
 import dev.assay.simulator.Monitor;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 
 /** Keeps track of what the servers have done so far, so that tests can wait for it or count it. */
 final class Activity implements Monitor<Record> {
-    private final Set<String> votedFor = new HashSet<>();
+    private final Map<Ballot, BitSet> promisedBy = new HashMap<>();
+    private final Map<String, Integer> voteCounts = new HashMap<>();
     private final Map<String, BitSet> appliedBy = new HashMap<>();
     private long messages;
 
@@ -20,8 +20,10 @@ final class Activity implements Monitor<Record> {
 
     @Override
     public void effect(int id, Object effect) {
-        if (effect instanceof DiskWrite.Accept vote) {
-            votedFor.add(vote.command());
+        if (effect instanceof DiskWrite.Promise(Ballot ballot) && !ballot.equals(Ballot.NONE)) {
+            promisedBy.computeIfAbsent(ballot, promised -> new BitSet()).set(id);
+        } else if (effect instanceof DiskWrite.Accept vote) {
+            voteCounts.merge(vote.command(), 1, Integer::sum);
         } else if (effect instanceof DiskWrite.Apply apply) {
             appliedBy.computeIfAbsent(apply.command(), command -> new BitSet()).set(id);
         }
@@ -31,8 +33,14 @@ final class Activity implements Monitor<Record> {
         return messages;
     }
 
-    boolean hasVote(String command) {
-        return votedFor.contains(command);
+    /** The largest number of servers that have ever promised one and the same ballot. */
+    int mostPromisesOfOneBallot() {
+        return promisedBy.values().stream().mapToInt(BitSet::cardinality).max().orElse(0);
+    }
+
+    /** How often servers have written a vote for a command, in any slot. */
+    int votes(String command) {
+        return voteCounts.getOrDefault(command, 0);
     }
 
     boolean isApplied(String command) {

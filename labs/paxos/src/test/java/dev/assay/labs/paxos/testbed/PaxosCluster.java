@@ -27,6 +27,16 @@ public final class PaxosCluster {
     private static final long MILLIS_PER_OPEN_SLOT = 25;
     private static final long CLIENT_RETRY_MILLIS = 100;
     private static final int AWAITED_COMMANDS = 3;
+    private static final String NOT_PROPOSED_HINT =
+            "Either no server leads, or the leader does not propose the command. A server must campaign after about 1"
+                    + " s without a current leader: after every boot, after following, and after a failed campaign."
+                    + " Its own promise counts towards the majority. A leader proposes every command that it is"
+                    + " offered.";
+    private static final String NOT_CHOSEN_HINT =
+            "Find the first slot that is not applied, and what it waits for. The leader must propose something for"
+                    + " every slot, resend open proposals, and count its own vote; any majority is enough. Followers"
+                    + " must answer repeated proposals, also for applied slots, and replace an outdated leader. A"
+                    + " command that lost its slot needs another one.";
 
     private final Cluster<Record, PaxosNode, PaxosContext> world;
     private final Disk[] disks;
@@ -175,15 +185,33 @@ public final class PaxosCluster {
         long limit = timeLimitMillis(group);
         long deadline = world.nowMillis() + limit;
         if (!offer(commands, limit)) {
-            throw Violation.of(
-                    "progress",
-                    FixedText.of("A connected majority did not apply a client's command in time after ", after, "."),
-                    "No server has applied a client's command within %,d ms after %s. %s"
-                            .formatted(limit, after, describe(group)));
+            throw notApplied(after, commands, limit, group);
         }
         for (String command : commands) {
             awaitLearning(after, group, id -> activity.isAppliedBy(id, command), deadline - world.nowMillis(), limit);
         }
+    }
+
+    private Violation notApplied(String after, List<String> commands, long limitMillis, int[] group) {
+        String command = commands.stream()
+                .filter(one -> !activity.isApplied(one))
+                .findFirst()
+                .orElseThrow();
+        boolean hasVote = IntStream.of(group)
+                .anyMatch(id -> disks[id].votes(1).values().stream()
+                        .anyMatch(vote -> vote.command().equals(command)));
+        return Violation.of(
+                        "progress",
+                        FixedText.of(
+                                "A connected majority did not apply a client's command in time after ", after, "."),
+                        "A client kept passing %s to submit, but no server applied it within %,d ms after %s. %s %s"
+                                .formatted(
+                                        SafetyRules.quote(command),
+                                        limitMillis,
+                                        after,
+                                        (hasVote ? "A" : "No") + " connected server has a vote for it.",
+                                        describe(group)))
+                .withHint(hasVote ? NOT_CHOSEN_HINT : NOT_PROPOSED_HINT);
     }
 
     /** Requires that the members of a connected majority apply what any of them has applied, without a new command. */
@@ -202,7 +230,7 @@ public final class PaxosCluster {
                             "A connected server did not apply in time what another server had applied, after ",
                             after,
                             "."),
-                    "S%d has not caught up within %,d ms after %s. %s"
+                    "S%d must apply what another server has applied, but has not caught up within %,d ms after %s. %s"
                             .formatted(firstExcept(group, hasLearned), limitMillis, after, describe(group)));
         }
     }
@@ -217,7 +245,8 @@ public final class PaxosCluster {
             throw Violation.of(
                     "garbage",
                     FixedText.of("A server did not discard in time what all servers had applied, after ", after, "."),
-                    "All servers have applied up to slot %d, but %,d ms later S%d has discarded only up to slot %d (after %s)."
+                    ("Stable.discard: all servers have applied slot %d, but %,d ms later S%d has discarded only up to"
+                                    + " slot %d (after %s).")
                             .formatted(target, TIME_LIMIT_MILLIS, late, disks[late].discarded(), after));
         }
     }
@@ -256,7 +285,7 @@ public final class PaxosCluster {
         return -1;
     }
 
-    private String describe(int[] group) {
+    String describe(int[] group) {
         return "Disks: "
                 + IntStream.of(group)
                         .mapToObj(id -> "S%d promised %s and applied up to slot %d"

@@ -63,7 +63,7 @@ final class SafetyRules implements Monitor<Record> {
             throw Violation.of(
                     "promise",
                     "A server replaced its promise with a lower ballot.",
-                    "S%d promises ballot %s, but it has already promised ballot %s."
+                    "Stable.promise: S%d promises ballot %s, but it has already promised ballot %s."
                             .formatted(id, ballot, promised[id]));
         }
         promised[id] = ballot;
@@ -101,11 +101,16 @@ final class SafetyRules implements Monitor<Record> {
         int order = vote.ballot().compareTo(promised[id]);
         if (order != 0) {
             throw Violation.of(
-                    "vote",
-                    order < 0
-                            ? "A server voted in a ballot that is lower than its promise."
-                            : "A server voted in a ballot that it had not yet promised on its disk.",
-                    "%s, but the promise on its disk is %s.".formatted(describe(id, vote), promised[id]));
+                            "vote",
+                            order < 0
+                                    ? "A server voted in a ballot that is lower than its promise."
+                                    : "A server voted in a ballot that it had not yet promised on its disk.",
+                            "%s, but the promise on its disk is %s.".formatted(describe(id, vote), promised[id]))
+                    .withHint(
+                            order < 0
+                                    ? "Refuse a proposal below your promise. A leader that has promised a higher ballot must"
+                                            + " stop proposing."
+                                    : "A vote in a higher ballot is also a promise. Call promise first, and then accept.");
         }
         BitSet supporters = new BitSet();
         for (int server = 0; server < promised.length; server++) {
@@ -151,14 +156,15 @@ final class SafetyRules implements Monitor<Record> {
             throw Violation.of(
                     "order",
                     slot <= applied[id] ? "A server applied a slot again." : "A server skipped a slot when applying.",
-                    "S%d applies slot %d, but its next slot is %d.".formatted(id, slot, applied[id] + 1));
+                    "Stable.apply: S%d applies slot %d, but its next slot is %d.".formatted(id, slot, applied[id] + 1));
         }
         Map<Ballot, Tally> ballots = tallies.getOrDefault(slot, Collections.emptyNavigableMap());
         if (!isChosen(command, ballots)) {
             throw Violation.of(
                     "chosen",
                     "A server applied a command that no majority had voted for in that slot in one ballot.",
-                    "S%d applies %s in slot %d, but no majority of the %d servers has voted for it in one ballot. %s"
+                    ("Stable.apply: S%d applies %s in slot %d, but no majority of the %d servers has voted for it in"
+                                    + " one ballot. %s")
                             .formatted(id, quote(command), slot, promised.length, describe(ballots)));
         }
         applied[id] = slot;
@@ -174,7 +180,7 @@ final class SafetyRules implements Monitor<Record> {
             throw Violation.of(
                     "discard",
                     "A server discarded a slot that not all servers had applied.",
-                    "S%d discards up to slot %d, but S%d has applied only up to slot %d."
+                    "Stable.discard: S%d discards up to slot %d, but S%d has applied only up to slot %d."
                             .formatted(id, upTo, behind, applied[behind]));
         }
     }
@@ -203,7 +209,7 @@ final class SafetyRules implements Monitor<Record> {
     }
 
     private static String describe(int id, DiskWrite.Accept vote) {
-        return "S%d votes for %s in slot %d, ballot %s"
+        return "Stable.accept: S%d votes for %s in slot %d, ballot %s"
                 .formatted(id, quote(vote.command()), vote.slot(), vote.ballot());
     }
 
@@ -226,7 +232,7 @@ final class SafetyRules implements Monitor<Record> {
                 : servers.stream().mapToObj(id -> "S" + id).collect(Collectors.joining(", "));
     }
 
-    private static String quote(String command) {
+    static String quote(String command) {
         return command.equals(Vote.NO_OP) ? "a no-op" : '"' + ObjectFields.text(command) + '"';
     }
 }

@@ -31,7 +31,7 @@ public final class SteadyState {
             throw Violation.of(
                     "latency",
                     "In the steady state, a command was not applied by any server within 500 ms.",
-                    "Of %d commands submitted at once, not all were applied by some server within %d ms."
+                    "Each of %d commands passed to submit at once must be applied within %d ms, but some were not."
                             .formatted(count, MAX_LATENCY_MILLIS));
         }
     }
@@ -60,12 +60,16 @@ public final class SteadyState {
     }
 
     private void requireSameBallot() {
+        requireBallot(cluster, ballot);
+    }
+
+    static void requireBallot(PaxosCluster cluster, Ballot ballot) {
         Ballot highest = cluster.highestPromise(cluster.everybody());
         if (!highest.equals(ballot)) {
             throw Violation.of(
                     "leader",
                     "In the steady state, a server promised a higher ballot although there was no fault.",
-                    "The highest promise rose from ballot %s to ballot %s although there was no fault."
+                    "Without a fault, the leader must stay, but Stable.promise raised the highest ballot from %s to %s."
                             .formatted(ballot, highest));
         }
     }

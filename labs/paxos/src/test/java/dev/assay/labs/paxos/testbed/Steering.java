@@ -121,8 +121,9 @@ public final class Steering {
 
     /** The same for a command that may have been submitted before, as by a client that retries. */
     public Steering propose(String command) {
+        int votes = cluster.activity().votes(command);
         cluster.submit(candidate, command);
-        world.runUntil(() -> cluster.activity().hasVote(command), PROPOSAL_MILLIS);
+        world.runUntil(() -> cluster.activity().votes(command) > votes, PROPOSAL_MILLIS);
         world.runFor(2 * HOP_MILLIS);
         return this;
     }
