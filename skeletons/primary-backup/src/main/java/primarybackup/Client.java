@@ -22,16 +22,21 @@ final class Client implements ClientNode {
 
     @Override
     public void begin(Operation operation) {
-        // TODO Give the operation a number and send it to the primary. What if you know of no primary yet?
+        // TODO Send the primary a Request with a new number, and set a retry timer. If you know of no primary
+        // yet, send GetView to ViewServiceNode.ID instead.
+        throw new UnsupportedOperationException("Client.begin");
     }
 
     @Override
     public void receive(int from, Record message) {
-        // TODO The message is a View, a Reply or a NotPrimary. Each of them may be an old one.
+        // TODO Adopt a newer View, and call context.complete for the Reply to the operation in progress. After a
+        // NotPrimary, you may ask for the view. Ignore old and repeated messages.
+        throw new UnsupportedOperationException("Client.receive");
     }
 
     @Override
     public void timer(String name) {
-        // TODO No reply has arrived. A message may have been lost, or the view may have changed.
+        // TODO No reply has arrived in time: ask for the view, resend the same Request, and set the timer again.
+        throw new UnsupportedOperationException("Client.timer");
     }
 }

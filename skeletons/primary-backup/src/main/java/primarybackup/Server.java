@@ -11,7 +11,7 @@ import dev.assay.labs.primarybackup.ViewServiceNode;
 
 /** A server that is primary, backup or idle, as the current view says. */
 final class Server implements ServerNode {
-    // TODO Define the records that your servers send each other.
+    // TODO From step 3 on, declare a record for each message that your servers send each other.
 
     private ServerContext context;
     private View view = View.INITIAL;
@@ -19,20 +19,21 @@ final class Server implements ServerNode {
     @Override
     public void start(ServerContext context) {
         this.context = context;
-        // TODO Ping ViewServiceNode.ID now, and then every PING_MILLIS.
+        // TODO Send a Ping to ViewServiceNode.ID, and set a timer that expires after PING_MILLIS.
     }
 
     @Override
     public void receive(int from, Record message) {
         switch (message) {
-            case View next -> {} // TODO Is it news? What does a new backup need before you acknowledge the view?
-            case Request request -> {} // TODO What must have happened before you may reply?
+            case View next -> {} // TODO Adopt the view if it is newer. As its primary, send its backup the state.
+            case Request request -> {} // TODO As the primary, execute it once, and reply when any backup has it too.
             default -> {}
         }
     }
 
     @Override
     public void timer(String name) {
-        // TODO Ping again. Which of your own messages may have been lost?
+        // TODO Ping again, and set the timer again. From step 3 on, resend what the backup has not confirmed.
+        throw new UnsupportedOperationException("Server.timer");
     }
 }

@@ -5,7 +5,7 @@ import dev.assay.labs.primarybackup.PrimaryBackupSolution;
 import dev.assay.labs.primarybackup.ServerNode;
 import dev.assay.labs.primarybackup.ViewServiceNode;
 
-/** How the tests reach your classes. Complete as it is. */
+/** How the tests reach your classes. This file is finished. You do not need to change it. */
 public final class Solution implements PrimaryBackupSolution {
     @Override
     public ViewServiceNode viewService() {

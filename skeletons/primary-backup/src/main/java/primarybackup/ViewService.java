@@ -17,11 +17,13 @@ final class ViewService implements ViewServiceNode {
 
     @Override
     public void receive(int from, Record message) {
-        // TODO The message is a Ping or a GetView. Note who is alive, and answer with the current view.
+        // TODO For a Ping, note the time and whether it acknowledges the view. Change the view if the rules of
+        // ViewServiceNode require it. Then answer the Ping or GetView with the current view.
+        throw new UnsupportedOperationException("ViewService.receive");
     }
 
     @Override
     public void timer(String name) {
-        // TODO If you use a timer to notice dead servers, arm it in start() and again here.
+        // This method may stay empty. If you use a timer to notice dead servers, set it in start and again here.
     }
 }

@@ -31,7 +31,9 @@ final class Client implements ClientNode {
     @Override
     public void begin(Operation operation) {
         // BEGIN SOLUTION
-        // STUB: // TODO Give the operation a number and send it to the primary. What if you know of no primary yet?
+        // STUB: // TODO Send the primary a Request with a new number, and set a retry timer. If you know of no primary
+        // STUB: // yet, send GetView to ViewServiceNode.ID instead.
+        // STUB: throw new UnsupportedOperationException("Client.begin");
         pending = new Request(nextNumber++, operation);
         if (view.primary() == View.NONE) {
             askForView();
@@ -43,7 +45,9 @@ final class Client implements ClientNode {
     @Override
     public void receive(int from, Record message) {
         // BEGIN SOLUTION
-        // STUB: // TODO The message is a View, a Reply or a NotPrimary. Each of them may be an old one.
+        // STUB: // TODO Adopt a newer View, and call context.complete for the Reply to the operation in progress. After a
+        // STUB: // NotPrimary, you may ask for the view. Ignore old and repeated messages.
+        // STUB: throw new UnsupportedOperationException("Client.receive");
         if (message instanceof View next && next.number() > view.number()) {
             view = next;
             if (pending != null) {
@@ -62,7 +66,8 @@ final class Client implements ClientNode {
     @Override
     public void timer(String name) {
         // BEGIN SOLUTION
-        // STUB: // TODO No reply has arrived. A message may have been lost, or the view may have changed.
+        // STUB: // TODO No reply has arrived in time: ask for the view, resend the same Request, and set the timer again.
+        // STUB: throw new UnsupportedOperationException("Client.timer");
         askForView();
         sendRequest();
         // END SOLUTION

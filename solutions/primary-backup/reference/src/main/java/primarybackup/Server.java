@@ -16,7 +16,7 @@ import java.util.TreeMap;
 /** A server that is primary, backup or idle, as the current view says. */
 final class Server implements ServerNode {
     // BEGIN SOLUTION
-    // STUB: // TODO Define the records that your servers send each other.
+    // STUB: // TODO From step 3 on, declare a record for each message that your servers send each other.
     // STUB:
     // The primary forwards one request at a time, and executes it after the backup has. Every message names its view,
     // and is ignored in any other view. A view has one primary and one backup, so this also checks the sender's role.
@@ -49,7 +49,7 @@ final class Server implements ServerNode {
     public void start(ServerContext context) {
         this.context = context;
         // BEGIN SOLUTION
-        // STUB: // TODO Ping ViewServiceNode.ID now, and then every PING_MILLIS.
+        // STUB: // TODO Send a Ping to ViewServiceNode.ID, and set a timer that expires after PING_MILLIS.
         tick();
         // END SOLUTION
     }
@@ -58,8 +58,8 @@ final class Server implements ServerNode {
     public void receive(int from, Record message) {
         switch (message) {
             // BEGIN SOLUTION
-            // STUB: case View next -> {} // TODO Is it news? What does a new backup need before you acknowledge the view?
-            // STUB: case Request request -> {} // TODO What must have happened before you may reply?
+            // STUB: case View next -> {} // TODO Adopt the view if it is newer. As its primary, send its backup the state.
+            // STUB: case Request request -> {} // TODO As the primary, execute it once, and reply when any backup has it too.
             case View next when next.number() > view.number() -> adopt(next);
             case Request request -> accept(from, request);
             case Transfer transfer when transfer.view() == view.number() -> install(from, transfer);
@@ -74,7 +74,8 @@ final class Server implements ServerNode {
     @Override
     public void timer(String name) {
         // BEGIN SOLUTION
-        // STUB: // TODO Ping again. Which of your own messages may have been lost?
+        // STUB: // TODO Ping again, and set the timer again. From step 3 on, resend what the backup has not confirmed.
+        // STUB: throw new UnsupportedOperationException("Server.timer");
         tick();
         // END SOLUTION
     }

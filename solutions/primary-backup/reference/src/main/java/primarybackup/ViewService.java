@@ -26,7 +26,9 @@ final class ViewService implements ViewServiceNode {
     @Override
     public void receive(int from, Record message) {
         // BEGIN SOLUTION
-        // STUB: // TODO The message is a Ping or a GetView. Note who is alive, and answer with the current view.
+        // STUB: // TODO For a Ping, note the time and whether it acknowledges the view. Change the view if the rules of
+        // STUB: // ViewServiceNode require it. Then answer the Ping or GetView with the current view.
+        // STUB: throw new UnsupportedOperationException("ViewService.receive");
         if (message instanceof Ping ping) {
             lastPingMillis.put(from, context.now());
             if (view.primary() == View.NONE) {
@@ -45,7 +47,7 @@ final class ViewService implements ViewServiceNode {
     @Override
     public void timer(String name) {
         // BEGIN SOLUTION
-        // STUB: // TODO If you use a timer to notice dead servers, arm it in start() and again here.
+        // STUB: // This method may stay empty. If you use a timer to notice dead servers, set it in start and again here.
         // No timer is needed: a view matters only when some node asks for it.
         // END SOLUTION
     }

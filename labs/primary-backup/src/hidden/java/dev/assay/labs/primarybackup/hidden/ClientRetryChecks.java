@@ -17,8 +17,7 @@ final class ClientRetryChecks {
             id = "D1",
             title = "The client remembers the view, and ignores old replies and views",
             points = 4,
-            keeps = "The points for a client that works but retries at the wrong pace.",
-            hint = "Keep the view from one operation to the next. Check the number of every View and Reply.")
+            keeps = "The points for a client that works but retries at the wrong pace.")
     void oldRepliesAndViews(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             ClientBench bench = new ClientBench(solution, schedule).begin().runFor(200);
@@ -38,8 +37,7 @@ final class ClientRetryChecks {
             id = "D2",
             title = "The client keeps retrying through silence and refusals, at a moderate pace",
             points = 5,
-            schedules = 8,
-            hint = "Use one retry timer of 50 to 500 ms. When it expires, ask for the view, resend, and arm it again.")
+            schedules = 8)
     @AlsoRuns(stress = "PrimaryBackupStress#client", schedules = 4)
     void silenceAndRefusals(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

@@ -24,9 +24,7 @@ final class RandomFaultChecks {
             title = "Concurrent clients, random view changes, cut links and old messages",
             points = 12,
             schedules = 60,
-            keeps = "Finds mistakes in protocols that the scenarios do not anticipate.",
-            hint = "Primary and backup must execute in the same order. Every message must say which view and which"
-                    + " operation it belongs to. ./assay stress finds failures of this kind.")
+            keeps = "Finds mistakes in protocols that the scenarios do not anticipate.")
     @AlsoRuns(stress = "PrimaryBackupStress#servers", schedules = 30)
     void churnOfThreeServers(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> Churn.runLong(solution, schedule));
@@ -38,8 +36,7 @@ final class RandomFaultChecks {
             title = "Your view service, servers and clients together, while the servers crash one by one",
             points = 6,
             schedules = 10,
-            keeps = "The only test in which the three classes of a solution have to work with each other.",
-            hint = "After each crash, the next view must be acknowledged and the clients must find its primary.")
+            keeps = "The only test in which the three classes of a solution have to work with each other.")
     void serversCrashInTurn(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             FullSystem system = new FullSystem(solution, schedule, SERVERS, 3);

@@ -20,11 +20,7 @@ final class ReplicationChecks {
     private static final String KEY = ServerBench.KEY;
 
     @Test
-    @Check(
-            id = "B1",
-            title = "Operations are fast and cheap while the view stays the same",
-            points = 5,
-            hint = "Send the backup operations instead of the whole state. Pings tell a server the view often enough.")
+    @Check(id = "B1", title = "Operations are fast and cheap while the view stays the same", points = 5)
     void costOfManyOperations(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             ServerBench bench = new ServerBench(solution, schedule).withPrimaryAndBackup();
@@ -35,12 +31,7 @@ final class ReplicationChecks {
     }
 
     @Test
-    @Check(
-            id = "B2",
-            title = "Messages between primary and backup are lost for a while",
-            points = 4,
-            schedules = 2,
-            hint = "Resend until the backup confirms. It must confirm a repeated operation without executing it again.")
+    @Check(id = "B2", title = "Messages between primary and backup are lost for a while", points = 4, schedules = 2)
     void linkCutDuringAppends(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int sender : List.of(1, 2)) {
@@ -62,8 +53,7 @@ final class ReplicationChecks {
                     "An append that the backup has not received is retried, old messages arrive, and the backup takes over",
             points = 6,
             schedules = 2,
-            keeps = "Builds an unconfirmed append on purpose, so that the failure names its cause.",
-            hint = "Every answer, also one to a retry, must come from state that the backup of this view has too.")
+            keeps = "Builds an unconfirmed append on purpose, so that the failure names its cause.")
     void unconfirmedAppendThenTakeover(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int variant = 0; variant < 4; variant++) {
@@ -88,9 +78,7 @@ final class ReplicationChecks {
             id = "B4",
             title = "A primary that has missed its replacement is asked to read and to append",
             points = 6,
-            schedules = 2,
-            hint = "A read needs a confirmation too, and the backup must have sent it after the read arrived. A server"
-                    + " confirms nothing for a view other than its own.")
+            schedules = 2)
     void replacedPrimaryIsAsked(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int variant = 0; variant < 3; variant++) {
@@ -126,8 +114,7 @@ final class ReplicationChecks {
             title = "A backup that has missed its replacement, and an idle server, get requests",
             points = 3,
             schedules = 2,
-            keeps = "Builds a stale backup on purpose, so that the failure names its cause.",
-            hint = "A backup's copy may be out of date, and may contain an operation that the primary never completed.")
+            keeps = "Builds a stale backup on purpose, so that the failure names its cause.")
     void replacedBackupIsAsked(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int nextBackup : List.of(View.NONE, 3)) {
@@ -148,8 +135,7 @@ final class ReplicationChecks {
             title = "Old requests arrive again, before and after the backup takes over",
             points = 4,
             schedules = 2,
-            keeps = "Tries the ends of the range of request numbers, which E1 reaches only by chance.",
-            hint = "Numbers are per client, start anywhere from 0 and may have gaps. A retry gets its original result.")
+            keeps = "Tries the ends of the range of request numbers, which E1 reaches only by chance.")
     void oldRequestsArriveAgain(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (long first : List.of(0L, Integer.MAX_VALUE - 1L, Long.MAX_VALUE - (1L << 34))) {

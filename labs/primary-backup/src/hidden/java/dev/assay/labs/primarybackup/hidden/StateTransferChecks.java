@@ -20,9 +20,7 @@ final class StateTransferChecks {
             id = "C1",
             title = "A state transfer is interrupted, and the backup takes over as soon as the view is acknowledged",
             points = 9,
-            schedules = 2,
-            hint = "Acknowledge a view only when its backup has confirmed, in that view, a state with every answered"
-                    + " operation. A former backup needs the state too.")
+            schedules = 2)
     void interruptedTransferThenTakeover(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int backup : List.of(2, 3)) {
@@ -54,8 +52,7 @@ final class StateTransferChecks {
             title = "Old state transfers arrive again, in the same view and in later ones",
             points = 5,
             schedules = 2,
-            keeps = "Repeats every transfer on purpose, so that the failure names its cause.",
-            hint = "Install a state only once per view, and only if it belongs to the current view.")
+            keeps = "Repeats every transfer on purpose, so that the failure names its cause.")
     void oldTransfersArriveAgain(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int variant = 0; variant < 3; variant++) {
@@ -85,8 +82,7 @@ final class StateTransferChecks {
             id = "C3",
             title = "A server with an operation that was never completed becomes the backup",
             points = 5,
-            schedules = 2,
-            hint = "A transfer replaces all of the backup's state, including what it remembers about clients.")
+            schedules = 2)
     void leftoversOfAnEarlierView(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int variant = 0; variant < 8; variant++) {
@@ -118,8 +114,7 @@ final class StateTransferChecks {
             title = "A reply is lost, and the client retries at a server that joined later",
             points = 6,
             schedules = 2,
-            keeps = "Carries a retry across a transfer on purpose, so that the failure names its cause.",
-            hint = "Each client's latest number and result are part of the state that a new backup needs.")
+            keeps = "Carries a retry across a transfer on purpose, so that the failure names its cause.")
     void retryAfterTransfer(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int primary : List.of(1, 2)) {

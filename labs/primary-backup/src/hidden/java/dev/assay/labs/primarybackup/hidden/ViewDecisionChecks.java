@@ -19,8 +19,7 @@ final class ViewDecisionChecks {
             title = "The first views wait for acknowledgements, and a healthy view stays",
             points = 6,
             schedules = 2,
-            keeps = "The points for a view service that does not detect failures yet.",
-            hint = "Only a ping from the primary with the current number acknowledges a view.")
+            keeps = "The points for a view service that does not detect failures yet.")
     void firstViewsInEachOrder(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int[] order : new int[][] {{1, 2, 3}, {2, 3, 1}, {3, 1, 2}, {4, 2, 1}}) {
@@ -41,8 +40,7 @@ final class ViewDecisionChecks {
             id = "A2",
             title = "Any of primary, backup and idle server fall silent, before or after the acknowledgement",
             points = 8,
-            schedules = 2,
-            hint = "Go through the cases: which of primary and backup is alive, and is the view acknowledged?")
+            schedules = 2)
     void everySubsetFallsSilent(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int subset = 1; subset < 8; subset++) {
@@ -82,8 +80,7 @@ final class ViewDecisionChecks {
             id = "A3",
             title = "Servers start, slow down and stop at random, and old pings arrive",
             points = 6,
-            schedules = 30,
-            hint = "A server is alive for at least 100 ms after each Ping and dead after 200 ms, whatever its role.")
+            schedules = 30)
     @AlsoRuns(stress = "PrimaryBackupStress#viewService", schedules = 8)
     void serversComeAndGo(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new ViewBench(solution, schedule).runAtRandom(50));

@@ -25,59 +25,38 @@ final class PrimaryBackupStress {
     @Check(
             id = "X1",
             title = "The view service follows servers that start, slow down and stop at random",
-            schedules = 12,
-            hint = "Replay the steps, and compare the last view with the rules in ViewServiceNode.")
+            schedules = 12)
     void viewService(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new ViewBench(solution, schedule).runAtRandom(40));
     }
 
     @Test
-    @Check(
-            id = "X2",
-            title = "The client meets random outages, new primaries and old messages",
-            schedules = 6,
-            hint = "Replay the steps, and compare the last one with the rules in ClientNode.")
+    @Check(id = "X2", title = "The client meets random outages, new primaries and old messages", schedules = 6)
     void client(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new ClientBench(solution, schedule).runAtRandom(20));
     }
 
     @Test
-    @Check(
-            id = "X3",
-            title = "The servers meet random view changes, cut links and old messages",
-            schedules = 60,
-            hint = "Every message between servers may be lost, or arrive again in a later view. Check what each of"
-                    + " your handlers does in both cases.")
+    @Check(id = "X3", title = "The servers meet random view changes, cut links and old messages", schedules = 60)
     void servers(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> Churn.runShort(solution, schedule));
     }
 
     @Test
-    @Check(
-            id = "X4",
-            title = "The same in long runs, in which messages overtake each other",
-            schedules = 8,
-            hint = "If X3 fails too, start there: its traces are shorter. Request numbers start anywhere from 0.")
+    @Check(id = "X4", title = "The same in long runs, in which messages overtake each other", schedules = 8)
     void serversInLongRuns(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> Churn.runLong(solution, schedule));
     }
 
     @Test
-    @Check(
-            id = "X5",
-            title = "Operations are cheap while the view stays the same",
-            hint = "Send the backup operations instead of the whole state, and resend only what it has not confirmed.")
+    @Check(id = "X5", title = "Operations are cheap while the view stays the same")
     void cost(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(
                 schedule -> SteadyCost.require(new ServerBench(solution, schedule).withPrimaryAndBackup(), 100));
     }
 
     @Test
-    @Check(
-            id = "X6",
-            title = "All your classes together meet a slow network, partitions and crashes",
-            schedules = 2,
-            hint = "A server that the view service has declared dead may still be running, and may return.")
+    @Check(id = "X6", title = "All your classes together meet a slow network, partitions and crashes", schedules = 2)
     void together(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             FullSystem system = new FullSystem(solution, schedule, 4, 2);

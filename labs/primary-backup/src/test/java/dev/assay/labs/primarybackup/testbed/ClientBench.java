@@ -107,11 +107,14 @@ public final class ClientBench {
 
     /** Requires that the operation in progress completes in time. There must be a primary. */
     public ClientBench awaitResult() {
-        Require.that(
-                "progress",
-                runUntil(() -> !rules.isWaiting(), PROGRESS_WITHIN_MILLIS),
-                "A client did not complete its operation within 2 s, although the view service and the primary"
-                        + " answered every message.");
+        if (!runUntil(() -> !rules.isWaiting(), PROGRESS_WITHIN_MILLIS)) {
+            throw Violation.of(
+                            "progress",
+                            "A client did not call complete within 2 s, although the view service and the primary"
+                                    + " answered every message.")
+                    .withHint("Each time the retry timer expires, ask for the view and resend the request. Adopt every"
+                            + " newer view, and call complete when the Reply arrives.");
+        }
         return this;
     }
 
@@ -170,11 +173,13 @@ public final class ClientBench {
         int queriesBefore = viewQueries;
         for (int done = 0; done < count; done++) {
             begin();
-            Require.that(
-                    "retry",
-                    runUntil(() -> !rules.isWaiting(), RESULT_WITHIN_MILLIS),
-                    "An operation took more than 10 ms, although the client knew the primary and a round trip to it took"
-                            + " 2 ms.");
+            if (!runUntil(() -> !rules.isWaiting(), RESULT_WITHIN_MILLIS)) {
+                throw Violation.of(
+                                "retry",
+                                "More than 10 ms passed from begin to complete, although the client knew the primary"
+                                        + " and a round trip to it took 2 ms.")
+                        .withHint("Keep the view from one operation to the next, and send the request in begin.");
+            }
         }
         requireRate(
                 viewQueries - queriesBefore,
@@ -226,10 +231,12 @@ public final class ClientBench {
         long silenceMillis = now() - lastActivityMillis;
         if (rules.isWaiting() && silenceMillis > MAX_SILENCE_MILLIS) {
             throw Violation.of(
-                    "retry",
-                    "A client with an operation in progress did nothing after more than 500 ms of silence.",
-                    "The client S4 had an operation in progress, and did nothing for " + silenceMillis
-                            + " ms. It must try again after at most 500 ms of silence.");
+                            "retry",
+                            "A client with an operation in progress did nothing after more than 500 ms of silence.",
+                            "The client S4 had an operation in progress, and did nothing for " + silenceMillis
+                                    + " ms. It must try again after at most 500 ms of silence.")
+                    .withHint("Keep a retry timer of 50 to 500 ms running until the operation is complete, also after a"
+                            + " refusal. Never give up.");
         }
     }
 

@@ -78,11 +78,14 @@ final class ClientRules implements Monitor<Record> {
         while (!primaries.isEmpty() && primaries.firstEntry().getValue() != to) {
             primaries.pollFirstEntry();
         }
-        require(
-                "target",
-                !primaries.isEmpty(),
-                "sent a request to a server that is not the primary of a view that it has received, or went back to an"
-                        + " older view.");
+        if (primaries.isEmpty()) {
+            throw Violation.of(
+                    "target",
+                    "A client sent a request to a server that is not the primary of a view that it has received, or"
+                            + " went back to an older view.",
+                    "The client S" + id + " sent a Request to S" + to + ", which is not the primary of any view that it"
+                            + " has received from view " + usedView + " on.");
+        }
         usedView = primaries.firstKey();
     }
 
@@ -93,7 +96,7 @@ final class ClientRules implements Monitor<Record> {
             require(
                     "complete",
                     replies.contains(completed.value()),
-                    "completed an operation with a value that was not in a reply to that operation.");
+                    "called complete() with a value that was not in a Reply with the number of that operation.");
             previousNumber = request.number();
             operation = null;
             request = null;

@@ -27,10 +27,11 @@ final class PingRules implements Monitor<Record> {
             lastPingMillis[from] = nodes.cluster().nowMillis();
             if (ping.viewNumber() > views.view().number()) {
                 throw Violation.of(
-                        "ping",
-                        "A server pinged with the number of a view that does not exist yet.",
-                        "S" + from + " pinged with number " + ping.viewNumber() + " during "
-                                + Deployment.describe(views.view()) + ".");
+                                "ping",
+                                "A server pinged with the number of a view that does not exist yet.",
+                                "S" + from + " pinged with number " + ping.viewNumber() + " during "
+                                        + Deployment.describe(views.view()) + ".")
+                        .withHint("Ping with 0, or with the number of a View that you have received.");
             }
         }
     }
@@ -44,9 +45,10 @@ final class PingRules implements Monitor<Record> {
         long gapMillis = nodes.cluster().nowMillis() - lastPingMillis[server];
         if (gapMillis > MAX_GAP_MILLIS && nodes.isRunning(server)) {
             throw Violation.of(
-                    "ping",
-                    "A server let more than 50 ms pass without a ping.",
-                    "S" + server + " sent no ping for " + gapMillis + " ms; at most 50 ms are allowed.");
+                            "ping",
+                            "A server let more than 50 ms pass without a ping.",
+                            "S" + server + " sent no ping for " + gapMillis + " ms; at most 50 ms are allowed.")
+                    .withHint("Ping in start, and again from a timer every PING_MILLIS, in every role.");
         }
     }
 }

@@ -28,6 +28,18 @@ public final class ServerBench {
     /** How long one client retries alone, before the other waiting clients join in. */
     private static final long HEAD_START_MILLIS = 500;
 
+    private static final String ACK_ALONE_HINT =
+            "A primary without a backup has nothing to wait for. Adopt each newer View, and ping with its number.";
+    private static final String ACK_WITH_BACKUP_HINT =
+            "Every primary sends the state to the backup of each new view, resends it until the backup confirms it,"
+                    + " and then pings with the number of the view. The backup may learn of the view later than the"
+                    + " primary, and must confirm a repeated transfer too.";
+    private static final String NOT_PRIMARY_HINT =
+            "The server that sent this reply is not the primary of the current view, although it may believe so. No"
+                    + " server may answer from its own copy alone unless it is the primary of a view without a"
+                    + " backup. Even a read needs a confirmation that the backup sent after the request arrived, and"
+                    + " a backup confirms only for its newest view.";
+
     private final Deployment nodes;
     private final ValueHistory history = new ValueHistory();
     private final ScriptedViewService views;
@@ -48,12 +60,21 @@ public final class ServerBench {
             @Override
             public void sent(int from, int to, Record message) {
                 if (message instanceof Reply reply && nodes.isClient(to)) {
-                    client(to - nodes.clients().getFirst()).check(from, reply);
+                    check(from, client(to - nodes.clients().getFirst()), reply);
                 }
             }
         });
         nodes.cluster().bootAll();
         runFor(ServerNode.PING_MILLIS);
+    }
+
+    private void check(int server, ScriptedClient client, Reply reply) {
+        try {
+            client.check(server, reply);
+        } catch (Violation violation) {
+            Violation inView = violation.during("", "during " + Deployment.describe(view()));
+            throw server == view().primary() ? inView : inView.withHint(NOT_PRIMARY_HINT);
+        }
     }
 
     /** Goes from view 0 to an acknowledged view with primary S1 and backup S2. */
@@ -101,10 +122,12 @@ public final class ServerBench {
     public ServerBench awaitAcknowledgement() {
         if (!runUntil(views::isAcknowledged, PROGRESS_WITHIN_MILLIS)) {
             throw Violation.of(
-                    "ack",
-                    "A primary did not acknowledge its view within 2 s, although the network was working.",
-                    "The primary did not acknowledge " + Deployment.describe(view())
-                            + " within 2 s, although the network was working.");
+                            "ack",
+                            "A primary did not acknowledge its view within 2 s, although the network was working.",
+                            "The primary must acknowledge " + Deployment.describe(view()) + " with Ping("
+                                    + view().number()
+                                    + ") within 2 s, but it did not, although the network was working.")
+                    .withHint(view().backup() == View.NONE ? ACK_ALONE_HINT : ACK_WITH_BACKUP_HINT);
         }
         return this;
     }
@@ -180,7 +203,7 @@ public final class ServerBench {
                         "progress",
                         "A request got no reply within 2 s, although the view was acknowledged, the network was"
                                 + " working and the client kept retrying.",
-                        client.describe() + " got no reply within 2 s in " + Deployment.describe(view())
+                        client.describe() + " got no Reply within 2 s in " + Deployment.describe(view())
                                 + ", although the network was working and the client kept retrying.");
             }
             for (ScriptedClient retrying : waited < HEAD_START_MILLIS ? List.of(client) : clients) {

@@ -1,6 +1,5 @@
 package dev.assay.labs.primarybackup.testbed;
 
-import dev.assay.exam.Require;
 import dev.assay.labs.primarybackup.ViewServiceNode;
 import dev.assay.simulator.Monitor;
 import dev.assay.simulator.Violation;
@@ -51,10 +50,12 @@ public final class SteadyCost {
                 .sendTo(bench.view().primary());
         if (!bench.runUntil(() -> !client.isWaiting(), REPLY_WITHIN_MILLIS)) {
             throw Violation.of(
-                    "cost",
-                    "A request that was sent once got no reply within 100 ms, although nothing had failed.",
-                    client.describe() + " was sent once to S" + bench.view().primary()
-                            + " and got no reply within 100 ms, although nothing had failed.");
+                            "cost",
+                            "A request that was sent once got no reply within 100 ms, although nothing had failed.",
+                            client.describe() + " was sent once to S"
+                                    + bench.view().primary()
+                                    + " and got no reply within 100 ms, although nothing had failed.")
+                    .withHint("Pass a request on to the backup promptly, and reply as soon as it is confirmed.");
         }
     }
 
@@ -70,25 +71,31 @@ public final class SteadyCost {
                 Math.ceilDiv(operations, MIN_OPERATIONS_PER_SNAPSHOT) + 1,
                 nodes.snapshots() - snapshotsBefore,
                 "The servers took more than one snapshot per 50 operations while the view stayed the same.",
-                "snapshots" + period);
+                "snapshots" + period,
+                "Send the backup single operations. Only a new backup needs the whole state.");
         requireAtMost(
                 (long) MAX_MESSAGES_PER_OPERATION * operations
                         + MAX_BACKGROUND_MESSAGES_PER_SECOND * millis / 1_000
                         + 2,
                 betweenServers,
                 "The servers sent each other more than 8 messages per operation plus 400 per second.",
-                "messages" + period);
+                "messages" + period,
+                "Send each operation once, and resend only what the backup has not confirmed.");
         for (int server : nodes.servers()) {
             requireAtMost(
                     MAX_VIEW_MESSAGES_PER_SECOND * millis / 1_000 + 2,
                     toViewService[server],
                     "A server sent the view service more than 80 messages per second.",
-                    "messages from S" + server + period);
+                    "messages from S" + server + period,
+                    "Ping every PING_MILLIS. The answers tell a server the view often enough.");
         }
     }
 
     /** The limits above include a small allowance, because a period may begin or end in the middle of a cycle. */
-    private static void requireAtMost(long limit, long actual, String statement, String what) {
-        Require.that("cost", actual <= limit, statement, statement + " There were " + actual + " " + what + ".");
+    private static void requireAtMost(long limit, long actual, String statement, String what, String hint) {
+        if (actual > limit) {
+            throw Violation.of("cost", statement, statement + " There were " + actual + " " + what + ".")
+                    .withHint(hint);
+        }
     }
 }
