@@ -6,23 +6,24 @@ import transactions.Messages.*;
 
 /** One replica of a group: the shards that it owns. */
 final class ShardGroup implements Group {
-    // TODO What belongs to a shard, besides its keys and values?
+    // TODO Declare the state of the shards that this group owns. Keep each shard's state apart, so that it can move.
 
     @Override
     public Record apply(Record message) {
-        // TODO A switch over your requests. Each of them can arrive twice, late, or at the wrong group.
+        // TODO Switch over your request records, execute the request on its shard, and return an answer record.
         throw new UnsupportedOperationException("ShardGroup.apply");
     }
 
     @Override
     public Record release(int shard) {
-        // TODO Return a record that you define, and forget the shard.
+        // TODO Remove the shard from this group, and return all of its state in a record that you define.
         throw new UnsupportedOperationException("ShardGroup.release");
     }
 
     @Override
     public void adopt(int shard, Optional<Record> state) {
-        // TODO Every test begins with this method, with an empty state for each shard.
+        // TODO Start serving the shard. If state is empty, the shard is new and has no keys.
+        // Otherwise (step 6), continue from a modifiable copy of what release returned.
         throw new UnsupportedOperationException("ShardGroup.adopt");
     }
 
@@ -34,7 +35,7 @@ final class ShardGroup implements Group {
 
     @Override
     public void restore(Record snapshot) {
-        // TODO This replica may already have a state, and the snapshot's collections are unmodifiable.
+        // TODO Replace all of this replica's state with a modifiable copy of the snapshot.
         throw new UnsupportedOperationException("ShardGroup.restore");
     }
 }

@@ -22,8 +22,8 @@ final class TransactionCoordinator implements Coordinator {
 
     @Override
     public Map<String, String> execute(Transaction transaction) {
-        // TODO Lock and read, call transaction.run, record the decision, then write and unlock.
-        // Another coordinator may be executing the same transaction, or may have crashed halfway through it.
+        // TODO Find the owners with groups.owners(), read the keys with groups.ask, call transaction.run, and write
+        // its result. Return the values that you read. The later steps add locks, retries and recovery.
         throw new UnsupportedOperationException("TransactionCoordinator.execute");
     }
 }

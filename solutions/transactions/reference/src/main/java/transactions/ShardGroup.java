@@ -9,7 +9,7 @@ import transactions.Messages.*;
 /** One replica of a group: the shards that it owns. */
 final class ShardGroup implements Group {
     // BEGIN SOLUTION
-    // STUB: // TODO What belongs to a shard, besides its keys and values?
+    // STUB: // TODO Declare the state of the shards that this group owns. Keep each shard's state apart, so that it can move.
     private record Snapshot(Map<Integer, Shard> shards) {}
 
     private final Map<Integer, Shard> shards = new HashMap<>();
@@ -18,7 +18,7 @@ final class ShardGroup implements Group {
     @Override
     public Record apply(Record message) {
         // BEGIN SOLUTION
-        // STUB: // TODO A switch over your requests. Each of them can arrive twice, late, or at the wrong group.
+        // STUB: // TODO Switch over your request records, execute the request on its shard, and return an answer record.
         // STUB: throw new UnsupportedOperationException("ShardGroup.apply");
         Request request = (Request) message;
         Shard shard = shards.get(request.shard());
@@ -37,7 +37,7 @@ final class ShardGroup implements Group {
     @Override
     public Record release(int shard) {
         // BEGIN SOLUTION
-        // STUB: // TODO Return a record that you define, and forget the shard.
+        // STUB: // TODO Remove the shard from this group, and return all of its state in a record that you define.
         // STUB: throw new UnsupportedOperationException("ShardGroup.release");
         return shards.remove(shard);
         // END SOLUTION
@@ -46,7 +46,8 @@ final class ShardGroup implements Group {
     @Override
     public void adopt(int shard, Optional<Record> state) {
         // BEGIN SOLUTION
-        // STUB: // TODO Every test begins with this method, with an empty state for each shard.
+        // STUB: // TODO Start serving the shard. If state is empty, the shard is new and has no keys.
+        // STUB: // Otherwise (step 6), continue from a modifiable copy of what release returned.
         // STUB: throw new UnsupportedOperationException("ShardGroup.adopt");
         Shard adopted = (Shard) state.orElse(Shard.empty());
         shards.put(shard, adopted.mutableCopy());
@@ -65,7 +66,7 @@ final class ShardGroup implements Group {
     @Override
     public void restore(Record snapshot) {
         // BEGIN SOLUTION
-        // STUB: // TODO This replica may already have a state, and the snapshot's collections are unmodifiable.
+        // STUB: // TODO Replace all of this replica's state with a modifiable copy of the snapshot.
         // STUB: throw new UnsupportedOperationException("ShardGroup.restore");
         shards.clear();
         ((Snapshot) snapshot).shards().forEach((id, saved) -> shards.put(id, saved.mutableCopy()));

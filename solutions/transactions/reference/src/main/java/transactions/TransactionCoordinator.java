@@ -27,8 +27,8 @@ final class TransactionCoordinator implements Coordinator {
     @Override
     public Map<String, String> execute(Transaction transaction) {
         // BEGIN SOLUTION
-        // STUB: // TODO Lock and read, call transaction.run, record the decision, then write and unlock.
-        // STUB: // Another coordinator may be executing the same transaction, or may have crashed halfway through it.
+        // STUB: // TODO Find the owners with groups.owners(), read the keys with groups.ask, call transaction.run, and write
+        // STUB: // its result. Return the values that you read. The later steps add locks, retries and recovery.
         // STUB: throw new UnsupportedOperationException("TransactionCoordinator.execute");
         int home = transaction.shards().first();
         while (true) {

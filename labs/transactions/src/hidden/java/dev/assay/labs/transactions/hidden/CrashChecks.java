@@ -19,12 +19,7 @@ final class CrashChecks {
     private static final Fault CRASH = new Fault.CrashAfter();
 
     @Test
-    @Check(
-            id = "D1",
-            title = "A coordinator crashes at each call in turn, and its client never retries",
-            points = 8,
-            hint = "Record the decision in one place before any shard applies it. Every reader and writer that meets a"
-                    + " lock must follow that decision.")
+    @Check(id = "D1", title = "A coordinator crashes at each call in turn, and its client never retries", points = 8)
     void abandonedTransaction(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (Conflict conflict : Conflict.all(schedule, solution)) {
@@ -48,9 +43,7 @@ final class CrashChecks {
             id = "D2",
             title = "A coordinator crashes at each call in turn, and its client retries",
             points = 8,
-            keeps = "It tests a retry after a crash without any other fault.",
-            hint = "If the transaction has committed, the retry must return the values that were read then, and see to"
-                    + " it that all shards apply the writes.")
+            keeps = "It tests a retry after a crash without any other fault.")
     void retriedTransaction(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (Conflict conflict : Conflict.basic(schedule, solution)) {
@@ -71,8 +64,7 @@ final class CrashChecks {
             id = "D3",
             title = "A paused coordinator is overtaken, its replacement crashes, and it resumes",
             points = 4,
-            keeps = "It is the only test in which a replacement crashes before the first coordinator resumes.",
-            hint = "An aborted attempt stays aborted, even after a new attempt of the same transaction has begun.")
+            keeps = "It is the only test in which a replacement crashes before the first coordinator resumes.")
     void crashedReplacement(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (Conflict conflict :
@@ -89,11 +81,7 @@ final class CrashChecks {
     }
 
     @Test
-    @Check(
-            id = "D4",
-            title = "Crashed and aborted attempts leave nothing behind that keeps growing",
-            points = 2,
-            hint = "One number for each client can stand for all its earlier attempts. Old read locks must go too.")
+    @Check(id = "D4", title = "Crashed and aborted attempts leave nothing behind that keeps growing", points = 2)
     void boundedMemoryWithCrashes(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule ->
                 TransactionSystem.run(schedule, Deployment.of(solution), MemoryLimits::requireBoundedWithCrashes));

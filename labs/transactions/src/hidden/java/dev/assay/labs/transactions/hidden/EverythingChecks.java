@@ -17,7 +17,6 @@ final class EverythingChecks {
             title = "Clients compete under random faults, crashes, moves and duplicates",
             points = 8,
             schedules = 25,
-            hint = "Run assay stress, which includes runs of this kind.",
             keeps = "It is the only test with several kinds of fault at once, and with random programs under faults.")
     @AlsoRuns(stress = "TransactionsStress#stalls", schedules = 50)
     @AlsoRuns(stress = "TransactionsStress#moveDuringRecovery", schedules = 60)

@@ -30,10 +30,7 @@ final class IsolationChecks {
     @Check(
             id = "B1",
             title = "A coordinator pauses at each call in turn, while another client uses its keys",
-            points = 10,
-            hint =
-                    "Reads conflict with writes, and writes with each other. Before you take a lock away from its holder,"
-                            + " make sure that the holder can never commit with it.")
+            points = 10)
     void pausedVictim(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (Conflict conflict : Conflict.all(schedule, solution)) {
@@ -45,11 +42,7 @@ final class IsolationChecks {
     }
 
     @Test
-    @Check(
-            id = "B2",
-            title = "A paused coordinator resumes after its client has retried and moved on",
-            points = 5,
-            hint = "The old coordinator must not run the transaction again or disturb a later one, and it must end.")
+    @Check(id = "B2", title = "A paused coordinator resumes after its client has retried and moved on", points = 5)
     void supersededVictim(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (Conflict conflict : Conflict.basic(schedule, solution)) {
@@ -83,12 +76,7 @@ final class IsolationChecks {
     }
 
     @Test
-    @Check(
-            id = "B3",
-            title = "Clients and coordinators that start at the same instant all make progress",
-            points = 4,
-            hint = "Lock in one global order, or break ties at random. Two coordinators with the same transaction must"
-                    + " not keep aborting each other either.")
+    @Check(id = "B3", title = "Clients and coordinators that start at the same instant all make progress", points = 4)
     void lockstep(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             // Whether retries fall into step depends on the ratio of a solution's pauses to the duration of a call.
@@ -136,9 +124,7 @@ final class IsolationChecks {
             id = "B4",
             title = "Two competing coordinators pause at each pair of calls",
             points = 3,
-            keeps = "It is the only test that pauses a coordinator while it cleans up after another one.",
-            hint = "A coordinator can also pause while it cleans up after another one. What it has seen may be out of"
-                    + " date when it resumes.")
+            keeps = "It is the only test that pauses a coordinator while it cleans up after another one.")
     void bothPaused(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Conflict conflict = Conflict.twoShards(schedule, solution);

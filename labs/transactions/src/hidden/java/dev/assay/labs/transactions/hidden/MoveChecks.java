@@ -35,9 +35,7 @@ final class MoveChecks {
             id = "E1",
             title = "Shards move at each call of a transaction in turn",
             points = 6,
-            keeps = "It tests moves without snapshots, and without groups that are switched off.",
-            hint = "Locks, decisions and records of clients move with their shard. A group must refuse every request"
-                    + " for a shard that it does not own.")
+            keeps = "It tests moves without snapshots, and without groups that are switched off.")
     void movesAtEveryCall(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (Conflict conflict : Conflict.basic(schedule, solution)) {
@@ -72,11 +70,7 @@ final class MoveChecks {
     }
 
     @Test
-    @Check(
-            id = "E2",
-            title = "Groups that have lost their shards free the memory, or are switched off",
-            points = 2,
-            hint = "Ask the directory again after a timeout too. Refer to a decision by its shard, not by its group.")
+    @Check(id = "E2", title = "Groups that have lost their shards free the memory, or are switched off", points = 2)
     void retiredGroups(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Conflict conflict = Conflict.overlap(schedule, solution);
@@ -98,9 +92,7 @@ final class MoveChecks {
             id = "E3",
             title = "Replicas are restored from snapshots while keys are locked and shards move",
             points = 4,
-            keeps = "It is the only test that restores a replica after every operation.",
-            hint = "A snapshot contains all that later answers depend on, and restore replaces everything. Answers must"
-                    + " not depend on randomness or on the iteration order of a HashMap.")
+            keeps = "It is the only test that restores a replica after every operation.")
     void restoredReplicas(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int interval = 1; interval <= 3; interval++) {

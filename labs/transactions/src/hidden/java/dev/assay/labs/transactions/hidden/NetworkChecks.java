@@ -23,8 +23,7 @@ final class NetworkChecks {
             id = "C1",
             title = "Each call in turn is lost, refused, late or unanswered",
             points = 8,
-            keeps = "It is the only test that tries every network fault at every call.",
-            hint = "Retry every request until it is answered, and make every request safe to execute twice.")
+            keeps = "It is the only test that tries every network fault at every call.")
     void oneFailedCall(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (Conflict conflict : Conflict.basic(schedule, solution)) {
@@ -44,9 +43,7 @@ final class NetworkChecks {
             id = "C2",
             title = "The requests of a finished transaction are executed again",
             points = 4,
-            keeps = "It tests duplicates without needing a solution that survives pauses and crashes.",
-            hint = "An old request must not apply its writes again, not even through a lock that another coordinator"
-                    + " then cleans up.")
+            keeps = "It tests duplicates without needing a solution that survives pauses and crashes.")
     void oldRequests(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (Conflict conflict : Conflict.basic(schedule, solution)) {
@@ -57,11 +54,7 @@ final class NetworkChecks {
     }
 
     @Test
-    @Check(
-            id = "C3",
-            title = "Old requests are executed again in the middle of a later transaction",
-            points = 4,
-            hint = "A request must name the transaction and the attempt that it belongs to, and affect no other.")
+    @Check(id = "C3", title = "Old requests are executed again in the middle of a later transaction", points = 4)
     void oldRequestsMeetNewLocks(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Conflict conflict = Conflict.twoShards(schedule, solution);
@@ -71,11 +64,7 @@ final class NetworkChecks {
     }
 
     @Test
-    @Check(
-            id = "C4",
-            title = "All calls fail for a minute",
-            points = 2,
-            hint = "Never give up, and put an upper limit on the pause between two tries.")
+    @Check(id = "C4", title = "All calls fail for a minute", points = 2)
     void longOutage(TransactionsSolution solution, Schedules schedules) {
         Program program = update("red", "a", "b");
         schedules.forEach(schedule -> {

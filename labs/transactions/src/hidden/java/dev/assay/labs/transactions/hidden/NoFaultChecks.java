@@ -22,8 +22,7 @@ final class NoFaultChecks {
             id = "A1",
             title = "Programs of all kinds run one at a time, on one to six groups",
             points = 8,
-            schedules = 12,
-            hint = "Keys and values can be any strings, numbers can have gaps, and a coordinator serves any client.")
+            schedules = 12)
     void serialPrograms(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("workload");
@@ -40,9 +39,7 @@ final class NoFaultChecks {
             title = "A transaction does not wait for transactions that have been answered",
             points = 3,
             keeps = "It is the only test of the time limit after a transaction on the same keys.",
-            schedules = 3,
-            hint =
-                    "Release every lock, including read locks, and do not sleep unless a call has failed or a key is locked.")
+            schedules = 3)
     void noNeedlessWaiting(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> TransactionSystem.run(
                 schedule,
@@ -51,11 +48,7 @@ final class NoFaultChecks {
     }
 
     @Test
-    @Check(
-            id = "A3",
-            title = "A transaction needs only its own keys and their groups",
-            points = 4,
-            hint = "Lock single keys, not shards. Keep the decision in one of the transaction's own shards.")
+    @Check(id = "A3", title = "A transaction needs only its own keys and their groups", points = 4)
     void independentKeys(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             ProgressLimits.requireIndependence(schedule, Deployment.of(solution), List.of(0, 2, 4));
@@ -68,8 +61,7 @@ final class NoFaultChecks {
             id = "A4",
             title = "The memory of groups does not grow with the number of transactions",
             points = 3,
-            keeps = "It reports a memory leak without needing a solution that survives crashes.",
-            hint = "A client's next transaction tells you that it has the answer to the previous one.")
+            keeps = "It reports a memory leak without needing a solution that survives crashes.")
     void boundedMemory(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule ->
                 TransactionSystem.run(schedule, Deployment.of(solution), MemoryLimits::requireBoundedWithoutFaults));

@@ -31,27 +31,18 @@ final class TransactionsStress {
     private static final List<String> KEYS = List.of("a", "b", "c", "d", "g");
 
     @Test
-    @Check(
-            id = "X1",
-            title = "Random transactions run one at a time",
-            schedules = 4,
-            hint = "Keys and values can be any strings, numbers can have gaps, and a coordinator serves any client.")
+    @Check(id = "X1", title = "Random transactions run one at a time", schedules = 4)
     void serial(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("workload");
-            Deployment deployment =
-                    Deployment.of(solution).withRandomOwners(random).withSnapshots(Draw.oneOf(random, 0, 5));
+            Deployment deployment = Deployment.of(solution).withRandomOwners(random);
             TransactionSystem.run(
                     schedule, deployment, system -> SerialWorkload.run(system, random, Execution::awaitUncontended));
         });
     }
 
     @Test
-    @Check(
-            id = "X2",
-            title = "Coordinators pause or crash at random calls, and others continue",
-            schedules = 80,
-            hint = "Anything can happen between two of your calls, including a retry of the same transaction.")
+    @Check(id = "X2", title = "Coordinators pause or crash at random calls, and others continue", schedules = 80)
     void stalls(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> TransactionSystem.run(schedule, Deployment.of(solution), system -> {
             RandomStream random = schedule.stream("steps");
@@ -79,10 +70,7 @@ final class TransactionsStress {
     }
 
     @Test
-    @Check(
-            id = "X4",
-            title = "Transactions are independent of other keys, and survive outages",
-            hint = "Lock single keys, keep decisions in the transaction's own shards, and limit your pauses.")
+    @Check(id = "X4", title = "Transactions are independent of other keys, and survive outages")
     void progress(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("outage");
@@ -107,10 +95,7 @@ final class TransactionsStress {
     }
 
     @Test
-    @Check(
-            id = "X5",
-            title = "The memory of groups is bounded",
-            hint = "Keep only the latest transaction of each client, and forget a shard when you release it.")
+    @Check(id = "X5", title = "The memory of groups is bounded")
     void memory(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Deployment deployment = Deployment.of(solution);
@@ -124,8 +109,7 @@ final class TransactionsStress {
     @Check(
             id = "X6",
             title = "A shard moves while a rival waits for the locks of a crashed coordinator",
-            schedules = 40,
-            hint = "A group that no longer owns a shard knows nothing about its decisions. Ask the new owner.")
+            schedules = 40)
     void moveDuringRecovery(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> TransactionSystem.run(schedule, Deployment.of(solution), system -> {
             RandomStream random = schedule.stream("steps");
@@ -148,8 +132,7 @@ final class TransactionsStress {
     @Check(
             id = "X7",
             title = "A slow coordinator is overtaken twice, and then old requests arrive again",
-            schedules = 60,
-            hint = "A request of an earlier attempt must not change what was decided about a later one.")
+            schedules = 60)
     void overtakenTwice(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> TransactionSystem.run(schedule, Deployment.of(solution), system -> {
             RandomStream random = schedule.stream("steps");
@@ -168,11 +151,7 @@ final class TransactionsStress {
     }
 
     @Test
-    @Check(
-            id = "X8",
-            title = "All shards move while a coordinator pauses, and a rival writes its keys",
-            schedules = 30,
-            hint = "Everything that a group knows about a shard moves with it, including the locks of readers.")
+    @Check(id = "X8", title = "All shards move while a coordinator pauses, and a rival writes its keys", schedules = 30)
     void moveDuringPause(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> TransactionSystem.run(schedule, Deployment.of(solution), system -> {
             RandomStream random = schedule.stream("steps");

@@ -76,7 +76,7 @@ final class CoordinatorProcess {
     private static void requireNoPortException(RuntimeException thrown) {
         if (thrown instanceof PortException) {
             throw Violation.of(
-                    "gives-up", FixedText.of("A coordinator let ", Blame.kind(thrown), " escape instead of retrying."));
+                    "gives-up", FixedText.of("execute let ", Blame.kind(thrown), " escape instead of retrying."));
         }
     }
 

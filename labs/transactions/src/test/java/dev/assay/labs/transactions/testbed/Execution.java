@@ -92,8 +92,8 @@ public final class Execution {
             throw Violation.of(
                     rule,
                     statement,
-                    instance.name() + " has not finished [" + Programs.describe(transaction.program())
-                            + "] within its limit of " + limitMillis + " ms.");
+                    "execute must return within " + limitMillis + " ms, but " + instance.name()
+                            + " is still executing [" + Programs.describe(transaction.program()) + "]. " + statement);
         }
         return this;
     }

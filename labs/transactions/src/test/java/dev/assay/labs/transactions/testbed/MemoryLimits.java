@@ -3,11 +3,11 @@ package dev.assay.labs.transactions.testbed;
 import static dev.assay.labs.transactions.testbed.Programs.put;
 import static dev.assay.labs.transactions.testbed.Programs.update;
 
-import dev.assay.exam.Require;
 import dev.assay.labs.transactions.Group;
 import dev.assay.labs.transactions.Program.Copy;
 import dev.assay.labs.transactions.Program.Update;
 import dev.assay.labs.transactions.Shards;
+import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Fault;
 import java.util.Set;
 import java.util.function.IntConsumer;
@@ -49,12 +49,16 @@ public final class MemoryLimits {
         long few = system.groups().totalMemory();
         IntStream.range(FEW_TRANSACTIONS / 2, MANY_TRANSACTIONS / 2).forEach(twoTransactions);
         long many = system.groups().totalMemory();
-        Require.that(
-                "memory",
-                many <= 2 * few,
-                "The groups' memory more than doubled from 30 to 300 transactions of the same clients on the same"
-                        + " keys.",
-                "The groups keep " + few + " words of memory after 30 transactions, and " + many + " after 300.");
+        if (many > 2 * few) {
+            throw Violation.of(
+                            "memory",
+                            "The groups' memory more than doubled from 30 to 300 transactions of the same clients on"
+                                    + " the same keys.",
+                            "The groups keep " + few + " words of memory after 30 transactions, and " + many
+                                    + " after 300. At most twice as much is allowed.")
+                    .withHint("Find the collection that grows. One entry for each client can stand for all its earlier"
+                            + " transactions and attempts. Their locks must go too, including read locks.");
+        }
     }
 
     /** Fills a shard and moves it away, and requires that its old owner frees the memory. */
@@ -70,10 +74,13 @@ public final class MemoryLimits {
                 .forEach(key -> teller.run(put("red", key)));
         system.groups().move(shard, owner == 1 ? 2 : 1);
         long left = system.groups().memory(owner) - empty;
-        Require.that(
-                "memory",
-                left <= MAX_SLOTS_LEFT,
-                "A group still kept the keys or values of a shard after it had released the shard.",
-                "After release, the group keeps " + left + " words of memory more than when the shard was empty.");
+        if (left > MAX_SLOTS_LEFT) {
+            throw Violation.of(
+                            "memory",
+                            "A group still kept the keys or values of a shard after it had released the shard.",
+                            "release must free the shard's memory, but the group keeps " + left
+                                    + " words more than when the shard was empty.")
+                    .withHint("After release, no field of the group may refer to the shard's keys or values.");
+        }
     }
 }

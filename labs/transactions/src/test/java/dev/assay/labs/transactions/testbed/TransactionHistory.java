@@ -85,7 +85,7 @@ final class TransactionHistory {
                         "The transactions are not strictly serializable: no serial order explains what they read. A"
                                 + " transaction read stale or uncommitted values, or one was lost, applied in part or"
                                 + " applied twice.",
-                        "Each transaction must read what some serial order leaves, but no order explains this one:\n  "
+                        "execute returned values that no serial order of the transactions explains:\n  "
                                 + summary(wrong) + "\n" + expected(wrong)
                                 + "The latest other transactions on its keys:\n  " + others)
                 .withHistory(Stream.concat(shown.stream(), Stream.of(wrong))
