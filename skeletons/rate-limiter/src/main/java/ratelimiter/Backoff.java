@@ -18,7 +18,8 @@ final class Backoff implements RetryPolicy {
 
     @Override
     public OptionalLong nextDelayMs(int attempt, OptionalLong retryAfterMs, RandomSource random) {
-        // TODO What is 2^attempt when attempt is 70?
+        // TODO Return an empty value if attempt >= maxAttempts. Otherwise return the server's delay plus a
+        // random value from 0 to min(cap, base * 2^attempt). Does your code work for attempt 70?
         throw new UnsupportedOperationException("Backoff.nextDelayMs");
     }
 }

@@ -17,7 +17,9 @@ final class DrainedQueue implements LeakingBucket {
 
     @Override
     public Admission offer(long nowMs) {
-        // TODO When would it leave, and how many are waiting?
+        Ranges.time(nowMs);
+        // TODO Count the requests that are still waiting. Return Dropped if the queue is full, and otherwise
+        // Scheduled with the time at which this request leaves.
         throw new UnsupportedOperationException("DrainedQueue.offer");
     }
 }

@@ -23,26 +23,26 @@ final class EdgeRegion implements EdgeLimiter {
     @Override
     public void start(Context<EdgeMessage> context) {
         ctx = context;
-        // TODO Send your counts to the other regions periodically.
     }
 
     @Override
     public boolean tryAcquire(String key) {
-        // TODO
+        // TODO Add up the counts of all regions for this key in the current window. If the sum is below the
+        // limit, increment this region's count and return true.
         throw new UnsupportedOperationException("EdgeRegion.tryAcquire");
     }
 
     @Override
     public void receive(int from, EdgeMessage message) {
-        switch (message) {
-            case Counts told -> {
-                // TODO The message may be old, a duplicate, or arrive after a newer one.
-            }
-        }
+        Counts reported = (Counts) message; // the only kind of EdgeMessage
+        // TODO Merge the reported counts into those that this region knows. The message may be a duplicate,
+        // arrive after a newer one, or belong to an earlier window.
+        throw new UnsupportedOperationException("EdgeRegion.receive");
     }
 
     @Override
     public void timer(String name) {
-        // TODO
+        // TODO Send this region's totals to every other region, and set the timer again with ctx.setTimer. Set
+        // the first timer in start().
     }
 }

@@ -17,7 +17,10 @@ final class FixedWindow implements Limiter {
 
     @Override
     public Decision tryAcquire(long nowMs, long permits) {
-        // TODO Which window is this request in, and how much has that window admitted?
+        Ranges.amount(permits);
+        Ranges.time(nowMs);
+        // TODO Find the window that contains this time, and start a new count if it is a new window. Allow the
+        // request if its permits still fit into the limit.
         throw new UnsupportedOperationException("FixedWindow.tryAcquire");
     }
 }

@@ -11,7 +11,8 @@ import java.util.Optional;
 final class Gate implements HttpGate {
     @Override
     public Response respond(Optional<Rule> rule, Verdict verdict) {
-        // TODO There are four cases. A client that is told to wait too briefly is rejected again.
+        // TODO Return the status and headers for each of the four cases in the Javadoc of HttpGate: no rule,
+        // allowed, degraded and rejected.
         throw new UnsupportedOperationException("Gate.respond");
     }
 }

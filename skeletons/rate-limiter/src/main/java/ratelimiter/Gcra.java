@@ -19,7 +19,10 @@ final class Gcra implements Limiter {
 
     @Override
     public Decision tryAcquire(long nowMs, long permits) {
-        // TODO When would the next conforming request arrive (the theoretical arrival time)?
+        Ranges.amount(permits);
+        Ranges.time(nowMs);
+        // TODO Decide exactly as a token bucket would. Store only the largest time seen and the time at which
+        // the bucket will be full again (the theoretical arrival time).
         throw new UnsupportedOperationException("Gcra.tryAcquire");
     }
 }

@@ -18,13 +18,16 @@ final class LimiterPerKey implements KeyedLimiter {
 
     @Override
     public Decision tryAcquire(String key, long nowMs, long permits) {
-        // TODO Which keys have been idle for too long? Don't look at all of them.
+        Ranges.amount(permits);
+        Ranges.time(nowMs);
+        // TODO Forget the keys that have been idle for too long, then ask this key's limiter, which you get
+        // from the factory if the key is new. How can you find the idle keys without visiting all keys?
         throw new UnsupportedOperationException("LimiterPerKey.tryAcquire");
     }
 
     @Override
     public int trackedKeys() {
-        // TODO
+        // TODO Return the number of keys for which you currently keep a limiter.
         throw new UnsupportedOperationException("LimiterPerKey.trackedKeys");
     }
 }

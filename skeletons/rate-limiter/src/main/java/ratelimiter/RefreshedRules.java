@@ -27,7 +27,8 @@ final class RefreshedRules implements RuleCache {
 
     @Override
     public void run() {
-        // TODO In a loop: load, validate, store, sleep. What if the source does not answer?
+        // TODO Loop forever: load the rules, keep the list if all its rules are valid, and sleep for the
+        // refresh interval. Keep the old list if load() throws OutcomeUnknown.
         throw new UnsupportedOperationException("RefreshedRules.run");
     }
 
@@ -38,7 +39,7 @@ final class RefreshedRules implements RuleCache {
 
     @Override
     public List<Rule> current() {
-        // TODO
+        // TODO Return the last valid list that run() loaded, or an empty list if there is none yet.
         throw new UnsupportedOperationException("RefreshedRules.current");
     }
 }

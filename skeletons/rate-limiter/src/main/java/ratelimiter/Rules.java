@@ -7,17 +7,19 @@ import dev.assay.labs.ratelimiter.RuleMatcher;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds a request's rule, and the counter that it is counted on. */
+/** Finds the rule for a request, and names the counter that counts the request. */
 final class Rules implements RuleMatcher {
     @Override
     public Optional<Rule> match(List<Rule> rules, Request request) {
-        // TODO Which rules fit? Which of them is the most specific?
+        // TODO Return the most specific rule that matches the request, or an empty Optional if none matches.
+        // The Javadoc of RuleMatcher.match defines both terms.
         throw new UnsupportedOperationException("Rules.match");
     }
 
     @Override
     public String counterKey(List<Rule> rules, Rule rule, Request request) {
-        // TODO Can two different callers get the same key? Try values that contain your separator.
+        // TODO Build a string from all fields of the rule and the request's values for the attributes that the
+        // rule names. Can two callers get the same string if a value contains your separator?
         throw new UnsupportedOperationException("Rules.counterKey");
     }
 }

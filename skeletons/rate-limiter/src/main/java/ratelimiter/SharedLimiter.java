@@ -27,7 +27,9 @@ final class SharedLimiter implements DistributedLimiter {
 
     @Override
     public Verdict check(List<Rule> rules, Rule rule, Request request) {
-        // TODO What must happen atomically at the store? Which clock do you use? What if no answer comes?
+        // TODO Get the counter's name from the matcher. Then read, decide and write in one call of
+        // store.atomically, for both values of rule.algorithm(). If that call throws OutcomeUnknown, let the
+        // request pass as degraded.
         throw new UnsupportedOperationException("SharedLimiter.check");
     }
 }

@@ -17,7 +17,10 @@ final class SlidingCounter implements Limiter {
 
     @Override
     public Decision tryAcquire(long nowMs, long permits) {
-        // TODO Advance the windows, then weight them, using integers.
+        Ranges.amount(permits);
+        Ranges.time(nowMs);
+        // TODO Keep the counts of the current and the previous window, and decide with the formula in the
+        // Javadoc of RateLimiterSolution.slidingCounter. Use only integers.
         throw new UnsupportedOperationException("SlidingCounter.tryAcquire");
     }
 }

@@ -17,7 +17,10 @@ final class SlidingLog implements Limiter {
 
     @Override
     public Decision tryAcquire(long nowMs, long permits) {
-        // TODO What has left the window? What is in it?
+        Ranges.amount(permits);
+        Ranges.time(nowMs);
+        // TODO Remove the entries that have left the window. If the permits fit, log the request and allow it.
+        // Otherwise reject it with the time until enough entries have left.
         throw new UnsupportedOperationException("SlidingLog.tryAcquire");
     }
 }

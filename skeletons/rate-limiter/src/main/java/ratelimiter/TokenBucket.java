@@ -19,7 +19,11 @@ final class TokenBucket implements Limiter {
 
     @Override
     public Decision tryAcquire(long nowMs, long permits) {
-        // TODO How much has been refilled since the last call? Mind fractions of a token, and long gaps.
+        Ranges.amount(permits);
+        Ranges.time(nowMs);
+        // TODO Refill the bucket for the time since the last call, then take the permits or reject the
+        // request. Add fields for the level and for the largest time seen. How do you keep a third of a token
+        // without rounding?
         throw new UnsupportedOperationException("TokenBucket.tryAcquire");
     }
 }

@@ -19,7 +19,8 @@ final class Backoff implements RetryPolicy {
     @Override
     public OptionalLong nextDelayMs(int attempt, OptionalLong retryAfterMs, RandomSource random) {
         // BEGIN SOLUTION
-        // STUB: // TODO What is 2^attempt when attempt is 70?
+        // STUB: // TODO Return an empty value if attempt >= maxAttempts. Otherwise return the server's delay plus a
+        // STUB: // random value from 0 to min(cap, base * 2^attempt). Does your code work for attempt 70?
         // STUB: throw new UnsupportedOperationException("Backoff.nextDelayMs");
         if (attempt >= maxAttempts) {
             return OptionalLong.empty();

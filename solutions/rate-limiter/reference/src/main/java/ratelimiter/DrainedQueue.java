@@ -21,10 +21,12 @@ final class DrainedQueue implements LeakingBucket {
 
     @Override
     public Admission offer(long nowMs) {
+        Ranges.time(nowMs);
         // BEGIN SOLUTION
-        // STUB: // TODO When would it leave, and how many are waiting?
+        // STUB: // TODO Count the requests that are still waiting. Return Dropped if the queue is full, and otherwise
+        // STUB: // Scheduled with the time at which this request leaves.
         // STUB: throw new UnsupportedOperationException("DrainedQueue.offer");
-        long now = Math.max(last, Ranges.time(nowMs));
+        long now = Math.max(last, nowMs);
         last = now;
         long waiting = lastDeparture <= now ? 0 : (lastDeparture - now + every - 1) / every;
         if (waiting >= capacity) {

@@ -37,7 +37,6 @@ final class EdgeRegion implements EdgeLimiter {
     public void start(Context<EdgeMessage> context) {
         ctx = context;
         // BEGIN SOLUTION
-        // STUB: // TODO Send your counts to the other regions periodically.
         ctx.setTimer(SYNC, syncEveryMs);
         // END SOLUTION
     }
@@ -45,7 +44,8 @@ final class EdgeRegion implements EdgeLimiter {
     @Override
     public boolean tryAcquire(String key) {
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Add up the counts of all regions for this key in the current window. If the sum is below the
+        // STUB: // limit, increment this region's count and return true.
         // STUB: throw new UnsupportedOperationException("EdgeRegion.tryAcquire");
         roll(ctx.now() / windowMs);
         long[] counts = admitted.computeIfAbsent(key, any -> new long[regions]);
@@ -63,23 +63,27 @@ final class EdgeRegion implements EdgeLimiter {
 
     @Override
     public void receive(int from, EdgeMessage message) {
+        // BEGIN SOLUTION
+        // STUB: Counts reported = (Counts) message; // the only kind of EdgeMessage
+        // STUB: // TODO Merge the reported counts into those that this region knows. The message may be a duplicate,
+        // STUB: // arrive after a newer one, or belong to an earlier window.
+        // STUB: throw new UnsupportedOperationException("EdgeRegion.receive");
         switch (message) {
             case Counts told -> {
-                // BEGIN SOLUTION
-                // STUB: // TODO The message may be old, a duplicate, or arrive after a newer one.
                 roll(Math.max(told.window(), ctx.now() / windowMs));
                 if (told.window() == window) {
                     told.admitted().forEach((key, numbers) -> merge(key, numbers));
                 }
-                // END SOLUTION
             }
         }
+        // END SOLUTION
     }
 
     @Override
     public void timer(String name) {
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Send this region's totals to every other region, and set the timer again with ctx.setTimer. Set
+        // STUB: // the first timer in start().
         roll(ctx.now() / windowMs);
         if (!admitted.isEmpty()) {
             Map<String, List<Long>> all = new TreeMap<>();

@@ -22,11 +22,13 @@ final class FixedWindow implements Limiter {
 
     @Override
     public Decision tryAcquire(long nowMs, long permits) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Which window is this request in, and how much has that window admitted?
-        // STUB: throw new UnsupportedOperationException("FixedWindow.tryAcquire");
         Ranges.amount(permits);
-        long now = Math.max(last, Ranges.time(nowMs));
+        Ranges.time(nowMs);
+        // BEGIN SOLUTION
+        // STUB: // TODO Find the window that contains this time, and start a new count if it is a new window. Allow the
+        // STUB: // request if its permits still fit into the limit.
+        // STUB: throw new UnsupportedOperationException("FixedWindow.tryAcquire");
+        long now = Math.max(last, nowMs);
         last = now;
         if (now / window != index) {
             index = now / window;

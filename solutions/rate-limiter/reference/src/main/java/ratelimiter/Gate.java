@@ -14,7 +14,8 @@ final class Gate implements HttpGate {
     @Override
     public Response respond(Optional<Rule> rule, Verdict verdict) {
         // BEGIN SOLUTION
-        // STUB: // TODO There are four cases. A client that is told to wait too briefly is rejected again.
+        // STUB: // TODO Return the status and headers for each of the four cases in the Javadoc of HttpGate: no rule,
+        // STUB: // allowed, degraded and rejected.
         // STUB: throw new UnsupportedOperationException("Gate.respond");
         Map<String, String> headers = new HashMap<>();
         if (rule.isEmpty()) {

@@ -24,11 +24,13 @@ final class Gcra implements Limiter {
 
     @Override
     public Decision tryAcquire(long nowMs, long permits) {
-        // BEGIN SOLUTION
-        // STUB: // TODO When would the next conforming request arrive (the theoretical arrival time)?
-        // STUB: throw new UnsupportedOperationException("Gcra.tryAcquire");
         Ranges.amount(permits);
-        last = Math.max(last, Ranges.time(nowMs));
+        Ranges.time(nowMs);
+        // BEGIN SOLUTION
+        // STUB: // TODO Decide exactly as a token bucket would. Store only the largest time seen and the time at which
+        // STUB: // the bucket will be full again (the theoretical arrival time).
+        // STUB: throw new UnsupportedOperationException("Gcra.tryAcquire");
+        last = Math.max(last, nowMs);
         long now = last * tokens;
         long next = Math.max(arrival, now) + permits * period;
         long tooFar = next - now - burst * period;

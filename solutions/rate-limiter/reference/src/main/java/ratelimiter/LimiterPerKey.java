@@ -28,11 +28,13 @@ final class LimiterPerKey implements KeyedLimiter {
 
     @Override
     public Decision tryAcquire(String key, long nowMs, long permits) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Which keys have been idle for too long? Don't look at all of them.
-        // STUB: throw new UnsupportedOperationException("LimiterPerKey.tryAcquire");
         Ranges.amount(permits);
-        last = Math.max(last, Ranges.time(nowMs));
+        Ranges.time(nowMs);
+        // BEGIN SOLUTION
+        // STUB: // TODO Forget the keys that have been idle for too long, then ask this key's limiter, which you get
+        // STUB: // from the factory if the key is new. How can you find the idle keys without visiting all keys?
+        // STUB: throw new UnsupportedOperationException("LimiterPerKey.tryAcquire");
+        last = Math.max(last, nowMs);
         Iterator<Kept> oldest = kept.values().iterator();
         while (oldest.hasNext() && oldest.next().admitted() <= last - idle) {
             oldest.remove();
@@ -51,7 +53,7 @@ final class LimiterPerKey implements KeyedLimiter {
     @Override
     public int trackedKeys() {
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Return the number of keys for which you currently keep a limiter.
         // STUB: throw new UnsupportedOperationException("LimiterPerKey.trackedKeys");
         return kept.size();
         // END SOLUTION

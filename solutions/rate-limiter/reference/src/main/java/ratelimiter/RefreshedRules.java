@@ -31,7 +31,8 @@ final class RefreshedRules implements RuleCache {
     @Override
     public void run() {
         // BEGIN SOLUTION
-        // STUB: // TODO In a loop: load, validate, store, sleep. What if the source does not answer?
+        // STUB: // TODO Loop forever: load the rules, keep the list if all its rules are valid, and sleep for the
+        // STUB: // refresh interval. Keep the old list if load() throws OutcomeUnknown.
         // STUB: throw new UnsupportedOperationException("RefreshedRules.run");
         while (true) {
             try {
@@ -55,7 +56,7 @@ final class RefreshedRules implements RuleCache {
     @Override
     public List<Rule> current() {
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Return the last valid list that run() loaded, or an empty list if there is none yet.
         // STUB: throw new UnsupportedOperationException("RefreshedRules.current");
         return current;
         // END SOLUTION

@@ -7,12 +7,13 @@ import dev.assay.labs.ratelimiter.RuleMatcher;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds a request's rule, and the counter that it is counted on. */
+/** Finds the rule for a request, and names the counter that counts the request. */
 final class Rules implements RuleMatcher {
     @Override
     public Optional<Rule> match(List<Rule> rules, Request request) {
         // BEGIN SOLUTION
-        // STUB: // TODO Which rules fit? Which of them is the most specific?
+        // STUB: // TODO Return the most specific rule that matches the request, or an empty Optional if none matches.
+        // STUB: // The Javadoc of RuleMatcher.match defines both terms.
         // STUB: throw new UnsupportedOperationException("Rules.match");
         Rule best = null;
         for (Rule rule : rules) {
@@ -27,7 +28,8 @@ final class Rules implements RuleMatcher {
     @Override
     public String counterKey(List<Rule> rules, Rule rule, Request request) {
         // BEGIN SOLUTION
-        // STUB: // TODO Can two different callers get the same key? Try values that contain your separator.
+        // STUB: // TODO Build a string from all fields of the rule and the request's values for the attributes that the
+        // STUB: // rule names. Can two callers get the same string if a value contains your separator?
         // STUB: throw new UnsupportedOperationException("Rules.counterKey");
         StringBuilder key = new StringBuilder();
         append(key, rule.domain());

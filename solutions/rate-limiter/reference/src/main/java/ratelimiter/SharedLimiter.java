@@ -28,7 +28,9 @@ final class SharedLimiter implements DistributedLimiter {
     @Override
     public Verdict check(List<Rule> rules, Rule rule, Request request) {
         // BEGIN SOLUTION
-        // STUB: // TODO What must happen atomically at the store? Which clock do you use? What if no answer comes?
+        // STUB: // TODO Get the counter's name from the matcher. Then read, decide and write in one call of
+        // STUB: // store.atomically, for both values of rule.algorithm(). If that call throws OutcomeUnknown, let the
+        // STUB: // request pass as degraded.
         // STUB: throw new UnsupportedOperationException("SharedLimiter.check");
         String key = matcher.counterKey(rules, rule, request);
         try {

@@ -23,11 +23,13 @@ final class SlidingCounter implements Limiter {
 
     @Override
     public Decision tryAcquire(long nowMs, long permits) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Advance the windows, then weight them, using integers.
-        // STUB: throw new UnsupportedOperationException("SlidingCounter.tryAcquire");
         Ranges.amount(permits);
-        long now = Math.max(last, Ranges.time(nowMs));
+        Ranges.time(nowMs);
+        // BEGIN SOLUTION
+        // STUB: // TODO Keep the counts of the current and the previous window, and decide with the formula in the
+        // STUB: // Javadoc of RateLimiterSolution.slidingCounter. Use only integers.
+        // STUB: throw new UnsupportedOperationException("SlidingCounter.tryAcquire");
+        long now = Math.max(last, nowMs);
         last = now;
         if (now / window != index) {
             previous = now / window == index + 1 ? current : 0;

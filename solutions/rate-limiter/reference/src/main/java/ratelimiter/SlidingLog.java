@@ -26,11 +26,13 @@ final class SlidingLog implements Limiter {
 
     @Override
     public Decision tryAcquire(long nowMs, long permits) {
-        // BEGIN SOLUTION
-        // STUB: // TODO What has left the window? What is in it?
-        // STUB: throw new UnsupportedOperationException("SlidingLog.tryAcquire");
         Ranges.amount(permits);
-        long now = Math.max(last, Ranges.time(nowMs));
+        Ranges.time(nowMs);
+        // BEGIN SOLUTION
+        // STUB: // TODO Remove the entries that have left the window. If the permits fit, log the request and allow it.
+        // STUB: // Otherwise reject it with the time until enough entries have left.
+        // STUB: throw new UnsupportedOperationException("SlidingLog.tryAcquire");
+        long now = Math.max(last, nowMs);
         last = now;
         while (!log.isEmpty() && log.peekFirst().time() <= now - window) {
             count -= log.removeFirst().permits();

@@ -27,11 +27,14 @@ final class TokenBucket implements Limiter {
 
     @Override
     public Decision tryAcquire(long nowMs, long permits) {
-        // BEGIN SOLUTION
-        // STUB: // TODO How much has been refilled since the last call? Mind fractions of a token, and long gaps.
-        // STUB: throw new UnsupportedOperationException("TokenBucket.tryAcquire");
         Ranges.amount(permits);
-        long now = Math.max(last, Ranges.time(nowMs));
+        Ranges.time(nowMs);
+        // BEGIN SOLUTION
+        // STUB: // TODO Refill the bucket for the time since the last call, then take the permits or reject the
+        // STUB: // request. Add fields for the level and for the largest time seen. How do you keep a third of a token
+        // STUB: // without rounding?
+        // STUB: throw new UnsupportedOperationException("TokenBucket.tryAcquire");
+        long now = Math.max(last, nowMs);
         level = Math.min(capacity * period, level + tokens * (now - last));
         last = now;
         long wanted = permits * period;

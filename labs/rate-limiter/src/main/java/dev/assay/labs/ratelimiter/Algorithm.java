@@ -4,6 +4,6 @@ package dev.assay.labs.ratelimiter;
 public enum Algorithm {
     /** Permits are counted in windows [i*W, (i+1)*W). */
     FIXED_WINDOW,
-    /** Permits of the last W milliseconds are counted. */
+    /** Permits are counted in the interval (t - W, t], so an entry that is exactly W ms old no longer counts. */
     SLIDING_LOG
 }

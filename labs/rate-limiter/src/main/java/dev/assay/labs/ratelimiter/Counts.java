@@ -10,7 +10,7 @@ import java.util.TreeMap;
  * message does no harm.
  *
  * @param window the window's index: its start time divided by its length
- * @param admitted for each key, how many requests each region has admitted, by region
+ * @param admitted for each key, a list whose element i is the number of requests that region i has admitted
  */
 public record Counts(long window, Map<String, List<Long>> admitted) implements EdgeMessage {
     /** Copies everything. */

@@ -4,10 +4,11 @@ import java.util.List;
 
 /**
  * One of several machines that share limits through a store. Windows and the times of log entries use the store's
- * clock.
+ * clock. A request takes {@link Request#cost} permits from the counter that {@link RuleMatcher#counterKey} names, under
+ * the rule's {@link Algorithm}. {@link Verdict} defines the fields of the result.
  *
  * <ul>
- *   <li>Each check makes one round trip.
+ *   <li>Each check makes one round trip at most.
  *   <li>Never more than the limit passes in a window (a fixed window, or any interval of W milliseconds for a sliding
  *       log), whatever machines do at the same time. A request is rejected only if allowing it would exceed the limit.
  *       A rejected request consumes nothing.

@@ -4,8 +4,9 @@ import dev.assay.kit.Context;
 import dev.assay.kit.Node;
 
 /**
- * A limiter at the edge, one in each region, that decides at once and tells the others later. Windows are fixed, and
- * use the clock that all regions share ({@link Context#now}). Regions are the nodes of the cluster.
+ * The limiter of one region. It decides immediately, and reports its admissions to the other regions later. The limit
+ * applies to each key in each fixed window [i*W, (i+1)*W) of the clock that all regions share ({@link Context#now}).
+ * Regions are the nodes of the cluster.
  *
  * <ul>
  *   <li>A request is admitted if and only if the number of admissions that this region knows of, its own plus those

@@ -1,4 +1,4 @@
 package dev.assay.labs.ratelimiter;
 
-/** What regions tell each other. */
+/** A message from one region to another. */
 public sealed interface EdgeMessage permits Counts {}

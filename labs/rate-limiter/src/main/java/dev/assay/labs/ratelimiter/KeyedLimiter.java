@@ -7,7 +7,7 @@ package dev.assay.labs.ratelimiter;
  * average. Times and ranges are as for {@link Limiter}.
  */
 public interface KeyedLimiter {
-    /** Asks the key's limiter for permits. */
+    /** Asks the key's limiter for permits, and passes it the largest time that any call has had so far. */
     Decision tryAcquire(String key, long nowMs, long permits);
 
     /** How many keys are kept. Keys that are to be forgotten may be kept until the next call. */

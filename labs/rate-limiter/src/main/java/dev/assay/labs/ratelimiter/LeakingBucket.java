@@ -7,6 +7,6 @@ package dev.assay.labs.ratelimiter;
  * and costs are as for {@link Limiter}.
  */
 public interface LeakingBucket {
-    /** A request arrives. */
+    /** Schedules or drops a request that arrives at this time, in milliseconds. */
     Admission offer(long nowMs);
 }

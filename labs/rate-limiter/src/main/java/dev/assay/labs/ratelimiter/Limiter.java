@@ -14,16 +14,16 @@ package dev.assay.labs.ratelimiter;
  *   <li><b>Ranges.</b> Limits, capacities, tokens and permits: 1 to 1,000,000. Windows and periods: 1 to 2,678,400,000
  *       ms (31 days). Times: 0 to 4,000,000,000,000. Anything else is an {@link IllegalArgumentException} and changes
  *       nothing.
- *   <li><b>Cost.</b> Neither the gap since the last call nor the number of calls before it matters, in time or in
- *       memory; a sliding log may pay for what is in its window.
+ *   <li><b>Cost.</b> The time and memory of a call must not grow with the gap since the last call, or with the number
+ *       of earlier calls. Only a sliding log may use time and memory for the entries in its window.
  * </ul>
  */
 public interface Limiter {
     /**
      * Asks for permits, all or none.
      *
-     * @param nowMs the time
-     * @param permits how many
+     * @param nowMs the current time in milliseconds
+     * @param permits the number of permits that the request needs
      */
     Decision tryAcquire(long nowMs, long permits);
 

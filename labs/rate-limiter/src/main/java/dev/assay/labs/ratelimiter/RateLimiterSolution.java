@@ -6,7 +6,7 @@ import dev.assay.kit.port.Counters;
 import dev.assay.kit.port.Time;
 import java.util.function.Supplier;
 
-/** How the tests reach a solution. Every method returns a new object. Ranges are as in {@link Limiter}. */
+/** Creates a solution's objects for the tests. Every method returns a new one. Ranges are as in {@link Limiter}. */
 @Entry("ratelimiter.Solution")
 public interface RateLimiterSolution {
     /**
@@ -90,8 +90,8 @@ public interface RateLimiterSolution {
     /**
      * A client's retry policy.
      *
-     * @param baseMs the first backoff range
-     * @param capMs the longest backoff range
+     * @param baseMs the first backoff range, 1 ms to 31 days
+     * @param capMs the longest backoff range, 1 ms to 31 days; it may be less than {@code baseMs}
      * @param maxAttempts the number of attempts after which it gives up
      */
     @SameProcess

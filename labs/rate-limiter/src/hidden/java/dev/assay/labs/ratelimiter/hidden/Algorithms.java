@@ -46,8 +46,9 @@ final class Algorithms {
             title = "Token bucket: decisions, remaining and retry-after match the definition",
             points = 4,
             schedules = 60,
-            hint = "Store the level as tokens times period, in an integer, and refill before you compare. The bucket"
-                    + " starts full.")
+            hint = "The level starts at the capacity and rises continuously, but never above the capacity. A"
+                    + " request passes if the level is at least its permits. Keep the level exact, in a long.",
+            hintFor = "decision")
     void tokenBucket(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("bucket");
@@ -65,8 +66,6 @@ final class Algorithms {
             id = "A1b",
             title = "Token bucket: no fraction is lost, and no gap is too long",
             points = 3,
-            hint = "35 days in milliseconds overflow an int. Compute the refill with arithmetic instead of looping"
-                    + " over the idle time.",
             keeps = "fractions and long gaps alone, so that a mistake there has a sentence of its own")
     void longTokenBucket(RateLimiterSolution solution) {
         Limiter thirds = solution.tokenBucket(1, 1, 3);
@@ -102,8 +101,9 @@ final class Algorithms {
         Work afterShortGap = Work.of(() -> idle.tryAcquire(1, 1));
         Work afterLongGap = Work.of(() -> idle.tryAcquire(36_500 * DAY_MS, 1));
         Require.that("cost", !afterShortGap.isCounted() || afterLongGap.stepsPerStepOf(afterShortGap) <= 5,
-                "A call after 100 years costs more than 5 times as much as one after 1 ms.");
-        Require.equal("decision", "The decision on a request for a full bucket of a million tokens after 100 years",
+                "tryAcquire() of a token bucket may cost at most 5 times as many instructions after 100 years as after"
+                        + " 1 ms, but it cost more.");
+        Require.equal("decision", "tryAcquire() for all million tokens of a full bucket after 100 years",
                 new Allowed(0),
                 idle.tryAcquire(36_500 * DAY_MS + 1, 1_000_000));
         Limiter slow = solution.tokenBucket(1_000, 1, 1_000);
@@ -118,7 +118,9 @@ final class Algorithms {
             title = "Leaking bucket: which requests are accepted, when they leave, and how many wait",
             points = 4,
             schedules = 60,
-            hint = "A request leaves at max(t, last departure + D). A dropped request changes nothing.")
+            hint = "A request leaves at max(now, last departure + drainEvery), and waits until then. It is dropped"
+                    + " if as many requests as the capacity are waiting, and then changes nothing.",
+            hintFor = {"decision", "departure", "waiting"})
     void leakingBucket(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("bucket");
@@ -144,7 +146,6 @@ final class Algorithms {
             id = "A2b",
             title = "Leaking bucket: a burst, an idle time, another burst",
             points = 2,
-            hint = "Idle time earns no credit, and must not make the next call more expensive.",
             keeps = "the picture of the handout; A2 finds the same by chance")
     @AlsoRuns(stress = "AlgorithmStress#leakingBucket", schedules = 8)
     void burstAfterIdle(RateLimiterSolution solution) {
@@ -165,7 +166,9 @@ final class Algorithms {
             title = "Fixed window: decisions, remaining and retry-after match the definition",
             points = 4,
             schedules = 60,
-            hint = "Windows are aligned to multiples of their length, regardless of when the first request arrived.")
+            hint = "A request passes if its permits plus those admitted in its window are at most the limit."
+                    + " Windows start at multiples of their length, and both times and window numbers need a long.",
+            hintFor = "decision")
     void fixedWindow(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("window");
@@ -185,7 +188,9 @@ final class Algorithms {
             title = "Sliding log: decisions, remaining and retry-after match the definition",
             points = 4,
             schedules = 60,
-            hint = "An entry that is exactly one window old no longer counts. Do not log rejected requests.")
+            hint = "A request passes if its permits plus those admitted in (now - window, now] are at most the"
+                    + " limit. Rejected requests do not count.",
+            hintFor = "decision")
     void slidingLog(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("window");
@@ -197,12 +202,7 @@ final class Algorithms {
     }
 
     @Test
-    @Check(
-            id = "A4b",
-            title = "Sliding log: memory for one window, and the same cost after 40,000 calls",
-            points = 2,
-            hint = "Discard entries that have left the window. A log that only grows eventually exhausts the"
-                    + " server's memory.")
+    @Check(id = "A4b", title = "Sliding log: memory for one window, and the same cost after 40,000 calls", points = 2)
     void longLog(RateLimiterSolution solution) {
         Costs.ofSlidingLog(solution);
     }
@@ -213,8 +213,9 @@ final class Algorithms {
             title = "Sliding counter: decisions, remaining and retry-after match the definition",
             points = 5,
             schedules = 80,
-            hint = "The condition is cur*W + prev*(W-e) + (k-1)*W < L*W. An earlier window counts only if it"
-                    + " directly precedes the current one.")
+            hint = "The condition is cur*W + prev*(W - e) + (permits - 1)*W < limit*W, computed in longs. Only"
+                    + " admitted permits count, and prev is 0 unless the window directly before this one had any.",
+            hintFor = "decision")
     void slidingCounter(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("window");
@@ -242,8 +243,6 @@ final class Algorithms {
             id = "A5b",
             title = "Sliding counter: a limit of seven per minute, five earlier requests and three current ones",
             points = 2,
-            hint = "30 % into the minute, 5 * 0.7 + 3 = 6.5 is less than 7, so one more request passes. After that"
-                    + " the estimate is 7.5, which is too high.",
             keeps = "the example that everybody knows")
     void knownExample(RateLimiterSolution solution) {
         Definition book = Definition.slidingCounter(7, 60_000);
@@ -261,8 +260,9 @@ final class Algorithms {
             title = "GCRA decides exactly like the token bucket, and stores two numbers",
             points = 3,
             schedules = 40,
-            hint = "A theoretical arrival time in the past counts as now, and a rejected request does not change it."
-                    + " Store it in a long, because a double is not exact enough.")
+            hint = "GCRA must decide exactly as a token bucket with the same three numbers, without rounding or"
+                    + " overflow. Run both on the same calls to find the first difference.",
+            hintFor = "decision")
     void gcra(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("bucket");
@@ -270,12 +270,12 @@ final class Algorithms {
             long tokens = 1 + random.nextInt(7);
             long period = oneOf(random, PERIODS);
             Limiter gcra = solution.gcra(burst, tokens, period);
-            Definition.tokenBucket(burst, tokens, period).compareAtRandom(gcra, schedule, 120, 0);
+            Definition.gcra(burst, tokens, period).compareAtRandom(gcra, schedule, 120, 0);
             LimiterKind.GCRA.compareInWholeRange(solution, schedule);
             Costs.ofGcra(gcra);
         });
         // The time multiplied by so many tokens fits a long, but not the 53 bits of a double.
-        Definition book = Definition.tokenBucket(1_000_000, 999_983, 3);
+        Definition book = Definition.gcra(1_000_000, 999_983, 3);
         Limiter fast = solution.gcra(1_000_000, 999_983, 3);
         book.compare(fast, Definition.TODAY_MS, 1_000_000);
         book.compare(fast, Definition.TODAY_MS + 1, 1);
@@ -284,11 +284,7 @@ final class Algorithms {
     // ---------------------------------------------------------------------------------------------------- keys, clocks
 
     @Test
-    @Check(
-            id = "A7",
-            title = "A limiter for each key, forgotten when it is idle",
-            points = 4,
-            hint = "Keep the keys in the order of their last admission, so that all idle keys are at one end.")
+    @Check(id = "A7", title = "A limiter for each key, forgotten when it is idle", points = 4)
     @AlsoRuns(stress = "AlgorithmStress#keyed", schedules = 10)
     void keyed(RateLimiterSolution solution) {
         KeyedLimiter many = solution.keyed(() -> Definition.fixedWindow(2, 1_000_000_000), 5_000);
@@ -305,8 +301,8 @@ final class Algorithms {
                                 + " admission");
             }
             Require.that("memory", many.trackedKeys() <= 503,
-                    "A keyed limiter kept keys long after their idle time had passed.",
-                    "With 100 new keys a second that are idle after 5 s, more than 503 keys are kept: "
+                    "trackedKeys() still counted keys long after their idle time had passed.",
+                    "With 100 new keys a second and an idle time of 5 s, trackedKeys() must be at most 503, but was "
                             + many.trackedKeys() + ".");
             if (i == 600) {
                 early = Footprint.slots(many);
@@ -325,7 +321,8 @@ final class Algorithms {
     private static void admitted(KeyedLimiter keyed, String key, long now, boolean expected, String what) {
         boolean passed = keyed.tryAcquire(key, now, 1) instanceof Allowed;
         Require.that("keys", passed == expected,
-                FixedText.of("A request had to ", expected ? "pass" : "be rejected", " for ", what, "."));
+                FixedText.of("tryAcquire() of a keyed limiter ", expected ? "rejected" : "allowed",
+                        " a request that it had to ", expected ? "allow" : "reject", ". It was for ", what, "."));
     }
 
     private static void hotKeyStaysAndIdleKeyGoes(RateLimiterSolution solution) {
@@ -340,7 +337,7 @@ final class Algorithms {
                 "hot",
                 13_999,
                 true,
-                "a key of which nothing was admitted for 5,000 ms: a rejected call keeps no key alive");
+                "a key whose last admission was exactly the idle time ago, and whose last call was rejected");
         KeyedLimiter costly = solution.keyed(() -> Definition.fixedWindow(3, 1_000_000_000), 5_000);
         Require.that(
                 "keys",
@@ -365,16 +362,16 @@ final class Algorithms {
         admitted(rejecting, "a", 4_000, false, "a key for the second time, with a limit of 1");
         admitted(rejecting, "b", 1_000, true, "another key");
         admitted(rejecting, "b", 8_500, false,
-                "a key that came when the clock had stepped back from 4 s, that of a rejected call, and counts from"
-                        + " there; idle for 4,500 ms of 5,000");
+                "a key that was not yet idle. The clock had stepped back before its admission, so its idle time"
+                        + " starts at the largest time seen, which was that of a rejected call");
     }
 
     private static void newKeyWhenClockStepsBack(RateLimiterSolution solution) {
         KeyedLimiter keyed = solution.keyed(() -> Definition.fixedWindow(1, 10_000), 5_000);
         admitted(keyed, "a", 10_000, true, "a new key");
         admitted(keyed, "b", 9_000, true, "another new key");
-        admitted(keyed, "b", 10_000, false, "a key that came when the clock had stepped back from 10 s to 9 s, and has"
-                + " had its one permit of the window that begins at 10 s");
+        admitted(keyed, "b", 10_000, false, "a key that had used its only permit while the clock had stepped back."
+                + " The key's limiter must get the largest time seen, not the earlier time");
     }
 
     @Test
@@ -382,8 +379,7 @@ final class Algorithms {
             id = "A8",
             title = "A clock that steps back counts as the largest time seen; bad arguments are refused",
             points = 3,
-            schedules = 20,
-            hint = "Use now = max(now, last), and check the arguments before you change anything.")
+            schedules = 20)
     @AlsoRuns(stress = "AlgorithmStress#limiters", schedules = 10)
     void clocksAndArguments(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -393,7 +389,7 @@ final class Algorithms {
             int back = 300;
             Definition.tokenBucket(limit, 1, window)
                     .compareAtRandom(solution.tokenBucket(limit, 1, window), schedule.part("bucket"), 80, back);
-            Definition.tokenBucket(limit, 1, window)
+            Definition.gcra(limit, 1, window)
                     .compareAtRandom(solution.gcra(limit, 1, window), schedule.part("gcra"), 80, back);
             Definition.fixedWindow(limit, window)
                     .compareAtRandom(solution.fixedWindow(limit, window), schedule.part("window"), 80, back);
@@ -420,24 +416,25 @@ final class Algorithms {
                 solution.slidingCounter(1, 10),
                 solution.gcra(1, 1, 10),
                 (now, permits) -> keyed.tryAcquire("key", now, permits))) {
-            Require.equal("decision", "The decision on a first request for all permits", new Allowed(0),
+            Require.equal("decision", "The result of a first tryAcquire() for all permits", new Allowed(0),
                     limiter.tryAcquire(5, 1));
             for (long permits : new long[] {0, -1, 1_000_001, Long.MIN_VALUE, Long.MAX_VALUE}) {
-                Require.refused("A request for a number of permits that is out of range",
-                        "A request for " + permits + " permits", IllegalArgumentException.class,
+                Require.refused("tryAcquire() with a number of permits that is out of range",
+                        "tryAcquire() with " + permits + " permits", IllegalArgumentException.class,
                         () -> limiter.tryAcquire(1_000, permits));
             }
             for (long time : BAD_TIMES) {
-                Require.refused("A request at a time that is out of range", "A request at " + time,
+                Require.refused("tryAcquire() at a time that is out of range", "tryAcquire() at " + time,
                         IllegalArgumentException.class, () -> limiter.tryAcquire(time, 1));
             }
             Require.that("decision", limiter.tryAcquire(5, 1) instanceof Rejected,
-                    "Calls with invalid arguments changed the state: a request passed with no permits left.");
+                    "tryAcquire() allowed a request with no permits left, after calls with invalid arguments. Such"
+                            + " calls must change nothing, not even the largest time seen.");
         }
         LeakingBucket bucket = solution.leakingBucket(1, 10);
         for (long time : BAD_TIMES) {
-            Require.refused("A request to a leaking bucket at a time that is out of range",
-                    "A request to a leaking bucket at " + time, IllegalArgumentException.class,
+            Require.refused("offer() at a time that is out of range",
+                    "offer(" + time + ")", IllegalArgumentException.class,
                     () -> bucket.offer(time));
         }
         List<LongFunction<Object>> ofAmounts = List.of(

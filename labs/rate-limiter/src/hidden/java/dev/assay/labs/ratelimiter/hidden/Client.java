@@ -19,8 +19,7 @@ final class Client {
     @Check(
             id = "F1",
             title = "Full jitter over a range that doubles, added to the delay that the server asked for",
-            points = 4,
-            hint = "2^attempt overflows for realistic attempt numbers. Draw a new jitter each time, starting from 0.")
+            points = 4)
     @AlsoRuns(stress = "RuleStress#retries", schedules = 8)
     void fullJitter(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -37,15 +36,15 @@ final class Client {
             Require.that(
                     "retry",
                     five.nextDelayMs(4, OptionalLong.empty(), random).isPresent(),
-                    "A policy with maxAttempts 5 gave no delay for attempt 4.");
+                    "With maxAttempts 5, nextDelayMs() for attempt 4 must return a delay, but was empty.");
             Require.that(
                     "retry",
                     five.nextDelayMs(5, OptionalLong.empty(), random).isEmpty(),
-                    "A policy with maxAttempts 5 gave a delay for attempt 5.");
+                    "With maxAttempts 5, nextDelayMs() for attempt 5 must be empty, but returned a delay.");
             Require.that(
                     "retry",
                     five.nextDelayMs(6, OptionalLong.of(10), random).isEmpty(),
-                    "A policy with maxAttempts 5 gave a delay for attempt 6.");
+                    "With maxAttempts 5, nextDelayMs() for attempt 6 must be empty, but returned a delay.");
         });
     }
 }

@@ -21,7 +21,6 @@ final class Edge {
             title = "Each region learns of the others' admissions in time, despite duplicate messages",
             points = 3,
             schedules = 60,
-            hint = "Send absolute counts and merge them by taking the maximum. A duplicate message then does no harm.",
             keeps = "copies without any cut, which is where most go wrong first")
     void duplicates(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -44,7 +43,6 @@ final class Edge {
             title = "Bursts in all regions at once, and messages that overtake each other",
             points = 3,
             schedules = 60,
-            hint = "An older message must never lower a count that a region already knows.",
             keeps = "bursts in all regions at one moment, in which more passes than the limit allows until they are"
                     + " told")
     @AlsoRuns(stress = "FleetStress#edge", schedules = 8, submitted = "edge")
@@ -72,12 +70,7 @@ final class Edge {
     }
 
     @Test
-    @Check(
-            id = "E2b",
-            title = "Twenty keys, and messages that are a second late",
-            points = 2,
-            schedules = 8,
-            hint = "The message that arrives last may not be the one that was sent last.")
+    @Check(id = "E2b", title = "Twenty keys, and messages that are a second late", points = 2, schedules = 8)
     void late(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("requests");
@@ -97,7 +90,6 @@ final class Edge {
                     + " healing",
             points = 2,
             schedules = 40,
-            hint = "Windows must end even in a region that receives no messages.",
             keeps = "regions that are cut off and come back")
     void partition(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -120,13 +112,7 @@ final class Edge {
     }
 
     @Test
-    @Check(
-            id = "E4",
-            title = "Few messages, and memory for a few windows",
-            points = 2,
-            schedules = 5,
-            hint = "One message per peer and interval is enough, and you do not have to forward other regions'"
-                    + " counts. Forget old windows.")
+    @Check(id = "E4", title = "Few messages, and memory for a few windows", points = 2, schedules = 5)
     void economy(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("requests");

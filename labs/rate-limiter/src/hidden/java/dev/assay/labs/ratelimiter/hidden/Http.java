@@ -10,6 +10,7 @@ import dev.assay.labs.ratelimiter.Rejected;
 import dev.assay.labs.ratelimiter.Response;
 import dev.assay.labs.ratelimiter.Rule;
 import dev.assay.labs.ratelimiter.Verdict;
+import dev.assay.labs.ratelimiter.testbed.Describe;
 import dev.assay.simulator.FixedText;
 import java.util.List;
 import java.util.Map;
@@ -25,11 +26,13 @@ final class Http {
     private static void says(
             RateLimiterSolution solution, String what, Optional<Rule> rule, Verdict verdict, Response expected) {
         Response response = solution.httpGate().respond(rule, verdict);
-        Require.that("http", response != null, FixedText.of("The response to ", what, " was null."));
-        String status = FixedText.of("The status for ", what);
-        String headers = FixedText.of("The set of headers for ", what);
-        Require.equal("http", status, status + ", " + verdict + ",", expected.status(), response.status());
-        Require.equal("http", headers, headers + ", " + verdict + ",", expected.headers(), response.headers());
+        Require.that("http", response != null, FixedText.of("respond() returned null for ", what, "."));
+        String status = FixedText.of("The status that respond() returned for ", what);
+        String headers = FixedText.of("The set of headers that respond() returned for ", what);
+        Require.equal("http", status, status + ", " + Describe.verdict(verdict) + ",",
+                expected.status(), response.status());
+        Require.equal("http", headers, headers + ", " + Describe.verdict(verdict) + ",",
+                expected.headers(), response.headers());
     }
 
     @Test
@@ -37,7 +40,9 @@ final class Http {
             id = "C1",
             title = "Status and headers of each kind of verdict",
             points = 3,
-            hint = "There are four kinds of response. Leave out any header whose value you do not know.")
+            hint = "Compare your response with the four cases in the Javadoc of HttpGate. A header that is not"
+                    + " listed for a case must be absent.",
+            hintFor = "http")
     void kinds(RateLimiterSolution solution) {
         says(
                 solution,
@@ -47,20 +52,16 @@ final class Http {
                 new Response(200, Map.of()));
         says(solution, "an allowed request", RULE, new Verdict(true, 4, 0, false),
                 new Response(200, Map.of("x-ratelimit-limit", "17", "X-RateLimit-Remaining", "4")));
-        says(solution, "the last request that is allowed", RULE, new Verdict(true, 0, 0, false),
+        says(solution, "an allowed request with no permits left", RULE, new Verdict(true, 0, 0, false),
                 new Response(200, Map.of("X-RateLimit-Limit", "17", "X-RateLimit-Remaining", "0")));
-        says(solution, "a request that passed without an answer of the store", RULE, new Verdict(true, 0, 0, true),
+        says(solution, "a degraded verdict", RULE, new Verdict(true, 0, 0, true),
                 new Response(200, Map.of("X-RateLimit-Limit", "17")));
-        says(solution, "a request that exceeds the limit", RULE, new Verdict(false, 0, Rejected.NEVER, false),
+        says(solution, "a rejection with Rejected.NEVER", RULE, new Verdict(false, 0, Rejected.NEVER, false),
                 new Response(429, Map.of("X-RateLimit-Limit", "17", "X-RateLimit-Remaining", "0")));
     }
 
     @Test
-    @Check(
-            id = "C2",
-            title = "Retry times are in whole seconds, and never too short",
-            points = 3,
-            hint = "Round up: 1,001 ms become 2 seconds.")
+    @Check(id = "C2", title = "Retry times are in whole seconds, and never too short", points = 3)
     @AlsoRuns(stress = "RuleStress#http", schedules = 20, submitted = "httpGate")
     void waits(RateLimiterSolution solution) {
         long[] millis = {1, 499, 500, 999, 1_000, 1_001, 1_999, 2_000, 59_999, 60_001, 86_400_000, 2_678_400_000L};

@@ -12,8 +12,10 @@ import dev.assay.labs.ratelimiter.RateLimiterSolution;
 import dev.assay.labs.ratelimiter.Request;
 import dev.assay.labs.ratelimiter.Rule;
 import dev.assay.labs.ratelimiter.RuleMatcher;
+import dev.assay.labs.ratelimiter.testbed.Describe;
 import dev.assay.labs.ratelimiter.testbed.RunningCache;
 import dev.assay.simulator.RandomStream;
+import dev.assay.simulator.Violation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,13 +31,7 @@ final class Matching {
     private static final List<String> VALUES = List.of("x", "y", "X");
 
     @Test
-    @Check(
-            id = "B1",
-            title = "The most specific rule wins",
-            points = 5,
-            schedules = 200,
-            hint = "Prefer more descriptors, then more exact values, then the earlier rule in the list. Attributes"
-                    + " that no descriptor names do not matter.")
+    @Check(id = "B1", title = "The most specific rule wins", points = 5, schedules = 200)
     @AlsoRuns(stress = "RuleStress#matching", schedules = 20)
     void mostSpecific(RateLimiterSolution solution, Schedules schedules) {
         RuleMatcher matcher = solution.rules();
@@ -45,11 +41,12 @@ final class Matching {
             for (int i = 1 + random.nextInt(8); i > 0; i--) {
                 rules.add(rule(random, 1 + rules.size()));
             }
+            String listed = Describe.rules(rules);
             for (int i = 0; i < 40; i++) {
                 Request request = request(random);
-                Require.equal("rule", "The rule that was matched for a request",
-                        "Among " + rules.size() + " rules, the one for " + inWords(request),
-                        best(rules, request).map(Rule::limit), matcher.match(rules, request).map(Rule::limit));
+                Require.equal("rule", "The result of match()",
+                        "Among " + listed + ", match() for " + Describe.request(request),
+                        best(rules, request), matcher.match(rules, request));
             }
         });
     }
@@ -73,10 +70,6 @@ final class Matching {
             }
         }
         return new Request(random.chance(800) ? "api" : "web", attributes, 1);
-    }
-
-    private static String inWords(Request request) {
-        return "a request of '" + request.domain() + "' with " + request.attributes();
     }
 
     private static Optional<Rule> best(List<Rule> rules, Request request) {
@@ -105,10 +98,7 @@ final class Matching {
             id = "B2",
             title = "Different callers never share a counter, and a caller always gets the same one",
             points = 3,
-            schedules = 20,
-            hint = "A counter belongs to one rule and one caller. Its key must include everything that distinguishes"
-                    + " two rules, including their windows and limits. Any separator can also occur inside a value,"
-                    + " so write the length before each value, for example.")
+            schedules = 20)
     @AlsoRuns(stress = "RuleStress#counterKeys", schedules = 8)
     void counterKeys(RateLimiterSolution solution, Schedules schedules) {
         RuleMatcher matcher = solution.rules();
@@ -206,23 +196,23 @@ final class Matching {
         String second = rule.descriptors().get(1).key();
         Request request = new Request(rule.domain(), Map.of(first, user, second, ip), 1);
         String key = matcher.counterKey(rules, rule, request);
-        Require.that("key", key != null, "The counter key for a request was null instead of a string.");
-        String caller = rules.indexOf(rule) + " " + user.length() + " " + user + " " + ip;
+        Require.that("key", key != null, "counterKey() returned null instead of a string.");
+        String caller = Describe.request(request) + " under " + Describe.rule(rule);
         String before = callers.putIfAbsent(key, caller);
-        Require.that("key", before == null || before.equals(caller),
-                "Two requests that differ in their rule or in the value of a named attribute got the same counter key.",
-                "Two different callers, of rules for " + first + " and " + second
-                        + ", share one counter: one of them has " + first + "='" + printable(user) + "' and " + second
-                        + "='" + printable(ip) + "'.");
+        if (before != null && !before.equals(caller)) {
+            throw Violation.of("key",
+                    before.endsWith(Describe.rule(rule))
+                            ? "counterKey() returned the same key for two requests with different values of a named"
+                                    + " attribute."
+                            : "counterKey() returned the same key under two different rules.",
+                    "counterKey() must return different keys for (1) " + before + " and (2) " + caller
+                            + ", but returned " + Describe.text(key) + " for both.");
+        }
         Request more = new Request(rule.domain(), Map.of(first, user, second, ip, "agent", "curl"), 3);
-        Require.equal("key", "The counter's key of the same caller with another cost and one more attribute", key,
+        Require.equal("key", "counterKey() for the same caller with another cost and one more attribute", key,
                 matcher.counterKey(rules, rule, more));
-        Require.equal("key", "The counter's key of the same caller when all other rules are gone", key,
+        Require.equal("key", "counterKey() for the same caller after the other rules were removed", key,
                 matcher.counterKey(List.of(rule), rule, request));
-    }
-
-    private static String printable(String text) {
-        return text.replace("\0", "\\0");
     }
 
     // ------------------------------------------------------------------------------------------------- the cache
@@ -239,11 +229,7 @@ final class Matching {
     }
 
     @Test
-    @Check(
-            id = "B3",
-            title = "A list of rules is refused as a whole if one rule is invalid",
-            points = 2,
-            hint = "Validate all rules before you keep any of them.")
+    @Check(id = "B3", title = "A list of rules is refused as a whole if one rule is invalid", points = 2)
     void allOrNothing(RateLimiterSolution solution, Schedules schedules) {
         List<Rule> invalid = List.of(
                 new Rule("api", List.of(), Algorithm.FIXED_WINDOW, 0, 1_000),
@@ -289,8 +275,7 @@ final class Matching {
             id = "B4",
             title = "New rules apply after the refresh interval, and old ones stay while the source is down",
             points = 4,
-            schedules = 20,
-            hint = "run() must never end, not even with an exception. A request never waits for rules to load.")
+            schedules = 20)
     @AlsoRuns(stress = "RuleStress#cache", schedules = 6, submitted = "ruleCache")
     void refreshes(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -298,7 +283,8 @@ final class Matching {
             long refresh = List.of(400L, 1_000L, 3_000L).get(random.nextInt(3));
             RunningCache cache = new RunningCache(solution, matcher(), schedule, List.of(numbered(1)), refresh);
             cache.world().runFor(120);
-            Require.equal("rules", "120 ms after the start, the limit in force", Optional.of(1L), cache.limit());
+            Require.equal("rules", "The rule that the cache matched 120 ms after run() started",
+                    Optional.of(1L), cache.limit());
             long number = 1;
             for (int change = 0; change < 40; change++) {
                 if (change == 20) {
@@ -312,16 +298,16 @@ final class Matching {
                     cache.world().runFor(5 * refresh - 160);
                     Require.equal(
                             "rules",
-                            "While the source is down, the limit in force",
+                            "The rule that the cache matched while the source was down",
                             Optional.of(before),
                             cache.limit());
                     cache.world().runFor(100);
                 }
                 // A refresh may be waiting for its time-out of 50 ms when the source comes back.
                 cache.world().runFor(refresh + 120 + random.nextInt(400));
-                Require.equal("rules", "The rule in force one refresh interval after a change",
+                Require.equal("rules", "The rule that the cache matched one refresh interval after a change",
                         "With a refresh interval of " + refresh + " ms, " + (refresh + 120)
-                                + " ms after a change, the limit in force",
+                                + " ms after a change, the limit of the rule that the cache matched",
                         Optional.of(number), cache.limit());
             }
             cache.requireFewLoads();

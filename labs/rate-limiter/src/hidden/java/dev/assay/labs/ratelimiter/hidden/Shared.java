@@ -61,8 +61,6 @@ final class Shared {
             title = "Exactly as many requests as the limit allows pass, however machines interleave",
             points = 6,
             schedules = 100,
-            hint = "Other machines can read between your read and your write. atomically() runs a script without"
-                    + " interruption.",
             keeps = "the race by itself, at one limit and in one window")
     @AlsoRuns(stress = "FleetStress#oneByOne", schedules = 6, submitted = "distributed")
     @AlsoRuns(stress = "FleetStress#races", schedules = 15, submitted = "distributed")
@@ -87,7 +85,7 @@ final class Shared {
                 long passed = checks.stream()
                         .filter(check -> check.result().allowed())
                         .count();
-                Require.equal("limit", "The number of concurrent requests that passed in one window",
+                Require.equal("limit", "The number of concurrent requests that check() allowed in one window",
                         "Of 12 requests to " + machines + " machines in one window, with a limit of " + limit
                                 + ", the number that pass",
                         Math.min(limit, 12), passed);
@@ -104,7 +102,7 @@ final class Shared {
                 world.runFor(500);
                 Require.that("answer", one.isAnswered() && other.isAnswered(),
                         "check() threw or did not return. It must always return a verdict.");
-                Require.equal("limit", "The number of requests that passed when two machines raced",
+                Require.equal("limit", "The number of requests that check() allowed when two machines raced",
                         "Of two requests on each of two machines, in one of all possible orders, with a limit of "
                                 + wanted + ", the number that pass",
                         wanted, one.result() + other.result());
@@ -113,13 +111,7 @@ final class Shared {
     }
 
     @Test
-    @Check(
-            id = "D2",
-            title = "Costs, rules and callers do not interfere with each other",
-            points = 3,
-            schedules = 60,
-            hint = "A rejected request consumes nothing. Two callers are different even if their attribute values"
-                    + " concatenate to the same string.")
+    @Check(id = "D2", title = "Costs, rules and callers do not interfere with each other", points = 3, schedules = 60)
     void costsAndCallers(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("fleet");
@@ -164,20 +156,14 @@ final class Shared {
             SharedRules.requireAnswered(tooMuch);
             Require.equal(
                     "retry-after",
-                    "The verdict on a request for more than the limit",
+                    "The result of check() for a request that costs more than the limit",
                     new Verdict(false, 0, Rejected.NEVER, false),
                     tooMuch.check().result());
         });
     }
 
     @Test
-    @Check(
-            id = "D3",
-            title = "A sliding log that machines share",
-            points = 4,
-            schedules = 80,
-            hint = "Members of a sorted set are unique. Two requests in the same millisecond need different names,"
-                    + " even if they come from different machines.")
+    @Check(id = "D3", title = "A sliding log that machines share", points = 4, schedules = 80)
     void slidingLog(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("fleet");
@@ -220,17 +206,18 @@ final class Shared {
             SharedRules.requireAnswered(asked);
             passed += asked.check().result().allowed() ? 1 : 0;
         }
-        Require.equal("limit", "Of 12 requests in one window to a machine that restarts after three of them, with a"
-                + " limit of 6, the number that pass", rule.limit(), passed);
+        if (passed != rule.limit()) {
+            throw Violation.of("limit",
+                    "check() did not allow exactly the limit of a sliding log when a machine restarted in the window.",
+                    "A machine restarted after 3 of 12 requests in one window. check() must allow 6, but allowed "
+                            + passed + ".")
+                    .withHint("A restarted machine has the same nodeId but new fields. If it reuses the name of a"
+                            + " member of the sorted set, zadd replaces that member.");
+        }
     }
 
     @Test
-    @Check(
-            id = "D4",
-            title = "The store's clock counts, not the machine's",
-            points = 3,
-            schedules = 60,
-            hint = "The machines' clocks differ by up to 400 ms here. A script can read the store's clock.")
+    @Check(id = "D4", title = "The store's clock counts, not the machine's", points = 3, schedules = 60)
     void skewedClocks(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("fleet");
@@ -260,9 +247,7 @@ final class Shared {
             id = "D5",
             title = "Machines that die leave nothing behind, and slow traffic is never rejected",
             points = 3,
-            schedules = 60,
-            hint = "Set every key's time to live in the same step that creates the key. The key must expire with its"
-                    + " window, even under steady traffic.")
+            schedules = 60)
     void nothingIsLeft(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("fleet");
@@ -293,12 +278,12 @@ final class Shared {
                         .answer()
                         .orElseThrow(() -> Violation.of(
                                 "answer",
-                                "A client has no verdict after three attempts, at most one of which reached a"
+                                "check() returned no verdict in three attempts, although at most one of them reached a"
                                         + " crashing machine."));
                 Require.that(
                         "justified",
                         verdict.allowed(),
-                        "With 2.5 requests a second and a limit of 5, a request was rejected.");
+                        "check() rejected a request although the caller sent only half as many as the limit allows.");
             }
             SharedRules.requireNothingLeft(fleet);
         });
@@ -309,9 +294,7 @@ final class Shared {
             id = "D6",
             title = "If the store does not reply, requests pass promptly and are marked as degraded",
             points = 3,
-            schedules = 40,
-            hint = "After OutcomeUnknown, do not fail, do not retry, and do not report a normal verdict. You cannot"
-                    + " know whether the permit was consumed.")
+            schedules = 40)
     void degraded(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("fleet");
@@ -347,7 +330,8 @@ final class Shared {
             title = "One round trip for each check",
             points = 2,
             schedules = 10,
-            hint = "A script can read, decide and write in a single round trip.")
+            hint = "A script that you pass to atomically() can read, decide and write in one round trip.",
+            hintFor = "calls")
     void oneRoundTrip(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("fleet");
@@ -368,7 +352,8 @@ final class Shared {
             Require.that(
                     "verdict",
                     0 < allowed && allowed < 60,
-                    "Of 60 checks in five seconds with a limit of five per second, either all or none were allowed.");
+                    "With more requests than the limit, check() must allow some and reject others, but it allowed all"
+                            + " or none.");
         });
     }
 }

@@ -14,6 +14,7 @@ import dev.assay.labs.ratelimiter.Rejected;
 import dev.assay.labs.ratelimiter.testbed.Costs;
 import dev.assay.labs.ratelimiter.testbed.Definition;
 import dev.assay.labs.ratelimiter.testbed.Departures;
+import dev.assay.labs.ratelimiter.testbed.Describe;
 import dev.assay.labs.ratelimiter.testbed.LimiterKind;
 import dev.assay.labs.ratelimiter.testbed.Traffic;
 import dev.assay.simulator.Draw;
@@ -39,13 +40,13 @@ final class AlgorithmStress {
                 long amount = Draw.from(random, BAD_AMOUNTS);
                 long time = Draw.from(random, BAD_TIMES);
                 Require.refused(
-                        "A request for an invalid number of permits",
-                        "A request for " + amount + " permits",
+                        "tryAcquire() with an invalid number of permits",
+                        "tryAcquire() with " + amount + " permits",
                         IllegalArgumentException.class,
                         () -> limiter.tryAcquire(Definition.MAX_TIME_MS, amount));
                 Require.refused(
-                        "A request at an invalid time",
-                        "A request at " + time,
+                        "tryAcquire() at an invalid time",
+                        "tryAcquire() at the time " + time,
                         IllegalArgumentException.class,
                         () -> limiter.tryAcquire(time, 1));
             }
@@ -58,11 +59,7 @@ final class AlgorithmStress {
     }
 
     @Test
-    @Check(
-            id = "X1",
-            title = "Five limiters on random parameters and traffic",
-            schedules = 20,
-            hint = "Count in whole numbers, use the largest time seen so far, and let a rejection change nothing else.")
+    @Check(id = "X1", title = "Five limiters on random parameters and traffic", schedules = 20)
     void limiters(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("parameters");
@@ -71,23 +68,15 @@ final class AlgorithmStress {
                 long tokens = 1L + random.nextInt(7);
                 long window = window(random);
                 Limiter limiter = withInvalidCalls(kind.of(solution, limit, tokens, window), random);
-                try {
-                    kind.definition(limit, tokens, window)
-                            .compareAtRandom(limiter, schedule.part(kind.name()), 60, Draw.oneOf(random, 0, 200));
-                    kind.compareInWholeRange(solution, schedule.part(kind.name()));
-                } catch (Violation violation) {
-                    throw violation.during(kind.name(), kind.name());
-                }
+                kind.definition(limit, tokens, window)
+                        .compareAtRandom(limiter, schedule.part(kind.name()), 60, Draw.oneOf(random, 0, 200));
+                kind.compareInWholeRange(solution, schedule.part(kind.name()));
             }
         });
     }
 
     @Test
-    @Check(
-            id = "X2",
-            title = "The leaking bucket on random parameters and traffic",
-            schedules = 15,
-            hint = "A request leaves at max(now, last departure + interval). A dropped request changes only the time.")
+    @Check(id = "X2", title = "The leaking bucket on random parameters and traffic", schedules = 15)
     void leakingBucket(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("parameters");
@@ -102,8 +91,8 @@ final class AlgorithmStress {
                 if (random.chance(40)) {
                     long time = Draw.from(random, BAD_TIMES);
                     Require.refused(
-                            "A request at an invalid time",
-                            "A request at " + time,
+                            "offer() at an invalid time",
+                            "offer(" + time + ")",
                             IllegalArgumentException.class,
                             () -> bucket.offer(time));
                 }
@@ -115,12 +104,7 @@ final class AlgorithmStress {
     private record Admitted(Limiter limiter, long atMs) {}
 
     @Test
-    @Check(
-            id = "X3",
-            title = "The keyed limiter on random keys and traffic",
-            schedules = 20,
-            hint = "Only an admission keeps a key alive. Every call moves the time, and a key's limiter gets the "
-                    + "largest time seen so far.")
+    @Check(id = "X3", title = "The keyed limiter on random keys and traffic", schedules = 20)
     void keyed(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("keys");
@@ -146,11 +130,12 @@ final class AlgorithmStress {
                 Require.that(
                         "keys",
                         expected instanceof Allowed ? expected.equals(actual) : actual instanceof Rejected,
-                        "A key got the answer of another limiter than its own.",
+                        "tryAcquire() of a keyed limiter did not return the decision of the key's own limiter, or of a new one if the key had been idle.",
                         "With fixed windows of " + limit + " in " + window + " ms and an idle time of " + idle
                                 + " ms, tryAcquire(\"" + key + "\", " + time + ", " + permits + ") must "
                                 + (expected instanceof Allowed ? "return " + expected : "be rejected")
-                                + ", but returns " + actual + ". The largest time is " + seen + "; the key was "
+                                + ", but returned " + Describe.decision(actual) + ". The largest time so far is " + seen
+                                + "; the key was "
                                 + (last == null ? "never admitted." : "last admitted at " + last.atMs() + "."));
                 if (expected instanceof Allowed) {
                     admitted.put(key, new Admitted(model, seen));
@@ -160,11 +145,7 @@ final class AlgorithmStress {
     }
 
     @Test
-    @Check(
-            id = "X4",
-            title = "Invalid parameters, and the cost of calls in time and memory",
-            hint = "Check every parameter against its range. Compute across a gap instead of stepping through it, and "
-                    + "drop what is out of date.")
+    @Check(id = "X4", title = "Invalid parameters, and the cost of calls in time and memory")
     void costs(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("parameters");

@@ -38,23 +38,14 @@ final class FleetStress {
     private static final long MICROS_PER_MILLI = 1_000;
 
     @Test
-    @Check(
-            id = "X10",
-            title = "Shared limits answer one request after another as the algorithm does",
-            schedules = 10,
-            hint = "Use the store's clock, count the cost, and let a rejection consume nothing.")
+    @Check(id = "X10", title = "Shared limits answer one request after another as the algorithm does", schedules = 10)
     void oneByOne(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> SharedRules.compareOneByOne(
                 solution, solution.rules(), schedule, Draw.oneOf(schedule.stream("algorithm"), Algorithm.values())));
     }
 
     @Test
-    @Check(
-            id = "X11",
-            title = "Machines with skewed clocks race, lose calls and die",
-            schedules = 25,
-            hint = "Read, decide, write and set the expiry in one script, by the store's clock. Members of a log need "
-                    + "names that are unique across machines and restarts.")
+    @Check(id = "X11", title = "Machines with skewed clocks race, lose calls and die", schedules = 25)
     void races(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("fleet");
@@ -107,7 +98,7 @@ final class FleetStress {
                 }
             });
             world.runFor(2 * window);
-            Require.that("answer", requests.haveAllEnded(), "A check had no verdict long after the store's timeout.");
+            Require.that("answer", requests.haveAllEnded(), "check() had not returned long after the store's timeout.");
             SharedRules.requireNothingLeft(fleet);
         });
     }
@@ -116,8 +107,7 @@ final class FleetStress {
     @Check(
             id = "X12",
             title = "Edge regions under delays, duplicates, reordering, losses and partitions",
-            schedules = 13,
-            hint = "Send absolute counts with their window, merge them by maximum, and let the clock end a window.")
+            schedules = 13)
     void edge(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("regions");
@@ -157,10 +147,7 @@ final class FleetStress {
     }
 
     @Test
-    @Check(
-            id = "X13",
-            title = "Edge regions under heavy traffic with new keys in every window",
-            hint = "One message per peer and interval is enough, and old windows must be forgotten.")
+    @Check(id = "X13", title = "Edge regions under heavy traffic with new keys in every window")
     void economy(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             EdgeMonitor edge = new EdgeMonitor(solution, 3, 100, 500, 200, 10, LinkOptions.LAN, schedule);

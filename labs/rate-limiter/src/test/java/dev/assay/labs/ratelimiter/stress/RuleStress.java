@@ -16,6 +16,7 @@ import dev.assay.labs.ratelimiter.Rule;
 import dev.assay.labs.ratelimiter.RuleMatcher;
 import dev.assay.labs.ratelimiter.Verdict;
 import dev.assay.labs.ratelimiter.testbed.Definition;
+import dev.assay.labs.ratelimiter.testbed.Describe;
 import dev.assay.labs.ratelimiter.testbed.Jitter;
 import dev.assay.labs.ratelimiter.testbed.RunningCache;
 import dev.assay.simulator.Draw;
@@ -69,12 +70,7 @@ final class RuleStress {
     }
 
     @Test
-    @Check(
-            id = "X5",
-            title = "Random requests are matched against random rules",
-            schedules = 30,
-            hint = "More descriptors win, then more exact values, then the earlier rule. Every named attribute must be "
-                    + "present, and case matters.")
+    @Check(id = "X5", title = "Random requests are matched against random rules", schedules = 30)
     void matching(RateLimiterSolution solution, Schedules schedules) {
         Comparator<Rule> specificity = Comparator.<Rule>comparingInt(
                         rule -> rule.descriptors().size())
@@ -95,33 +91,33 @@ final class RuleStress {
                 Optional<Rule> match = matcher.match(rules, request);
                 List<Rule> fitting =
                         rules.stream().filter(rule -> fits(rule, request)).toList();
-                int at = match.map(fitting::indexOf).orElse(-1);
-                boolean isBest = at >= 0
-                        && IntStream.range(0, fitting.size())
-                                .allMatch(other -> specificity.compare(fitting.get(at), fitting.get(other))
-                                        >= (other < at ? 1 : 0));
-                if (fitting.isEmpty() ? match.isPresent() : !isBest) {
+                // Among equally specific rules, the earlier one stays.
+                Optional<Rule> best =
+                        fitting.stream().reduce((one, next) -> specificity.compare(next, one) > 0 ? next : one);
+                if (!best.equals(match)) {
                     throw Violation.of(
                             "rule",
-                            "The match was not the most specific rule that fits.",
-                            "For " + request + " the match is "
-                                    + match.map(Rule::toString).orElse("empty")
-                                    + ", which is not the best of the rules that fit: " + fitting + ".");
+                            "match() did not return the most specific rule that matches the request.",
+                            "match() for " + Describe.request(request) + " must be " + Describe.match(best)
+                                    + ", but was "
+                                    + Describe.match(match) + ". The matching rules, in their order, are "
+                                    + Describe.rules(fitting) + ".");
                 }
             }
         });
     }
 
     /** What a counter belongs to. */
-    private record Caller(Rule rule, List<String> values) {}
+    private record Caller(Rule rule, List<String> values) {
+        @Override
+        public String toString() {
+            return Describe.rule(rule) + " with the values "
+                    + values.stream().map(Describe::text).toList();
+        }
+    }
 
     @Test
-    @Check(
-            id = "X6",
-            title = "Counter keys of random rules and similar callers",
-            schedules = 13,
-            hint = "The key must tell apart every field of the rule and every named value, and depend on nothing else. "
-                    + "Any separator can also occur inside a value.")
+    @Check(id = "X6", title = "Counter keys of random rules and similar callers", schedules = 13)
     void counterKeys(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("callers");
@@ -151,18 +147,19 @@ final class RuleStress {
                                 one.key(), one.value() == null ? Draw.from(random, values) : one.value()));
                 Caller caller = new Caller(rule, List.copyOf(attributes.values()));
                 String key = matcher.counterKey(rules, rule, new Request(rule.domain(), attributes, 1));
-                Require.that("key", key != null, "The counter key for a request was null instead of a string.");
+                Require.that("key", key != null, "counterKey() returned null instead of a string.");
                 Caller other = callers.computeIfAbsent(key, _ -> caller);
                 if (!caller.equals(other)) {
                     throw Violation.of(
                             "key",
-                            "Two different callers got the same counter key.",
-                            (caller + " and " + other + " share the counter " + key + ".").replace("\0", "\\0"));
+                            "counterKey() returned the same key for two requests that differ in their rule or in the value of a named attribute.",
+                            "counterKey() must return different keys for (1) " + caller + " and (2) " + other
+                                    + ", but returned " + Describe.text(key) + " for both.");
                 }
                 attributes.put("agent", "curl");
                 Require.equal(
                         "key",
-                        "The key with another cost, one more attribute and no other rules",
+                        "counterKey() for the same caller with another cost, an attribute that the rule does not name, and no other rules in the list",
                         key,
                         matcher.counterKey(List.of(rule), rule, new Request(rule.domain(), attributes, 2)));
             }
@@ -182,11 +179,7 @@ final class RuleStress {
     }
 
     @Test
-    @Check(
-            id = "X7",
-            title = "The rule cache sees valid lists, invalid lists and outages",
-            schedules = 10,
-            hint = "run() loads at once and never ends. It keeps the old rules unless a whole list is valid.")
+    @Check(id = "X7", title = "The rule cache sees valid lists, invalid lists and outages", schedules = 10)
     void cache(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("changes");
@@ -218,14 +211,15 @@ final class RuleStress {
                 Require.equal(
                         "rules",
                         "current() after a refresh",
-                        "With a refresh every " + refresh + " ms, current() " + (refresh + 120)
-                                + " ms after the source offered " + next,
+                        "With refreshMs " + refresh + ", current() " + (refresh + 120)
+                                + " ms after the source changed to the " + (isValid ? "valid" : "invalid") + " list "
+                                + Describe.rules(next),
                         inForce,
                         cache.current());
                 Request request = new Request("api", Map.of("user", "u"), 1);
                 Require.equal(
                         "rules",
-                        "The limit in force",
+                        "The limit of the rule that the cache's match() returned",
                         matcher.match(inForce, request).map(Rule::limit),
                         cache.limit());
             }
@@ -234,11 +228,7 @@ final class RuleStress {
     }
 
     @Test
-    @Check(
-            id = "X8",
-            title = "HTTP responses to random verdicts",
-            schedules = 30,
-            hint = "Send exactly the headers that HttpGate lists for the verdict, and round waits up to whole seconds.")
+    @Check(id = "X8", title = "HTTP responses to random verdicts", schedules = 30)
     void http(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("verdicts");
@@ -264,18 +254,14 @@ final class RuleStress {
         IntStream.range(0, values.length).forEach(i -> headers.put(names.get(i), Long.toString(values[i])));
         Require.equal(
                 "http",
-                "The response",
-                "The response to " + verdict + (rule.isEmpty() ? " without a rule" : ""),
+                "The result of respond()",
+                "respond() for " + Describe.verdict(verdict) + (rule.isEmpty() ? " without a rule" : ""),
                 new Response(status, headers),
                 gate.respond(rule, verdict));
     }
 
     @Test
-    @Check(
-            id = "X9",
-            title = "Retry delays for random backoff ranges and attempts",
-            schedules = 10,
-            hint = "Draw uniformly from 0 to min(cap, base * 2^attempt), both included, and mind the overflow.")
+    @Check(id = "X9", title = "Retry delays for random backoff ranges and attempts", schedules = 10)
     void retries(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("policy");
@@ -289,8 +275,8 @@ final class RuleStress {
                 OptionalLong asked = Draw.oneOf(random, OptionalLong.empty(), OptionalLong.of(10));
                 Require.equal(
                         "retry",
-                        "Whether there is another attempt",
-                        "With maxAttempts " + maxAttempts + ", whether attempt " + tried + " gets a delay",
+                        "Whether nextDelayMs() returns a delay near maxAttempts",
+                        "With maxAttempts " + maxAttempts + ", nextDelayMs(" + tried + ", ...).isPresent()",
                         tried < maxAttempts,
                         policy.nextDelayMs(tried, asked, random).isPresent());
             }

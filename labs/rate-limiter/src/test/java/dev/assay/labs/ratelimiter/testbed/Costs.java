@@ -23,7 +23,7 @@ public final class Costs {
         Require.that(
                 "cost",
                 !afterLongGap.exceeds(100, afterShortGap),
-                "A call after 1,000,000 ms costs more than 100 times as much as one after 1 ms.");
+                "A call to the limiter after a gap of 1,000,000 ms may cost at most 100 times as many instructions as one after 1 ms, but it cost more.");
         for (long now = 2_000_000; now < 1_000_000_000; now += 1_000_000) {
             call.accept(now);
         }
@@ -40,7 +40,7 @@ public final class Costs {
         Require.that(
                 "memory",
                 Footprint.slots(gcra).orElse(0) <= 20,
-                "GCRA needs two numbers besides its parameters, but this one kept more than 20 values.");
+                "A GCRA limiter may store at most 20 values, including its parameters, but it stored more.");
     }
 
     /** A sliding log pays only for what is in its window. */
@@ -53,13 +53,13 @@ public final class Costs {
         Require.that(
                 "cost",
                 !late.exceeds(6, early),
-                "The second 30,000 calls of a sliding log cost more than 6 times as much as the first 10,000.");
+                "tryAcquire() of a sliding log got slower over time: 30,000 later calls cost more than 6 times as many instructions as the first 10,000.");
         Footprint.slots(log)
-                .ifPresent(slots -> Require.that(
-                        "memory",
-                        slots <= 2 * full.orElse(0) + 100,
-                        "A sliding log of at most 50 entries holds more than twice as much after 40,000 calls as when"
-                                + " it was full for the first time: what has left the window must go."));
+                .ifPresent(
+                        slots -> Require.that(
+                                "memory",
+                                slots <= 2 * full.orElse(0) + 100,
+                                "After 40,000 calls of tryAcquire(), a sliding log used more than twice as much memory as when it was first full. It must remove the entries that have left the window."));
         long later = 40_000 * 7L + 2_000;
         Require.that(
                 "decision",
@@ -83,21 +83,21 @@ public final class Costs {
         Require.that(
                 "memory",
                 few.trackedKeys() <= 11,
-                "A keyed limiter kept keys after their idle time had passed.",
-                "With a new key every 10 ms that is idle after 100 ms, more than" + " 11 keys are kept: "
+                "trackedKeys() still counted keys whose idle time had passed.",
+                "With a new key every 10 ms and an idle time of 100 ms, trackedKeys() must be at most 11, but was "
                         + few.trackedKeys() + ".");
         Require.that(
                 "keys",
                 few.trackedKeys() >= 10,
                 "trackedKeys() was less than the number of keys admitted within the idle time.",
-                "Of 10 keys something was admitted within their idle time of" + " 100 ms; only " + few.trackedKeys()
-                        + " are kept.");
+                "10 keys had an admission within the idle time of 100 ms, so trackedKeys() must be at least 10, but was "
+                        + few.trackedKeys() + ".");
         Work withFew = Work.of(() -> keys(few, 1_500, 2_500));
         Work withMany = Work.of(() -> keys(many, 1_500, 2_500));
         Require.that(
                 "cost",
                 !withMany.exceeds(4, withFew),
-                "With a thousand keys a call costs more than 4 times as much as with ten: it looks at all of them.");
+                "tryAcquire() of a keyed limiter may cost at most 4 times as many instructions with 1,000 keys as with 10, but it cost more.");
     }
 
     private static void keys(KeyedLimiter keyed, int from, int to) {

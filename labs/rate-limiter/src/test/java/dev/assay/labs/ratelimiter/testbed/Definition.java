@@ -36,6 +36,7 @@ public abstract class Definition implements Limiter {
     private final long window;
     private final List<Pass> passes = new ArrayList<>();
     private long seen;
+    private boolean isShared;
 
     /** Permits that were admitted at a time. */
     record Pass(long time, long permits) {}
@@ -43,7 +44,8 @@ public abstract class Definition implements Limiter {
     /**
      * A definition.
      *
-     * @param kind the algorithm, as fixed text that begins a sentence
+     * @param kind the algorithm, as fixed text
+     * @param name the call that creates such a limiter
      * @param limit the most that can be allowed at once
      * @param window its window or period, in milliseconds
      */
@@ -90,7 +92,7 @@ public abstract class Definition implements Limiter {
     public void compare(Limiter limiter, long time, long permits) {
         seen = Math.max(seen, time);
         Decision decision = limiter.tryAcquire(time, permits);
-        Call call = new Call(time, permits, decision);
+        Call call = new Call(time, permits, decision, passes.size());
         require("API", decision != null, call, " returned null.");
         if (decision instanceof Allowed allowed) {
             require("decision", allows(seen, permits), call, " allowed a request that it had to reject.");
@@ -100,15 +102,21 @@ public abstract class Definition implements Limiter {
                     "remaining",
                     left == 0 || (left > 0 && allows(seen, left)),
                     call,
-                    " reported a number of remaining permits that it could not allow at that moment.");
-            require("remaining", !allows(seen, left + 1), call, " reported fewer remaining permits than it had.");
+                    " reported more remaining permits than were left, or a negative number.");
+            require("remaining", !allows(seen, left + 1), call, " reported fewer remaining permits than were left.");
         } else if (decision instanceof Rejected rejected) {
             require("decision", !allows(seen, permits), call, " rejected a request that it had to allow.");
             requireHonest(call, rejected.retryAfterMs());
         }
     }
 
-    private record Call(long time, long permits, Decision decision) {}
+    private record Call(long time, long permits, Decision decision, int earlierPasses) {}
+
+    /** Makes failures speak of {@code check()}, for a limiter that stands for machines with a shared store. */
+    Definition shared() {
+        isShared = true;
+        return this;
+    }
 
     private void requireHonest(Call call, long retry) {
         if (call.permits() > limit) {
@@ -116,7 +124,7 @@ public abstract class Definition implements Limiter {
                     "retry-after",
                     retry == Rejected.NEVER,
                     call,
-                    " did not answer NEVER to a request for more than its limit.");
+                    " did not give the retry time Rejected.NEVER for a request of more permits than the limit.");
             return;
         }
         require(
@@ -140,16 +148,43 @@ public abstract class Definition implements Limiter {
         if (holds) {
             return;
         }
-        String statement = FixedText.of(kind, call.time() < seen ? " whose clock had stepped back" : "", problem);
-        List<String> latest = passes.subList(Math.max(0, passes.size() - MAX_PASSES_SHOWN), passes.size()).stream()
-                .map(pass -> pass.permits() + " at " + pass.time())
-                .toList();
+        String statement = FixedText.of(isShared ? "check() with " : "tryAcquire() of ", kind, problem);
+        passes.subList(call.earlierPasses(), passes.size()).clear();
+        String history = history();
+        String what = isShared
+                ? "With a shared " + name + ", check() with cost " + call.permits() + " at " + call.time() + " ms"
+                : name + ".tryAcquire(" + call.time() + ", " + call.permits() + ")";
+        boolean hasSteppedBack = call.time() < seen;
         throw Violation.of(
                 rule,
-                statement,
-                statement + " With " + name + ", tryAcquire(" + call.time() + ", "
-                        + call.permits() + ") returns " + call.decision() + ". The largest time so far is " + seen
-                        + ", and the latest admissions are " + latest + ".");
+                FixedText.of(statement, hasSteppedBack ? " The clock had stepped back before this call." : ""),
+                what + " must be " + Describe.decision(expected(call.permits())) + ", but was "
+                        + Describe.decision(call.decision()) + ". "
+                        + (hasSteppedBack
+                                ? "The clock had stepped back, so the call counts as made at " + seen + " ms. "
+                                : "")
+                        + history);
+    }
+
+    private String history() {
+        List<String> latest = passes.subList(Math.max(0, passes.size() - MAX_PASSES_SHOWN), passes.size()).stream()
+                .map(pass -> pass.permits() + " at " + pass.time() + " ms")
+                .toList();
+        return latest.isEmpty()
+                ? "No permits had been admitted before."
+                : "The last permits admitted before it: " + String.join(", ", latest) + ".";
+    }
+
+    /** The right decision, found by searching. That is slow, so only failure messages use it. */
+    private Decision expected(long permits) {
+        if (permits > limit || allows(seen, permits)) {
+            return tryAcquire(seen, permits);
+        }
+        long tooShort = 0;
+        for (long more = 1L << 60; more > 0; more /= 2) {
+            tooShort += allows(seen + tooShort + more, permits) ? 0 : more;
+        }
+        return new Rejected(tooShort + 1);
     }
 
     /** The definition itself as a limiter, for tests in which it is not the limiter that is examined. */
@@ -163,13 +198,18 @@ public abstract class Definition implements Limiter {
         return new Allowed(remaining(seen));
     }
 
-    /** A token bucket, or GCRA. */
+    /** A token bucket that gains so many tokens in each period of milliseconds. */
     public static Definition tokenBucket(long capacity, long tokens, long period) {
-        return new Definition(
-                "A token bucket or GCRA",
-                "a token bucket of " + capacity + ", refilled by " + tokens + " in " + period + " ms",
-                capacity,
-                period) {
+        return bucket("a token bucket", "tokenBucket", capacity, tokens, period);
+    }
+
+    /** GCRA, which decides as {@link #tokenBucket} does. */
+    public static Definition gcra(long burst, long tokens, long period) {
+        return bucket("a GCRA limiter", "gcra", burst, tokens, period);
+    }
+
+    private static Definition bucket(String kind, String factory, long capacity, long tokens, long period) {
+        return new Definition(kind, factory + "(" + capacity + ", " + tokens + ", " + period + ")", capacity, period) {
             @Override
             boolean allows(List<Pass> passes, long time, long permits) {
                 long sum = permits;
@@ -187,7 +227,7 @@ public abstract class Definition implements Limiter {
 
     /** A fixed window of so many milliseconds. */
     public static Definition fixedWindow(long limit, long window) {
-        return new Definition("A fixed window", "fixed windows of " + limit + " in " + window + " ms", limit, window) {
+        return new Definition("a fixed window", "fixedWindow(" + limit + ", " + window + ")", limit, window) {
             @Override
             boolean allows(List<Pass> passes, long time, long permits) {
                 return sum(passes, time / window * window, time) + permits <= limit;
@@ -197,7 +237,7 @@ public abstract class Definition implements Limiter {
 
     /** A sliding log of so many milliseconds. */
     public static Definition slidingLog(long limit, long window) {
-        return new Definition("A sliding log", "a sliding log of " + limit + " in " + window + " ms", limit, window) {
+        return new Definition("a sliding log", "slidingLog(" + limit + ", " + window + ")", limit, window) {
             @Override
             boolean allows(List<Pass> passes, long time, long permits) {
                 return sum(passes, time - window + 1, time) + permits <= limit;
@@ -207,8 +247,7 @@ public abstract class Definition implements Limiter {
 
     /** A sliding counter of so many milliseconds. */
     public static Definition slidingCounter(long limit, long window) {
-        return new Definition(
-                "A sliding counter", "a sliding counter of " + limit + " in " + window + " ms", limit, window) {
+        return new Definition("a sliding counter", "slidingCounter(" + limit + ", " + window + ")", limit, window) {
             @Override
             boolean allows(List<Pass> passes, long time, long permits) {
                 long begin = time / window * window;

@@ -29,31 +29,36 @@ public final class Departures {
     /** Offers a request to the student's bucket, and compares all that it says. */
     public void compare(LeakingBucket bucket, long time) {
         seen = Math.max(seen, time);
-        String what = "A leaking bucket of " + capacity + " that is drained every " + every + " ms, with " + after(seen)
-                + " waiting at " + seen + " ms" + (time < seen ? ", called with " + time + " ms," : ",");
+        String what = "leakingBucket(" + capacity + ", " + every + ").offer(" + time + "), with " + after(seen)
+                + " waiting"
+                + (departures.isEmpty() ? "" : " and the last departure at " + departures.getLast() + " ms")
+                + (time < seen ? " and a clock that had stepped back from " + seen + " ms," : ",");
         Admission admission = bucket.offer(time);
         if (admission == null) {
-            throw Violation.of("API", "A leaking bucket returned null.", what + " returned null from offer().");
+            throw Violation.of(
+                    "API",
+                    "offer() returned null instead of Scheduled or Dropped.",
+                    what + " returned null instead of Scheduled or Dropped.");
         }
         switch (admission) {
             case Scheduled scheduled -> {
                 Require.that(
                         "decision",
                         after(seen) < capacity,
-                        "A leaking bucket took a request although its queue was full.",
-                        what + " accepted another request, but its queue was full, so offer() must return Dropped.");
+                        "offer() scheduled a request although the queue was full.",
+                        what + " must be Dropped, because the queue is full, but was " + scheduled + ".");
                 long departure = departures.isEmpty() ? seen : Math.max(seen, departures.getLast() + every);
                 departures.add(departure);
                 Require.equal(
                         "departure",
-                        "The departure time of a request that a leaking bucket took",
-                        what + " accepted a request. Its departsAtMs",
+                        "departsAtMs in the result of offer()",
+                        what + " scheduled the request. Its departsAtMs",
                         departure,
                         scheduled.departsAtMs());
                 Require.equal(
                         "waiting",
-                        "The number of waiting requests that a leaking bucket reported",
-                        what + " accepted a request. The number of waiting requests in the result",
+                        "The number of waiting requests in the result of offer()",
+                        what + " scheduled the request. The number of waiting requests in the result",
                         after(seen),
                         scheduled.waiting());
             }
@@ -61,17 +66,17 @@ public final class Departures {
                 Require.that(
                         "decision",
                         after(seen) >= capacity,
-                        "A leaking bucket dropped a request although its queue had room.",
-                        what + " dropped a request, but its queue had room, so offer() must return Scheduled.");
+                        "offer() dropped a request although the queue had room.",
+                        what + " must be Scheduled, because the queue has room, but was " + dropped + ".");
                 long retry = dropped.retryAfterMs();
                 Require.that(
                         "retry-after",
                         retry >= 1
                                 && after(seen + retry) < capacity
                                 && (retry == 1 || after(seen + retry - 1) >= capacity),
-                        "The retry time of a dropped request was not the earliest at which it would be taken.",
-                        what + " dropped a request with a retry time of " + retry
-                                + " ms. That must be the shortest wait after which the queue has room.");
+                        "offer() dropped a request, but retryAfterMs was not the time until the queue has room.",
+                        what + " must be " + new Dropped(departures.get(departures.size() - capacity) - seen)
+                                + ", because the queue has room after that wait, but was " + dropped + ".");
             }
         }
     }

@@ -10,6 +10,7 @@ import dev.assay.simulator.Cluster;
 import dev.assay.simulator.LinkOptions;
 import dev.assay.simulator.Monitor;
 import dev.assay.simulator.Schedule;
+import dev.assay.simulator.Violation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -73,28 +74,33 @@ public final class EdgeMonitor {
             }
         }
         boolean admitted = regions.admits(region, key);
+        String call = "At " + now + " ms, tryAcquire(" + Describe.text(key) + ") in region " + region;
         if (admitted) {
             Require.that(
                     "limit",
                     own < limit,
-                    "A region by itself admitted more requests in one window than the limit.",
-                    "A region admits " + (own + 1) + " requests by itself in one window; the limit is " + limit + ".");
+                    "tryAcquire() admitted more requests for one key in one region and window than the limit.",
+                    call + " must return false, but returned true. This region alone had already reached the limit of "
+                            + limit + " in the window from " + begin + " ms.");
             Require.that(
                     "fresh",
                     known < limit,
-                    "A region admitted a request although the limit had been reached so long before that it had "
-                            + "to know.",
-                    "A region admits a request, although " + known + " of " + limit
-                            + " were admitted in this window so long ago that it must have been told.");
+                    "tryAcquire() admitted a request although the regions together had reached the limit, and had had"
+                            + " time to report their counts.",
+                    call + " must return false, but returned true. The limit is " + limit
+                            + ". This region had admitted "
+                            + own + " in this window, and the others " + (known - own)
+                            + " so long ago that their reports were due.");
             admissions.add(new Admission(now, region, key));
-        } else {
-            Require.that(
-                    "justified",
-                    all >= limit,
-                    "A region rejected a request although all regions together had admitted fewer than the limit "
-                            + "in this window.",
-                    "A region rejects a request, although only " + all + " of " + limit
-                            + " were admitted in this window, in all regions together.");
+        } else if (all < limit) {
+            throw Violation.of(
+                            "justified",
+                            "tryAcquire() rejected a request although all regions together had admitted fewer than the"
+                                    + " limit for its key in this window.",
+                            call + " must return true, but returned false. All regions together had admitted only "
+                                    + all + " of " + limit + " for this key in the window from " + begin + " ms.")
+                    .withHint("Compare the sum of all regions' counts with the whole limit. Each admission counts once,"
+                            + " and only for its own key and window.");
         }
         return admitted;
     }
@@ -107,7 +113,7 @@ public final class EdgeMonitor {
                 most <= 3 * (now() / syncMs) + 10,
                 "A region sent a peer more than three messages per sync interval.",
                 "In " + now() / syncMs + " sync intervals a region sent " + most
-                        + " messages to one peer; at most three an interval are allowed.");
+                        + " messages to one peer. It may send at most three per interval.");
     }
 
     /** How many values region 0 keeps; 0 in an IDE, where they cannot be counted. */
@@ -120,7 +126,7 @@ public final class EdgeMonitor {
         Require.that(
                 "memory",
                 slots() <= 4 * slotsOfOneWindow + 100,
-                "After many windows a region kept more than four times as much as in the first.");
+                "A region may keep the counts of four windows, but after many windows it used more than four times as much memory as in the first.");
     }
 
     /** The cluster of the regions. */

@@ -19,7 +19,7 @@ public final class Jitter {
                 .shiftLeft(attempt)
                 .min(BigInteger.valueOf(cap))
                 .longValueExact();
-        String what = "After " + attempt + " failed attempts, from " + base + " ms up to " + cap + " ms";
+        String what = "With baseMs " + base + " and capMs " + cap + ", nextDelayMs() for attempt " + attempt;
         int tries = attempt == 5 || span < 10 ? 2_000 : 400;
         double sum = 0;
         long least = Long.MAX_VALUE;
@@ -27,13 +27,14 @@ public final class Jitter {
         for (int i = 0; i < tries; i++) {
             long asked = i % 2 == 0 ? 0 : 30_000;
             OptionalLong retryAfter = asked == 0 ? OptionalLong.empty() : OptionalLong.of(asked);
-            long delay = policy.nextDelayMs(attempt, retryAfter, random).orElse(-1);
+            OptionalLong result = policy.nextDelayMs(attempt, retryAfter, random);
+            long delay = result.orElse(-1);
             Require.that(
                     "retry",
                     delay >= asked && delay <= asked + span,
-                    "A delay was missing, or was outside the range from the server's wait to that wait plus the span.",
-                    what + (asked == 0 ? "" : ", and asked to wait 30 s") + ", the delay is " + delay
-                            + " ms; it must be between " + asked + " and " + (asked + span) + ".");
+                    "nextDelayMs() returned no delay, or one that was not the server's delay plus 0 to min(cap, base * 2^attempt).",
+                    what + (asked == 0 ? "" : " and a server delay of 30000 ms") + " must be from " + asked + " to "
+                            + (asked + span) + " ms, but was " + (result.isEmpty() ? "empty" : delay + " ms") + ".");
             sum += delay - asked;
             least = Math.min(least, delay - asked);
             most = Math.max(most, delay - asked);
@@ -45,7 +46,9 @@ public final class Jitter {
                 Math.abs(mean - 0.5) <= (tries == 2_000 && span >= 10 ? 0.06 : 0.12)
                         && least <= span / 10
                         && most >= span - span / 10,
-                "The delays were not spread evenly from 0 to the span, both ends included.",
-                what + ", delays are not spread evenly from 0 to " + span + " ms, both included.");
+                "The random part of nextDelayMs() was not spread evenly from 0 to min(cap, base * 2^attempt), both ends included.",
+                what + " must add a random delay that is spread evenly from 0 to " + span + " ms, both included. In "
+                        + tries + " calls, it added " + least + " to " + most + " ms, and " + Math.round(sum / tries)
+                        + " ms on average.");
     }
 }

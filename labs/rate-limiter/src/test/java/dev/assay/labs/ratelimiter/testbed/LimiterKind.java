@@ -31,7 +31,8 @@ public enum LimiterKind {
     /** What such a limiter promises. */
     public Definition definition(long limit, long tokens, long windowMs) {
         return switch (this) {
-            case TOKEN_BUCKET, GCRA -> Definition.tokenBucket(limit, tokens, windowMs);
+            case TOKEN_BUCKET -> Definition.tokenBucket(limit, tokens, windowMs);
+            case GCRA -> Definition.gcra(limit, tokens, windowMs);
             case FIXED_WINDOW -> Definition.fixedWindow(limit, windowMs);
             case SLIDING_LOG -> Definition.slidingLog(limit, windowMs);
             case SLIDING_COUNTER -> Definition.slidingCounter(limit, windowMs);

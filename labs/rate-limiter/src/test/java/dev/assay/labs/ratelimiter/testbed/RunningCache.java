@@ -63,8 +63,8 @@ public final class RunningCache {
         Require.that(
                 "calls",
                 loads <= world.nowMillis() / refreshMs + 2,
-                "The rules were loaded more often than once per refresh interval.",
-                "In " + world.nowMillis() + " ms, with a refresh interval of " + refreshMs
-                        + " ms, the rules were loaded " + loads + " times.");
+                "run() called load() more often than once per refresh interval.",
+                "run() must call load() once per refresh interval of " + refreshMs + " ms, but called it " + loads
+                        + " times in " + world.nowMillis() + " ms.");
     }
 }

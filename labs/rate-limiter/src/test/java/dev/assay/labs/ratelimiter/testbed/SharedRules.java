@@ -34,8 +34,13 @@ public final class SharedRules {
         if (!asked.check().isAnswered()) {
             throw Violation.of(
                     "answer",
-                    "A check ended with an exception, or did not end. Its caller must always get a verdict.",
-                    "A check ends without an answer (" + asked.check().state() + "): its caller must get a verdict.");
+                    "check() must always return a verdict, but it threw an exception or did not return.",
+                    "check() must always return a verdict, but it "
+                            + (asked.check().failure() == null
+                                    ? "did not return"
+                                    : "threw "
+                                            + asked.check().failure().getClass().getSimpleName())
+                            + ".");
         }
         if (asked.check().result() == null) {
             throw Violation.of("API", "check() returned null instead of a verdict.");
@@ -68,9 +73,10 @@ public final class SharedRules {
                 Require.that(
                         "limit",
                         sum <= rule.limit(),
-                        "More permits passed for one caller in one window than the limit.",
-                        "In one window of " + length + " ms, " + sum + " permits passed for one caller; the limit is "
-                                + rule.limit() + ".");
+                        "check() allowed one caller more permits in one window than the limit.",
+                        "Under a " + rule.algorithm() + " rule, check() may allow " + rule.limit() + " permits in "
+                                + length + " ms, but it allowed " + sum + " for the user \"" + one.caller()
+                                + "\" in the window from " + from + " ms.");
             }
             if (one.rejected()) {
                 long most = 0;
@@ -93,8 +99,10 @@ public final class SharedRules {
                 Require.that(
                         "justified",
                         most + one.cost() > rule.limit(),
-                        "A request was rejected although its permits were still available.",
-                        "A request for " + one.cost() + " was rejected although at most " + most + " of " + rule.limit()
+                        "check() rejected a request although its permits were still available.",
+                        "Under a " + rule.algorithm() + " rule, check() rejected a request of the user \""
+                                + one.caller() + "\" with cost " + one.cost() + " at " + one.began()
+                                + " ms. It had to pass, because at most " + most + " of " + rule.limit()
                                 + " permits were taken.");
             }
         }
@@ -111,10 +119,11 @@ public final class SharedRules {
             Require.that(
                     "retry-after",
                     fits,
-                    "The retry time of a rejected request did not lead to the end of the store's window.",
-                    "A request was rejected " + asked.began() % rule.windowMs() + " ms into a window of "
-                            + rule.windowMs() + " ms. It must be told to retry when the window ends, but its"
-                            + " retryAfterMs was " + retry + " ms.");
+                    "check() rejected a request, but retryAfterMs was not the time until the end of the window on the store's clock.",
+                    "check() rejected a request " + asked.began() % rule.windowMs() + " ms into a window of "
+                            + rule.windowMs()
+                            + " ms on the store's clock. retryAfterMs must be the time until that window ends, but was "
+                            + retry + " ms.");
         }
     }
 
@@ -125,8 +134,9 @@ public final class SharedRules {
         Require.that(
                 "slow",
                 took <= 60 * NANOS_PER_MILLI,
-                "A check took longer than one timeout of the store.",
-                "A check took " + took / NANOS_PER_MILLI + " ms, while an answer of the store takes 50 ms at most.");
+                "check() took longer than one timeout of the store.",
+                "check() must return after at most one timeout of the store (50 ms), but it took "
+                        + took / NANOS_PER_MILLI + " ms.");
         // An answer takes at most 20 ms; a check of 50 ms had none.
         boolean hadNoAnswer = took >= 50 * NANOS_PER_MILLI;
         Require.that(
@@ -137,8 +147,8 @@ public final class SharedRules {
                 "degraded",
                 verdict.degraded() == hadNoAnswer,
                 hadNoAnswer
-                        ? "The store did not answer, and the verdict does not say that it is degraded."
-                        : "The store answered, and the verdict says that it is degraded.");
+                        ? "The store did not answer, so check() must return a degraded verdict, but degraded was false."
+                        : "The store answered, but check() returned a degraded verdict.");
         if (hadNoAnswer) {
             Require.equal(
                     "degraded",
@@ -153,8 +163,9 @@ public final class SharedRules {
         Require.that(
                 "calls",
                 world.calls().size() <= checks,
-                "A check made more than one round trip to the store.",
-                checks + " checks made " + world.calls().size() + " calls of the store.");
+                "check() made more than one round trip to the store.",
+                "check() may make one round trip to the store, but it made "
+                        + world.calls().size() + " for " + checks + (checks == 1 ? " request." : " requests."));
     }
 
     /** Requires an empty store; call it two windows after the last request. */
@@ -162,9 +173,9 @@ public final class SharedRules {
         Require.that(
                 "left",
                 fleet.store().size() == 0,
-                "Two windows after the last request, the store still had keys.",
-                "Two windows after the last request, the store still has "
-                        + fleet.store().size() + " keys.");
+                "Two windows after the last check(), the store must be empty, but it still had keys.",
+                "Two windows after the last check(), the store must be empty, but the number of its keys was "
+                        + fleet.store().size() + ".");
     }
 
     /**
@@ -178,7 +189,8 @@ public final class SharedRules {
         long millis = Draw.oneOf(random, 50L, 1_000L, 60_000L, Definition.MAX_WINDOW_MS);
         boolean isFixed = algorithm == Algorithm.FIXED_WINDOW;
         Rule rule = new Rule("api", List.of(new Descriptor("user", null)), algorithm, limit, millis);
-        Definition book = isFixed ? Definition.fixedWindow(limit, millis) : Definition.slidingLog(limit, millis);
+        Definition book =
+                (isFixed ? Definition.fixedWindow(limit, millis) : Definition.slidingLog(limit, millis)).shared();
         World world = new World(World.Setup.quiet(schedule, solution.getClass().getPackageName()));
         Fleet fleet = new Fleet(solution, matcher, world, 2);
         Limiter together = (now, permits) -> {
@@ -192,14 +204,19 @@ public final class SharedRules {
             requireAnswered(asked);
             Verdict verdict = asked.check().result();
             if (verdict.allowed()) {
-                Require.equal(
-                        "verdict", "retryAfterMs in the verdict for an allowed request", 0L, verdict.retryAfterMs());
-            } else {
-                Require.equal(
+                Require.that(
                         "verdict",
-                        "The value of remaining in the verdict for a rejected request",
-                        0L,
-                        verdict.remaining());
+                        verdict.retryAfterMs() == 0,
+                        "When check() allows a request, retryAfterMs must be 0, but it was not.",
+                        "When check() allows a request, retryAfterMs must be 0, but it returned "
+                                + Describe.verdict(verdict) + ".");
+            } else {
+                Require.that(
+                        "verdict",
+                        verdict.remaining() == 0,
+                        "When check() rejects a request, remaining must be 0, but it was not.",
+                        "When check() rejects a request, remaining must be 0, but it returned "
+                                + Describe.verdict(verdict) + ".");
             }
             return verdict.allowed() ? new Allowed(verdict.remaining()) : new Rejected(verdict.retryAfterMs());
         };
