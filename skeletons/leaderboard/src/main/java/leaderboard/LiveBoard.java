@@ -21,10 +21,10 @@ import java.util.Set;
 
 /** One instance of the service. */
 final class LiveBoard implements LeaderboardService {
-    /** How far a partition has been read, under its number. */
+    /** The next offset to read from a partition. The row's id is the partition's number. */
     record Position(long next) {}
 
-    /** The last version that was assigned, under {@code last}. */
+    /** The last version that was assigned to a snapshot. The row's id is {@code last}. */
     record Version(long last) {}
 
     private static final Table<Position> POSITION = new Table<>("position", Position.class);
@@ -42,19 +42,25 @@ final class LiveBoard implements LeaderboardService {
 
     @Override
     public void start() {
-        // TODO What do you read first, if another instance goes on counting meanwhile?
+        // TODO Load each partition's position, and rebuild the boards from USER_SCORE in pages of at most
+        // 1,000 rows. Which must you read first if another instance keeps writing? If a port throws, start()
+        // is called again on this object.
         throw new UnsupportedOperationException("LiveBoard.start");
     }
 
     @Override
     public void consume(int partition) {
-        // TODO What belongs in one transaction? What do you know if its commit times out?
+        // TODO Loop forever: read a batch from the log, store its valid events and the new position in one
+        // transaction, and then count the events in memory. After a PortException or TxAborted, sleep briefly
+        // and retry the same batch.
         throw new UnsupportedOperationException("LiveBoard.consume");
     }
 
     @Override
     public void publish() {
-        // TODO What if a change comes right after a push, and then nothing more?
+        // TODO Loop forever: build this month's top rows, and push them with a new, stored version if they
+        // differ from the last push. Leave at least config().throttleMillis() between pushes, and keep going
+        // after a PortException or TxAborted.
         throw new UnsupportedOperationException("LiveBoard.publish");
     }
 
@@ -62,7 +68,7 @@ final class LiveBoard implements LeaderboardService {
     public List<Ranked> top(String period, int k) {
         Ranges.given(period);
         Ranges.count(k);
-        // TODO
+        // TODO Return the month's top k users from the boards in memory, for example with Standings.top.
         throw new UnsupportedOperationException("LiveBoard.top");
     }
 
@@ -70,7 +76,7 @@ final class LiveBoard implements LeaderboardService {
     public long rank(String period, String userId) {
         Ranges.given(period);
         Ranges.given(userId);
-        // TODO
+        // TODO Return the user's rank from the boards in memory, for example with Standings.rank.
         throw new UnsupportedOperationException("LiveBoard.rank");
     }
 
@@ -80,7 +86,8 @@ final class LiveBoard implements LeaderboardService {
         Ranges.given(userId);
         Ranges.count(above);
         Ranges.count(below);
-        // TODO
+        // TODO Return the user and the neighbours from the boards in memory, for example with
+        // Standings.around.
         throw new UnsupportedOperationException("LiveBoard.around");
     }
 
@@ -89,13 +96,14 @@ final class LiveBoard implements LeaderboardService {
         Ranges.given(period);
         Ranges.given(userIds);
         Ranges.count(k);
-        // TODO
+        // TODO Return the top k of these users from the boards in memory, for example with Standings.friends.
         throw new UnsupportedOperationException("LiveBoard.friends");
     }
 
     @Override
     public Snapshot current() {
-        // TODO
+        // TODO Return the newest snapshot that publish() has built. Before the first one, return version 0,
+        // the current month and no rows.
         throw new UnsupportedOperationException("LiveBoard.current");
     }
 }

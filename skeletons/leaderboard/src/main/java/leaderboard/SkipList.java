@@ -9,47 +9,52 @@ final class SkipList implements RankedSet {
     @Override
     public void set(String member, long score) {
         Ranges.name(member);
-        // TODO Which levels does a new node cross, and which does it not?
+        // TODO Insert the member at its place in the order. If it is already in the set, remove its old entry
+        // first. Which spans change on the levels above the new node?
         throw new UnsupportedOperationException("SkipList.set");
     }
 
     @Override
     public long add(String member, long delta) {
         Ranges.name(member);
-        // TODO
+        // TODO Add delta to the member's score, or to 0 if the member is new, and return the sum. Use
+        // Math.addExact before you change anything, so that an overflow throws.
         throw new UnsupportedOperationException("SkipList.add");
     }
 
     @Override
     public boolean remove(String member) {
         Ranges.name(member);
-        // TODO
+        // TODO Remove the member, update the spans or counts that included it, and return whether it was in
+        // the set.
         throw new UnsupportedOperationException("SkipList.remove");
     }
 
     @Override
     public Long score(String member) {
         Ranges.name(member);
-        // TODO
+        // TODO Return the member's score, or null if it is not in the set.
         throw new UnsupportedOperationException("SkipList.score");
     }
 
     @Override
     public long rank(String member) {
         Ranges.name(member);
-        // TODO Equal scores share a rank.
+        // TODO Return 1 + the number of members with a strictly higher score, or -1 if the member is not in
+        // the set.
         throw new UnsupportedOperationException("SkipList.rank");
     }
 
     @Override
     public long countAbove(long score) {
-        // TODO How many nodes do you walk over if a million have the same score?
+        // TODO Return the number of members with a strictly higher score, in O(log n) steps even if all scores
+        // are equal.
         throw new UnsupportedOperationException("SkipList.countAbove");
     }
 
     @Override
     public int size() {
-        // TODO
+        // TODO Return the number of members.
         throw new UnsupportedOperationException("SkipList.size");
     }
 
@@ -57,7 +62,8 @@ final class SkipList implements RankedSet {
     public List<Ranked> range(long from, int count) {
         Ranges.count(from);
         Ranges.count(count);
-        // TODO
+        // TODO Find the member at position from in O(log n) steps, and return up to count members from there,
+        // with their ranks. The first of them may share its rank with members before it.
         throw new UnsupportedOperationException("SkipList.range");
     }
 
@@ -66,7 +72,8 @@ final class SkipList implements RankedSet {
         Ranges.name(member);
         Ranges.count(above);
         Ranges.count(below);
-        // TODO At the ends, truncate the window instead of shifting it.
+        // TODO Return the member with up to above members before it and up to below members after it. Truncate
+        // the window at the ends of the set. Both counts can be Integer.MAX_VALUE.
         throw new UnsupportedOperationException("SkipList.around");
     }
 }

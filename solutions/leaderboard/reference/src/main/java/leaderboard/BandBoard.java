@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** A board in bands of totals: the best are all on the last shard. */
+/** A board whose shards each hold one range (band) of totals. The last shard has the highest totals. */
 final class BandBoard implements ShardedBoard {
     private static final String KEY = "lb";
 
@@ -19,8 +19,6 @@ final class BandBoard implements ShardedBoard {
     BandBoard(List<SortedSets> shards, List<Long> lowerBounds) {
         this.shards = List.copyOf(shards);
         this.lowerBounds = List.copyOf(lowerBounds);
-        // BEGIN SOLUTION
-        // STUB: // TODO What has to be refused here?
         if (shards.isEmpty() || shards.size() != lowerBounds.size() || lowerBounds.getFirst() != 0) {
             throw new IllegalArgumentException(shards.size() + " shards with the bounds " + lowerBounds);
         }
@@ -29,7 +27,6 @@ final class BandBoard implements ShardedBoard {
                 throw new IllegalArgumentException("bounds that do not ascend: " + lowerBounds);
             }
         }
-        // END SOLUTION
     }
 
     // BEGIN SOLUTION
@@ -48,7 +45,8 @@ final class BandBoard implements ShardedBoard {
         Ranges.totalBefore(oldTotal);
         Ranges.total(newTotal);
         // BEGIN SOLUTION
-        // STUB: // TODO What does a reader see between the two calls? What if the process crashes there?
+        // STUB: // TODO Write the new total to the set KEY in its band, and remove the user from the old band if that
+        // STUB: // is another one. Which order of the two calls is safe if the process crashes between them?
         // STUB: throw new UnsupportedOperationException("BandBoard.move");
         int to = band(newTotal);
         shards.get(to).zadd(KEY, newTotal, userId);
@@ -62,7 +60,8 @@ final class BandBoard implements ShardedBoard {
     public List<Ranked> top(int k) {
         Ranges.count(k);
         // BEGIN SOLUTION
-        // STUB: // TODO How many bands do you need? Who may be in two of them?
+        // STUB: // TODO Ask the bands from the highest down until you have k different users, and rank them with
+        // STUB: // Standing.first. A user who is being moved can be in two bands.
         // STUB: throw new UnsupportedOperationException("BandBoard.top");
         List<Scored> best = new ArrayList<>();
         Set<String> seen = new HashSet<>();
@@ -82,7 +81,8 @@ final class BandBoard implements ShardedBoard {
         Ranges.name(userId);
         Ranges.total(total);
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Return 1 + the number of users with a higher total. Make one call to the band of this total,
+        // STUB: // and one to each higher band.
         // STUB: throw new UnsupportedOperationException("BandBoard.rank");
         int own = band(total);
         long better = shards.get(own).zcount(KEY, total, true);

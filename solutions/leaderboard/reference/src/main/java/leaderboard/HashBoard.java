@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** A board by hash of the users' ids: every shard has some of the best. */
+/** A board that chooses each user's shard by a hash of the user's id. */
 final class HashBoard implements ShardedBoard {
     private static final String KEY = "lb";
 
@@ -27,7 +27,8 @@ final class HashBoard implements ShardedBoard {
         Ranges.totalBefore(oldTotal);
         Ranges.total(newTotal);
         // BEGIN SOLUTION
-        // STUB: // TODO What if the answer is lost, and you are called again?
+        // STUB: // TODO Choose the shard from a hash of the id, which can be negative, and write the new total to its
+        // STUB: // set KEY in one call. That call must be safe to repeat.
         // STUB: throw new UnsupportedOperationException("HashBoard.move");
         shards.get(Math.floorMod(userId.hashCode(), shards.size())).zadd(KEY, newTotal, userId);
         // END SOLUTION
@@ -37,7 +38,8 @@ final class HashBoard implements ShardedBoard {
     public List<Ranked> top(int k) {
         Ranges.count(k);
         // BEGIN SOLUTION
-        // STUB: // TODO How many of each shard can be among the best k?
+        // STUB: // TODO Ask every shard for its top k, sort the results in the board's order, and rank them with
+        // STUB: // Standing.first.
         // STUB: throw new UnsupportedOperationException("HashBoard.top");
         List<Scored> best = new ArrayList<>();
         if (k > 0) {
@@ -53,7 +55,7 @@ final class HashBoard implements ShardedBoard {
         Ranges.name(userId);
         Ranges.total(total);
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Return 1 + the number of users with a higher total. Make one call to each shard.
         // STUB: throw new UnsupportedOperationException("HashBoard.rank");
         long better = 0;
         for (SortedSets shard : shards) {

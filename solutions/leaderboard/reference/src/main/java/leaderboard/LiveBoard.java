@@ -24,10 +24,10 @@ import java.util.Set;
 
 /** One instance of the service. */
 final class LiveBoard implements LeaderboardService {
-    /** How far a partition has been read, under its number. */
+    /** The next offset to read from a partition. The row's id is the partition's number. */
     record Position(long next) {}
 
-    /** The last version that was assigned, under {@code last}. */
+    /** The last version that was assigned to a snapshot. The row's id is {@code last}. */
     record Version(long last) {}
 
     private static final Table<Position> POSITION = new Table<>("position", Position.class);
@@ -59,7 +59,9 @@ final class LiveBoard implements LeaderboardService {
     @Override
     public void start() {
         // BEGIN SOLUTION
-        // STUB: // TODO What do you read first, if another instance goes on counting meanwhile?
+        // STUB: // TODO Load each partition's position, and rebuild the boards from USER_SCORE in pages of at most
+        // STUB: // 1,000 rows. Which must you read first if another instance keeps writing? If a port throws, start()
+        // STUB: // is called again on this object.
         // STUB: throw new UnsupportedOperationException("LiveBoard.start");
         for (int partition = 0; partition < next.length; partition++) {
             Row<Position> stored = ports.store().get(POSITION, Integer.toString(partition));
@@ -80,7 +82,9 @@ final class LiveBoard implements LeaderboardService {
     @Override
     public void consume(int partition) {
         // BEGIN SOLUTION
-        // STUB: // TODO What belongs in one transaction? What do you know if its commit times out?
+        // STUB: // TODO Loop forever: read a batch from the log, store its valid events and the new position in one
+        // STUB: // transaction, and then count the events in memory. After a PortException or TxAborted, sleep briefly
+        // STUB: // and retry the same batch.
         // STUB: throw new UnsupportedOperationException("LiveBoard.consume");
         while (true) {
             try {
@@ -133,7 +137,9 @@ final class LiveBoard implements LeaderboardService {
     @Override
     public void publish() {
         // BEGIN SOLUTION
-        // STUB: // TODO What if a change comes right after a push, and then nothing more?
+        // STUB: // TODO Loop forever: build this month's top rows, and push them with a new, stored version if they
+        // STUB: // differ from the last push. Leave at least config().throttleMillis() between pushes, and keep going
+        // STUB: // after a PortException or TxAborted.
         // STUB: throw new UnsupportedOperationException("LiveBoard.publish");
         while (true) {
             try {
@@ -187,7 +193,7 @@ final class LiveBoard implements LeaderboardService {
         Ranges.given(period);
         Ranges.count(k);
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Return the month's top k users from the boards in memory, for example with Standings.top.
         // STUB: throw new UnsupportedOperationException("LiveBoard.top");
         return standings.top(period, k);
         // END SOLUTION
@@ -198,7 +204,7 @@ final class LiveBoard implements LeaderboardService {
         Ranges.given(period);
         Ranges.given(userId);
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Return the user's rank from the boards in memory, for example with Standings.rank.
         // STUB: throw new UnsupportedOperationException("LiveBoard.rank");
         return standings.rank(period, userId);
         // END SOLUTION
@@ -211,7 +217,8 @@ final class LiveBoard implements LeaderboardService {
         Ranges.count(above);
         Ranges.count(below);
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Return the user and the neighbours from the boards in memory, for example with
+        // STUB: // Standings.around.
         // STUB: throw new UnsupportedOperationException("LiveBoard.around");
         return standings.around(period, userId, above, below);
         // END SOLUTION
@@ -223,7 +230,7 @@ final class LiveBoard implements LeaderboardService {
         Ranges.given(userIds);
         Ranges.count(k);
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Return the top k of these users from the boards in memory, for example with Standings.friends.
         // STUB: throw new UnsupportedOperationException("LiveBoard.friends");
         return standings.friends(period, userIds, k);
         // END SOLUTION
@@ -232,7 +239,8 @@ final class LiveBoard implements LeaderboardService {
     @Override
     public Snapshot current() {
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Return the newest snapshot that publish() has built. Before the first one, return version 0,
+        // STUB: // the current month and no rows.
         // STUB: throw new UnsupportedOperationException("LiveBoard.current");
         return current != null ? current : new Snapshot(0, Months.of(ports.time().now()), List.of());
         // END SOLUTION

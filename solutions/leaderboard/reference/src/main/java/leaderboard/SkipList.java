@@ -131,7 +131,8 @@ final class SkipList implements RankedSet {
     public void set(String member, long score) {
         Ranges.name(member);
         // BEGIN SOLUTION
-        // STUB: // TODO Which levels does a new node cross, and which does it not?
+        // STUB: // TODO Insert the member at its place in the order. If it is already in the set, remove its old entry
+        // STUB: // first. Which spans change on the levels above the new node?
         // STUB: throw new UnsupportedOperationException("SkipList.set");
         Node known = byName.get(member);
         if (known != null) {
@@ -145,7 +146,8 @@ final class SkipList implements RankedSet {
     public long add(String member, long delta) {
         Ranges.name(member);
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Add delta to the member's score, or to 0 if the member is new, and return the sum. Use
+        // STUB: // Math.addExact before you change anything, so that an overflow throws.
         // STUB: throw new UnsupportedOperationException("SkipList.add");
         Node known = byName.get(member);
         long sum = Math.addExact(known == null ? 0 : known.score, delta);
@@ -158,7 +160,8 @@ final class SkipList implements RankedSet {
     public boolean remove(String member) {
         Ranges.name(member);
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Remove the member, update the spans or counts that included it, and return whether it was in
+        // STUB: // the set.
         // STUB: throw new UnsupportedOperationException("SkipList.remove");
         Node known = byName.get(member);
         if (known != null) {
@@ -172,7 +175,7 @@ final class SkipList implements RankedSet {
     public Long score(String member) {
         Ranges.name(member);
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Return the member's score, or null if it is not in the set.
         // STUB: throw new UnsupportedOperationException("SkipList.score");
         Node known = byName.get(member);
         return known == null ? null : (Long) known.score;
@@ -183,7 +186,8 @@ final class SkipList implements RankedSet {
     public long rank(String member) {
         Ranges.name(member);
         // BEGIN SOLUTION
-        // STUB: // TODO Equal scores share a rank.
+        // STUB: // TODO Return 1 + the number of members with a strictly higher score, or -1 if the member is not in
+        // STUB: // the set.
         // STUB: throw new UnsupportedOperationException("SkipList.rank");
         Node known = byName.get(member);
         return known == null ? -1 : countAbove(known.score) + 1;
@@ -193,7 +197,8 @@ final class SkipList implements RankedSet {
     @Override
     public long countAbove(long score) {
         // BEGIN SOLUTION
-        // STUB: // TODO How many nodes do you walk over if a million have the same score?
+        // STUB: // TODO Return the number of members with a strictly higher score, in O(log n) steps even if all scores
+        // STUB: // are equal.
         // STUB: throw new UnsupportedOperationException("SkipList.countAbove");
         Node node = head;
         long above = 0;
@@ -210,7 +215,7 @@ final class SkipList implements RankedSet {
     @Override
     public int size() {
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Return the number of members.
         // STUB: throw new UnsupportedOperationException("SkipList.size");
         return byName.size();
         // END SOLUTION
@@ -221,7 +226,8 @@ final class SkipList implements RankedSet {
         Ranges.count(from);
         Ranges.count(count);
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Find the member at position from in O(log n) steps, and return up to count members from there,
+        // STUB: // with their ranks. The first of them may share its rank with members before it.
         // STUB: throw new UnsupportedOperationException("SkipList.range");
         return slice(from, count);
         // END SOLUTION
@@ -233,7 +239,8 @@ final class SkipList implements RankedSet {
         Ranges.count(above);
         Ranges.count(below);
         // BEGIN SOLUTION
-        // STUB: // TODO At the ends, truncate the window instead of shifting it.
+        // STUB: // TODO Return the member with up to above members before it and up to below members after it. Truncate
+        // STUB: // the window at the ends of the set. Both counts can be Integer.MAX_VALUE.
         // STUB: throw new UnsupportedOperationException("SkipList.around");
         Node known = byName.get(member);
         if (known == null) {

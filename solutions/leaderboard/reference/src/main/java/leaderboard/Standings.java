@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The boards of all months in memory: a fold of counted events, in whatever order they come. */
+/** The in-memory boards of all months, for LiveBoard to use. The order of the events must not affect them. */
 final class Standings {
     private final Parts parts;
     // BEGIN SOLUTION
@@ -56,16 +56,17 @@ final class Standings {
     /** Whether an event has been counted. */
     boolean has(String eventId) {
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Return whether count() has already seen this event id.
         // STUB: throw new UnsupportedOperationException("Standings.has");
         return counted.contains(eventId);
         // END SOLUTION
     }
 
-    /** Counts an event that has not been counted. */
+    /** Adds an event to its month's board, unless its id has been counted already. */
     void count(String eventId, UserScoreRow event) {
         // BEGIN SOLUTION
-        // STUB: // TODO Which month does the event belong to? When was the score reached?
+        // STUB: // TODO If the id is new, add the points to the user's total in the month of createdAt. Keep the user's
+        // STUB: // latest createdAt too, because it breaks ties. Get ranked sets and codecs from parts.
         // STUB: throw new UnsupportedOperationException("Standings.count");
         if (counted.add(eventId)) {
             boards.computeIfAbsent(Months.of(event.createdAt()), month -> new Board(
@@ -74,10 +75,11 @@ final class Standings {
         // END SOLUTION
     }
 
-    /** The best of a month. */
+    /** The top k users of a month. */
     List<Ranked> top(String month, int k) {
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Return the first k users of the month's board with their points and ranks, or an empty list if
+        // STUB: // the month has no wins.
         // STUB: throw new UnsupportedOperationException("Standings.top");
         Board board = board(month);
         return board.unpacked(board.packed.range(0, k));
@@ -87,7 +89,7 @@ final class Standings {
     /** A user's rank in a month, or -1. */
     long rank(String month, String userId) {
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Return the user's rank on the month's board, or -1 if the user has no points in that month.
         // STUB: throw new UnsupportedOperationException("Standings.rank");
         return board(month).packed.rank(userId);
         // END SOLUTION
@@ -96,17 +98,19 @@ final class Standings {
     /** A user and neighbours in a month. */
     List<Ranked> around(String month, String userId, int above, int below) {
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Return the user and the neighbours on the month's board, or an empty list if the user has no
+        // STUB: // points in that month.
         // STUB: throw new UnsupportedOperationException("Standings.around");
         Board board = board(month);
         return board.unpacked(board.packed.around(userId, above, below));
         // END SOLUTION
     }
 
-    /** The best of some users in a month, ranked among them. */
+    /** The top k of the given users in a month, ranked only against each other. */
     List<Ranked> friends(String month, Set<String> userIds, int k) {
         // BEGIN SOLUTION
-        // STUB: // TODO Who is compared with whom?
+        // STUB: // TODO Rank those of the given users who have points in the month against each other, and return the
+        // STUB: // first k.
         // STUB: throw new UnsupportedOperationException("Standings.friends");
         Board board = board(month);
         RankedSet circle = parts.rankedSet();

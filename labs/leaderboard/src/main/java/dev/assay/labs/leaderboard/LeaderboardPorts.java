@@ -5,5 +5,5 @@ import dev.assay.kit.port.Push;
 import dev.assay.kit.port.Store;
 import dev.assay.kit.port.Time;
 
-/** What a service is connected to. */
+/** The ports and the settings of a service. */
 public record LeaderboardPorts(Store store, Log log, Push push, Time time, LeaderboardConfig config) {}

@@ -11,7 +11,8 @@ import java.util.Set;
  * <h2>What counts</h2>
  * <ul>
  *   <li>An event counts once, however often it is in the log. Among events with the same id, the first one in the log
- *       counts. An invalid event is skipped and does not block later ones.
+ *       counts. An invalid event is skipped and does not block later ones, not even those with its id. {@link
+ *       ScoreEvent} says which events are valid.
  *   <li>It counts for the month in UTC of its {@code createdAt}, and for no other; a period is written {@code 2026-01}.
  *   <li>A user's score is the sum of the points. It counts as reached at the latest {@code createdAt} of the user's
  *       events in that month. It stays below 2^21.
@@ -33,7 +34,8 @@ import java.util.Set;
  *       available entries, or at least 25.
  *   <li>After a start, the log is read from about the position that is saved in the store, not from its beginning. The
  *       tests allow 300 entries to be read a second time after each start.
- *   <li>Queries return immediately. They call no port, and do not wait for a fiber that is calling one.
+ *   <li>Queries return immediately. They call no port, and do not wait for a fiber that is calling one. They may read
+ *       the clock.
  * </ul>
  *
  * <p><b>Misuse.</b> A {@code null} or a negative number is an {@link IllegalArgumentException}. A period without any

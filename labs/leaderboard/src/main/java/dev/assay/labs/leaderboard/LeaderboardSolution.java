@@ -4,7 +4,7 @@ import dev.assay.kit.Entry;
 import dev.assay.kit.port.SortedSets;
 import java.util.List;
 
-/** How the tests reach a solution. Every method gives a new object. */
+/** Creates the objects of a solution for the tests. Every method returns a new object. */
 @Entry("leaderboard.Solution")
 public interface LeaderboardSolution extends Parts {
     /**

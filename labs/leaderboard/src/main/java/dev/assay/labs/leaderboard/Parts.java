@@ -2,7 +2,7 @@ package dev.assay.labs.leaderboard;
 
 import dev.assay.kit.SameProcess;
 
-/** What a service can be built of. */
+/** Creates the components that a service can use. */
 @SameProcess
 public interface Parts {
     /** A new ranked set, without members. */

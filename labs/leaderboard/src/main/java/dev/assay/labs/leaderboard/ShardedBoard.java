@@ -9,7 +9,7 @@ import java.util.List;
  *
  * <p>Readers in this and other processes run while users are moved, and a process that moves a user can crash at any
  * moment. A user who has a total is on at least one shard at every moment, and on exactly one after a move.
- * {@link #top} never names a user twice.
+ * {@link #top} never names a user twice. Calls on the same board can overlap while one of them waits for a shard.
  *
  * <p><b>Failures.</b> The port's exceptions propagate. The caller of {@link #move} then retries with the same arguments
  * until it succeeds, and makes no other move of that user in the meantime.
@@ -37,7 +37,7 @@ public interface ShardedBoard {
      * The rank of a user: 1 + how many have a higher total. A hash board asks every shard once; a board of bands asks
      * the user's own band and those above it, each once.
      *
-     * @param total the user's
+     * @param total the user's current total
      */
     long rank(String userId, long total);
 }

@@ -1,8 +1,8 @@
 package dev.assay.labs.leaderboard;
 
 /**
- * A user, under the user's id.
+ * A user. The row's id is the user's id.
  *
- * @param nickname what is shown
+ * @param nickname the name that clients see
  */
 public record UserRow(String nickname) {}

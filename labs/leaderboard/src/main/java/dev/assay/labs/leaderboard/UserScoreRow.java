@@ -1,10 +1,10 @@
 package dev.assay.labs.leaderboard;
 
 /**
- * A counted event, under its id.
+ * A counted event. The row's id is the event's id.
  *
- * @param userId whose it is
+ * @param userId the user who won
  * @param points the points won
- * @param createdAt when
+ * @param createdAt the time of the win, in milliseconds since 1970
  */
 public record UserScoreRow(String userId, long points, long createdAt) {}

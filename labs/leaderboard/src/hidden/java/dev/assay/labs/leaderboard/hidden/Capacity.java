@@ -22,7 +22,11 @@ final class Capacity {
     }
 
     @Test
-    @Check(id = "Q1", title = "Users and events per second", points = 1, hint = "A day has 86,400 seconds.")
+    @Check(
+            id = "Q1",
+            title = "Users and events per second", points = 1,
+            hint = "A day has 86,400 seconds.",
+            hintFor = "estimate")
     void load(LeaderboardSolution solution) {
         near("usersPerSecond()", 5_000_000 / 86_400.0, 15, solution.estimates().usersPerSecond());
         near("peakEventsPerSecond()", 5_000_000 / 86_400.0 * 10 * 5, 15, solution.estimates().peakEventsPerSecond());
@@ -33,7 +37,8 @@ final class Capacity {
             id = "Q2",
             title = "Estimated and measured memory",
             points = 1,
-            hint = "Besides the data, a sorted set stores the pointers of a skip list and a hash table.")
+            hint = "Use the size per member that each question gives. A megabyte is 10^6 bytes.",
+            hintFor = "estimate")
     void memory(LeaderboardSolution solution) {
         near("rawMegabytes()", 650, 2, solution.estimates().rawMegabytes());
         near("measuredMegabytes()", 2_995, 3, solution.estimates().measuredMegabytes());
@@ -44,8 +49,9 @@ final class Capacity {
             id = "Q3",
             title = "Bits and levels",
             points = 1,
-            hint = "Subtract the bits for the milliseconds of a month from 53. For the levels, take the logarithm to"
-                    + " base 4.")
+            hint = "For the score, n bits hold the numbers 0 to 2^n - 1. For the levels, each level has a quarter"
+                    + " of the nodes of the one below.",
+            hintFor = "estimate")
     void bits(LeaderboardSolution solution) {
         near("largestPackedScore()", 2_097_151, 0, solution.estimates().largestPackedScore());
         near("skipListLevels()", 9.97, 6, solution.estimates().skipListLevels());
@@ -56,8 +62,9 @@ final class Capacity {
             id = "Q4",
             title = "Messages and calls",
             points = 1,
-            hint = "Which servers could have a user with a higher total? You already know the total, so you need no"
-                    + " call to fetch it.")
+            hint = "Every client gets every snapshot. For a rank, ask yourself which servers could have a user"
+                    + " with a higher total.",
+            hintFor = "estimate")
     void fanOut(LeaderboardSolution solution) {
         near("messagesPerSecond()", 200_000, 0, solution.estimates().messagesPerSecond());
         double servers = solution.estimates().serversAskedForRank();

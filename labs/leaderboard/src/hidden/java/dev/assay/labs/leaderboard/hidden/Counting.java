@@ -68,9 +68,7 @@ final class Counting {
             id = "C1",
             title = "Two instances count events in batches, and both boards are correct and up to date",
             points = 4,
-            schedules = 12,
-            hint = "An event that another instance has stored must still be added to your in-memory board. Also, one"
-                    + " transaction per event is too slow.")
+            schedules = 12)
     void steady(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("traffic");
@@ -130,9 +128,7 @@ final class Counting {
             id = "C2",
             title = "Duplicates count once, but five wins in one millisecond count as five",
             points = 5,
-            schedules = 30,
-            hint = "Detect duplicates by event id, not by user, time or points. Do not count in memory a duplicate"
-                    + " that the store has rejected.")
+            schedules = 30)
     void copies(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("traffic");
@@ -167,7 +163,6 @@ final class Counting {
             title = "A crash at any moment loses no event and counts none twice",
             points = 5,
             schedules = 1,
-            hint = "Save the log position and the counted events in the same transaction.",
             keeps = "the sweep over the moments at which counting can die; D5's is about publishing, and can see less"
                     + " of it")
     void crashes(LeaderboardSolution solution, Schedules schedules) {
@@ -216,13 +211,7 @@ final class Counting {
     }
 
     @Test
-    @Check(
-            id = "C4",
-            title = "Boards stay correct when store calls fail or time out",
-            points = 5,
-            schedules = 16,
-            hint = "A commit that times out may or may not have stored the rows. Check what is stored, or retry in a"
-                    + " way that is idempotent.")
+    @Check(id = "C4", title = "Boards stay correct when store calls fail or time out", points = 5, schedules = 16)
     @AlsoRuns(stress = "LiveBoards#counting", schedules = 8, submitted = "service")
     void storeFails(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -255,12 +244,7 @@ final class Counting {
     }
 
     @Test
-    @Check(
-            id = "C5",
-            title = "A January event that arrives in February counts for January",
-            points = 3,
-            schedules = 10,
-            hint = "Take the month from createdAt in UTC, not from the time at which you read the event.")
+    @Check(id = "C5", title = "A January event that arrives in February counts for January", points = 3, schedules = 10)
     void months(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("traffic");
@@ -301,12 +285,7 @@ final class Counting {
     }
 
     @Test
-    @Check(
-            id = "C6",
-            title = "Invalid events are skipped and do not block later ones",
-            points = 2,
-            schedules = 6,
-            hint = "Advance the position past an invalid entry. Otherwise the partition is stuck at that entry.")
+    @Check(id = "C6", title = "Invalid events are skipped and do not block later ones", points = 2, schedules = 6)
     void invalid(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("traffic");
@@ -342,9 +321,7 @@ final class Counting {
             id = "C7",
             title = "After a crash the board is rebuilt page by page, despite failures and concurrent writes",
             points = 2,
-            schedules = 2,
-            hint = "If start() fails halfway, discard the partial board before you retry. Read the log positions"
-                    + " before you read the rows.")
+            schedules = 2)
     void rebuild(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("traffic");
@@ -406,8 +383,8 @@ final class Counting {
                     arena.entriesRead() - entriesRead <= 1_000,
                     "After a restart, many entries that had already been stored were read again. Reading must resume"
                             + " near the stored position.",
-                    "After two restarts " + (arena.entriesRead() - entriesRead) + " entries of the log were read, and"
-                            + " only 200 were new: read on from where the store says that you were.");
+                    "During two restarts, consume() read " + (arena.entriesRead() - entriesRead) + " entries, of which"
+                            + " only 200 were new. It must resume at the stored position.");
         });
     }
 
@@ -417,7 +394,9 @@ final class Counting {
             title = "Friends, neighbours and invalid arguments",
             points = 2,
             schedules = 10,
-            hint = "Rank friends only against each other. Truncate the list of neighbours at either end of the board.")
+            hint = "Leave out friends who have no points in the month, and rank the others only against each"
+                    + " other, by score and time.",
+            hintFor = "friends")
     void friendsAndNeighbours(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("traffic");
@@ -491,7 +470,7 @@ final class Counting {
                     "The rank of a user without wins",
                     -1L,
                     Truth.ask(arena, server, "rank", s -> s.rank(JANUARY, "nobody")));
-            Truth.ask(arena, server, "what it has to refuse", Misuse::ofService);
+            Truth.ask(arena, server, "with invalid arguments", Misuse::ofService);
             // Nobody has started this one: a port that is called now says so.
             solution.service(new LeaderboardPorts(arena.store(), arena.log(), (to, frame) -> { },
                     server.instance().time(), arena.config()), Submission.reference(LeaderboardSolution.class));

@@ -79,7 +79,9 @@ final class Packing {
             title = "A larger double means a higher score, or the same score reached earlier",
             points = 4,
             schedules = 100,
-            hint = "Put the score in the upper bits, and the ticks that remain in the period in the lower bits.")
+            hint = "Put the score into the upper bits and the number of ticks that remain in the period into the"
+                    + " lower bits, using at most 53 bits in all.",
+            hintFor = "order")
     @AlsoRuns(stress = "Libraries#codec", schedules = 2)
     void order(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -99,10 +101,9 @@ final class Packing {
                 Require.that(
                         "order",
                         Integer.signum(actual) == expected,
-                        score != other ? "A higher score was not packed into a larger number." : expected == 0
-                                ? "The same score in the same tick was packed into different numbers."
-                                : "Of two equal scores, the one reached in an earlier tick was not packed into the"
-                                + " larger number.",
+                        score != other ? "pack() did not return a larger number for a higher score." : expected == 0
+                                ? "pack() returned different numbers for the same score in the same tick."
+                                : "For equal scores, pack() did not return the larger number for the earlier tick.",
                         "In " + period.inWords() + ", " + shown(score, time, period) + " must order "
                                 + (expected > 0 ? "above " : expected < 0 ? "below " : "like ")
                                 + shown(other, then, period) + ".");
@@ -115,9 +116,7 @@ final class Packing {
             id = "B2",
             title = "Limits, round trips, values near 2^53, and invalid arguments",
             points = 4,
-            schedules = 60,
-            hint = "A double represents every integer up to 2^53 exactly. The milliseconds of a month take 32 of those"
-                    + " 53 bits, and milliseconds since 1970 take 41.")
+            schedules = 60)
     void limits(LeaderboardSolution solution, Schedules schedules) {
         limit(solution, new Period(JANUARY, JANUARY + 31 * DAY, 1), 2_097_151, "31 days at 1 ms");
         limit(solution, new Period(JANUARY, JANUARY + 31 * DAY, SECOND), (1L << 31) - 1, "31 days at 1 s");
@@ -149,13 +148,13 @@ final class Packing {
                         "A packed number must be a whole number from 0 to 2^53 - 1, but is " + packed + ".");
                 Require.equal(
                         "round trip",
-                        "The score read from a packed number",
+                        "score() of a number from pack()",
                         "The score of " + shown(score, time, period),
                         score,
                         codec.score(packed));
                 Require.equal(
                         "round trip",
-                        "The time read from a packed number",
+                        "reachedAt() of a number from pack()",
                         "The time of " + shown(score, time, period) + " in a period from " + period.start,
                         period.start + period.tick(time) * period.resolution,
                         codec.reachedAt(packed));

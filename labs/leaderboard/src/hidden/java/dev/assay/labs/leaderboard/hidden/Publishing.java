@@ -63,8 +63,7 @@ final class Publishing {
             id = "D1",
             title = "Under load, pushes are throttled, are never repeated, and keep up with the board",
             points = 4,
-            schedules = 5,
-            hint = "Measure the throttle from one push to the next, and do not push an unchanged board.")
+            schedules = 5)
     void load(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("traffic");
@@ -74,14 +73,14 @@ final class Publishing {
             arena.world().runUntil(server::isUp, 5_000);
             Snapshot first = Truth.ask(arena, server, "current", LeaderboardService::current);
             Require.that("current", first != null && first.period().equals("2026-01") && first.rows().isEmpty(),
-                    "Before anybody has won, current() must be a snapshot of this month without rows.");
+                    "Before the first win, current() must be a snapshot of this month without rows, but it was not.");
             arena.world().runFor(shownAfter(arena));
             int from = arena.frames().size();
             Require.that(
                     "first push",
                     from > 0,
-                    "Nothing had been pushed throttle + 1 s after a start. The first push is due even if nothing has"
-                            + " changed.");
+                    "publish() had pushed nothing throttle + 1 s after a start. The first push is due even if"
+                            + " nothing has changed.");
             for (int i = 0; i < 300; i++) {
                 arena.world().runFor(random.nextInt(40));
                 arena.win("e" + i, "u" + random.nextInt(30), 1 + random.nextInt(9));
@@ -97,8 +96,9 @@ final class Publishing {
             Require.that(
                     "often",
                     pushes >= 2,
-                    "While the top changed all the time, pushes came less often than once in throttle + 1 s.",
-                    "In 6 s in which the top changed all the time there were " + pushes + " pushes.");
+                    "While the top rows kept changing, publish() pushed less often than once per throttle + 1 s.",
+                    "While the top rows kept changing for 6 s, publish() had to push at least twice, but pushed "
+                            + pushes + " times.");
         });
     }
 
@@ -107,10 +107,7 @@ final class Publishing {
             id = "D2",
             title = "The last change is pushed, even if it directly follows a push or a push fails",
             points = 4,
-            schedules = 40,
-            hint = "If you skip a change because the last push was less than 500 ms ago, you must push it later. No"
-                    + " further event may come to trigger that push.")
-    @AlsoRuns(stress = "LiveBoards#counting", schedules = 8, submitted = "service")
+            schedules = 40)
     @AlsoRuns(stress = "LiveBoards#publishing", schedules = 4, submitted = "service")
     void trailingEdge(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -161,9 +158,7 @@ final class Publishing {
             id = "D3",
             title = "A new score or nickname is pushed even if the order is unchanged",
             points = 3,
-            schedules = 12,
-            hint = "Compare everything that a client sees. Nicknames change without an event, so reload them when"
-                    + " their time to live has passed.")
+            schedules = 12)
     void whatIsAChange(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("traffic");
@@ -232,9 +227,7 @@ final class Publishing {
             id = "D4",
             title = "When the month ends, the new board is pushed although it is empty",
             points = 1,
-            schedules = 4,
-            hint = "The period is the current month by the clock. A new period counts as a change, even if the rows"
-                    + " are the same.")
+            schedules = 4)
     void newMonth(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             long february = 1_769_904_000_000L;
@@ -277,8 +270,7 @@ final class Publishing {
     @Check(
             id = "D5",
             title = "After a crash at any moment, the publisher pushes again and versions keep increasing",
-            points = 4,
-            hint = "Store a version durably before you use it. A snapshot that was saved may not have been pushed.")
+            points = 4)
     void crashes(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             List<PortCall> calls = crashing(solution, schedule, Faults.none(), 0, "Without a crash");
@@ -334,10 +326,10 @@ final class Publishing {
         Require.that(
                 "first push",
                 arena.frames().stream().anyMatch(frame -> frame.life() == last),
-                "A restarted publisher pushed nothing. The first push after a start is due even if nothing has"
+                "publish() pushed nothing after a restart. The first push after a start is due even if nothing has"
                         + " changed.",
-                when + ", the new process has pushed nothing in the first seconds: clients that have missed the last"
-                        + " push wait for the next change.");
+                when + ", publish() pushed nothing after the restart. The first push after a start is due even if"
+                        + " nothing has changed.");
         return calls;
     }
 }

@@ -38,8 +38,6 @@ final class RankedSets {
             id = "A1",
             title = "Ties, score changes in both directions, removals, negative scores and reinsertion",
             points = 4,
-            hint = "A rank is 1 + the number of members with a strictly higher score. If three members share rank 2,"
-                    + " the next rank is 5.",
             keeps = "the example that everybody can follow by hand")
     void byHand(LeaderboardSolution solution) {
         RankedSet set = solution.rankedSet();
@@ -105,9 +103,7 @@ final class RankedSets {
             id = "A2",
             title = "Any sequence of operations gives the same results as a sorted list",
             points = 8,
-            schedules = 50,
-            hint = "Inserting or removing a node changes the span of every link that passes over it, including links"
-                    + " above the node's own height.")
+            schedules = 50)
     @AlsoRuns(stress = "Libraries#rankedSet", schedules = 3)
     void likeASortedList(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -208,12 +204,7 @@ final class RankedSets {
     // ---------------------------------------------------------------------------------------------------------- cost
 
     @Test
-    @Check(
-            id = "A3",
-            title = "The cost of every operation grows like log n",
-            points = 6,
-            hint = "Store in each link of your tree or skip list the number of members that it passes over. One"
-                    + " descent then gives the rank.")
+    @Check(id = "A3", title = "The cost of every operation grows like log n", points = 6)
     void logarithmic(LeaderboardSolution solution) {
         Costs few = Costs.of(loaded(solution, FEW), FEW, 10 * FEW);
         for (int n : new int[] {SOME, MANY}) { // what is much too slow is found out before it becomes long
@@ -236,9 +227,7 @@ final class RankedSets {
     @Check(
             id = "A4",
             title = "The cost stays logarithmic with equal scores, with updates and in any insertion order",
-            points = 5,
-            hint = "Do not iterate over members with equal scores. When a score changes, remove the member's old"
-                    + " entry.")
+            points = 5)
     void equalScores(LeaderboardSolution solution) {
         Costs.of(tied(solution, SOME), SOME, 1).requireGrowth(Costs.of(tied(solution, FEW), FEW, 1), SOME / FEW,
                 " and all scores equal");
@@ -308,9 +297,7 @@ final class RankedSets {
             id = "A5",
             title = "Ranges and neighbours at the ends of the set, and invalid arguments",
             points = 5,
-            schedules = 40,
-            hint = "At either end of the set, truncate the window instead of shifting it. Check arguments before you"
-                    + " change anything.")
+            schedules = 40)
     void endsAndArguments(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("set");
@@ -356,10 +343,11 @@ final class RankedSets {
         String longest = "A-Z_09".repeat(11).substring(0, 64);
         set.set(longest, Long.MIN_VALUE);
         set.set("max", Long.MAX_VALUE);
-        Require.equal("rank", "The rank of a name of 64 characters below another one", 2L, set.rank(longest));
+        Require.equal("rank", "rank() in a set with the scores Long.MIN_VALUE and Long.MAX_VALUE", 2L,
+                set.rank(longest));
         Require.equal("above", "The result of countAbove(Long.MIN_VALUE)", 1L, set.countAbove(Long.MIN_VALUE));
-        Require.refused("A sum beyond the largest long", ArithmeticException.class, () -> set.add("max", 1));
-        Require.refused("A sum below the smallest long", ArithmeticException.class, () -> set.add(longest, -1));
+        Require.refused("add() beyond Long.MAX_VALUE", ArithmeticException.class, () -> set.add("max", 1));
+        Require.refused("add() below Long.MIN_VALUE", ArithmeticException.class, () -> set.add(longest, -1));
         Require.equal("add", "A member's score after a refused add()", Long.MAX_VALUE, set.score("max"));
         Require.equal("rank", "A member's rank after a refused add()", 1L, set.rank("max"));
         for (String name : new String[] {null, "", longest + "x", "a b", "ä", "a:b", "a\u0000"}) {

@@ -121,9 +121,7 @@ final class Shards {
             id = "E1",
             title = "Bands: contents, top k, ranks and call counts, with concurrent readers",
             points = 4,
-            schedules = 40,
-            hint = "Between the two calls of a move, a user is in two bands. A band includes its lower bound. Query"
-                    + " only the bands that you need.")
+            schedules = 40)
     void bands(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> moves(solution, schedule, false));
     }
@@ -134,7 +132,6 @@ final class Shards {
             title = "Hash: contents, top k, ranks and call counts, with concurrent readers",
             points = 4,
             schedules = 40,
-            hint = "The overall top k can all be on one shard. A rank query needs every shard.",
             keeps = "a board by the book; the tests after it show the same mistakes later, among faults")
     void hashed(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> moves(solution, schedule, true));
@@ -145,9 +142,7 @@ final class Shards {
             id = "E3",
             title = "Totals stay exact when failed or timed-out calls are retried",
             points = 3,
-            schedules = 40,
-            hint = "A call that timed out may have taken effect. Which sorted-set command is safe to repeat, and which"
-                    + " is not?")
+            schedules = 40)
     @AlsoRuns(stress = "ShardedBoards#moves", schedules = 6, submitted = {"bands", "hashed"})
     void repeated(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -213,17 +208,16 @@ final class Shards {
             id = "E4",
             title = "A crash between the two calls of a move does not lose the user",
             points = 4,
-            schedules = 6,
-            hint = "Add the user to the new shard before you remove the user from the old one.")
+            schedules = 6)
     void crashes(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (boolean isHashed : new boolean[] {false, true}) {
-                int calls = crashing(solution, schedule, isHashed, Faults.none(), "While users move");
+                int calls = crashing(solution, schedule, isHashed, Faults.none(), "Without a crash,");
                 for (int k = 0; k < Math.min(60, calls); k++) {
                     crashing(solution, schedule, isHashed, Faults.at(Map.of(k, new Fault.CrashBefore())),
-                            "Before call " + k + " the mover dies:");
+                            "Before call " + k + " the process crashed, and");
                     crashing(solution, schedule, isHashed, Faults.at(Map.of(k, new Fault.CrashAfter())), "After call "
-                            + k + " the mover dies:");
+                            + k + " the process crashed, and");
                 }
             }
         });
@@ -248,8 +242,8 @@ final class Shards {
                         if (bench.copies(known) == 0) {
                             throw Violation.of(
                                     "gone",
-                                    "A user was on no shard at some moment of a move.",
-                                    when + " " + known + " vanished from every shard during the move from " + old
+                                    "A user was on no shard at some moment during move().",
+                                    when + " " + known + " was on no shard during move() from " + old
                                             + " to " + total + ".");
                         }
                     }
@@ -267,16 +261,12 @@ final class Shards {
     }
 
     @Test
-    @Check(
-            id = "E5",
-            title = "Invalid arguments are rejected",
-            points = 1,
-            hint = "Check the arguments before you call any shard.")
+    @Check(id = "E5", title = "Invalid arguments are rejected", points = 1)
     void arguments(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (boolean isHashed : new boolean[] {false, true}) {
                 ShardBench bench = bench(solution, schedule, isHashed, 3, Faults.none());
-                bench.ask("what it has to refuse", 0, Misuse::ofBoard);
+                bench.ask("invalid arguments", 0, Misuse::ofBoard);
                 bench.move("largest", 1L << 53);
                 bench.move("zero", 0);
                 bench.move("polygenelubricants", 1); // whose hash has no absolute value

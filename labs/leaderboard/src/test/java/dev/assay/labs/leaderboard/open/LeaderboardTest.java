@@ -13,11 +13,12 @@ import dev.assay.labs.leaderboard.RankedSet;
 import dev.assay.labs.leaderboard.Schema;
 import dev.assay.labs.leaderboard.ScoreCodec;
 import dev.assay.labs.leaderboard.ShardedBoard;
-import dev.assay.labs.leaderboard.Snapshot;
-import dev.assay.labs.leaderboard.SnapshotRow;
 import dev.assay.labs.leaderboard.UserRow;
 import dev.assay.labs.leaderboard.testbed.Arena;
+import dev.assay.labs.leaderboard.testbed.Costs;
+import dev.assay.labs.leaderboard.testbed.Pushes;
 import dev.assay.labs.leaderboard.testbed.SortedList;
+import dev.assay.labs.leaderboard.testbed.Truth;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Instance;
@@ -26,12 +27,11 @@ import dev.assay.simulator.service.Request;
 import dev.assay.simulator.service.Server;
 import dev.assay.simulator.service.SimulatedSortedSets;
 import dev.assay.simulator.service.World;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** Examples to work with. The hidden tests ask the same questions with other numbers, and a few more. */
+/** A first example for each step. The hidden tests check the same rules with many more inputs. */
 @Part(id = "P", title = "Public tests")
 final class LeaderboardTest {
     private static final String JANUARY = "2026-01";
@@ -47,21 +47,11 @@ final class LeaderboardTest {
     }
 
     private static <R> R ask(Arena arena, Server<LeaderboardService> server, Function<LeaderboardService, R> question) {
-        Request<R> request = server.request("a question", question);
-        arena.world().runFor(0);
-        Require.that(
-                "answer",
-                request.isAnswered(),
-                "A query was not answered at once.",
-                "A server does not answer a query of the board at once; the request is " + request.state() + ".");
-        return request.result();
+        return Truth.ask(arena, server, "top", question);
     }
 
     @Test
-    @Check(
-            id = "P1",
-            title = "Ranked set: three members share a rank",
-            hint = "Equal scores share a rank, and the following ranks are skipped: 1, 2, 2, 2, 5.")
+    @Check(id = "P1", title = "Ranked set: three members share a rank")
     void ties(LeaderboardSolution solution) {
         RankedSet set = solution.rankedSet();
         set.set("ann", 30);
@@ -72,18 +62,15 @@ final class LeaderboardTest {
         Require.equal("range", "The result of range(0, 10)", List.of(new Ranked("ann", 30, 1), new Ranked("dan", 20, 2),
                 new Ranked("cid", 20, 2),
                 new Ranked("bob", 20, 2), new Ranked("eve", 10, 5)), set.range(0, 10));
-        Require.equal("add", "eve's score after 15 more", 25L, set.add("eve", 15));
-        Require.equal("rank", "eve's rank with 25", 2L, set.rank("eve"));
+        Require.equal("add", "add(\"eve\", 15) to a score of 10", 25L, set.add("eve", 15));
+        Require.equal("rank", "rank(\"eve\") with 25 points, behind ann with 30,", 2L, set.rank("eve"));
         Require.equal("around", "The result of around(\"eve\", 1, 1)",
                 List.of(new Ranked("ann", 30, 1), new Ranked("eve", 25, 2),
                 new Ranked("dan", 20, 3)), set.around("eve", 1, 1));
     }
 
     @Test
-    @Check(
-            id = "P2",
-            title = "Ranked set: 500 operations give the same results as a sorted list",
-            hint = "Print the set after the first operation that differs.")
+    @Check(id = "P2", title = "Ranked set: 500 operations give the same results as a sorted list")
     void likeASortedList(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("operations");
@@ -92,11 +79,14 @@ final class LeaderboardTest {
             for (int i = 1; i <= 500; i++) {
                 String member = "u" + random.nextInt(60);
                 long score = random.nextInt(20);
-                if (random.chance(250)) {
+                boolean removes = random.chance(250);
+                String call = removes ? "remove(" + member + ")" : "set(" + member + ", " + score + ")";
+                String after = "After operation " + i + ", " + call + ", ";
+                if (removes) {
                     Require.equal(
                             "remove",
                             "The result of remove()",
-                            "op " + i + ": remove(" + member + ")",
+                            "Operation " + i + ", " + call + ",",
                             list.remove(member),
                             set.remove(member));
                 } else {
@@ -107,13 +97,13 @@ final class LeaderboardTest {
                 Require.equal(
                         "rank",
                         "The result of rank()",
-                        "op " + i + ": rank(" + other + ")",
+                        after + "rank(" + other + ")",
                         list.rank(other),
                         set.rank(other));
                 Require.equal(
                         "range",
                         "The result of range()",
-                        "op " + i + ": range(3, 5)",
+                        after + "range(3, 5)",
                         list.range(3, 5),
                         set.range(3, 5));
             }
@@ -121,10 +111,7 @@ final class LeaderboardTest {
     }
 
     @Test
-    @Check(
-            id = "P3",
-            title = "Packing: seven points at noon beat seven points at one o'clock",
-            hint = "Store the number of ticks that remain until the end of the period.")
+    @Check(id = "P3", title = "Packing: seven points at noon beat seven points at one o'clock")
     void packing(LeaderboardSolution solution) {
         long hour = 3_600_000;
         long day = 1_767_225_600_000L; // 2026-01-01T00:00Z
@@ -143,11 +130,7 @@ final class LeaderboardTest {
     }
 
     @Test
-    @Check(
-            id = "P4",
-            title = "Counting: 50 events, one duplicate, and a crash",
-            hint = "A duplicate has the same event id. Events that you read again after the crash must not count twice"
-                    + " either.")
+    @Check(id = "P4", title = "Counting: 50 events, one duplicate, and a crash")
     void counting(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Arena arena = arena(solution, schedule);
@@ -159,20 +142,18 @@ final class LeaderboardTest {
             arena.win("e7", "bob", 1);
             arena.world().runFor(3_000);
             List<Ranked> expected = List.of(new Ranked("ann", 50, 1), new Ranked("bob", 40, 2));
-            Require.equal("board", "The board", expected, ask(arena, server, service -> service.top(JANUARY, 10)));
+            Require.equal("board", "3 s after 50 events and a copy of one of them, top()",
+                    expected, ask(arena, server, service -> service.top(JANUARY, 10)));
             Require.equal("rows", "The number of rows in USER_SCORE", 50, arena.store().rows(Schema.USER_SCORE).size());
             server.crash();
             arena.world().runFor(6_000);
-            Require.equal("board", "The board after a crash", expected,
+            Require.equal("board", "After a crash and a restart, top()", expected,
                     ask(arena, server, service -> service.top(JANUARY, 10)));
         });
     }
 
     @Test
-    @Check(
-            id = "P5",
-            title = "Counting: two instances have the same board",
-            hint = "An event that the other instance has stored must still be added to your in-memory board.")
+    @Check(id = "P5", title = "Counting: two instances have the same board")
     void twoInstances(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Arena arena = arena(solution, schedule);
@@ -183,18 +164,15 @@ final class LeaderboardTest {
             }
             arena.world().runFor(3_000);
             List<Ranked> expected = List.of(new Ranked("u2", 30, 1), new Ranked("u1", 26, 2), new Ranked("u0", 22, 3));
-            Require.equal("board", "The result of top() on instance a", expected, ask(arena, a,
-                    service -> service.top(JANUARY, 10)));
-            Require.equal("board", "The result of top() on instance b", expected, ask(arena, b,
-                    service -> service.top(JANUARY, 10)));
+            Require.equal("board", "With two instances that read the same 12 events, top() on instance a",
+                    expected, ask(arena, a, service -> service.top(JANUARY, 10)));
+            Require.equal("board", "With two instances that read the same 12 events, top() on instance b",
+                    expected, ask(arena, b, service -> service.top(JANUARY, 10)));
         });
     }
 
     @Test
-    @Check(
-            id = "P6",
-            title = "Publishing: a burst of 200 events",
-            hint = "Throttle the pushes, but make sure that the last push shows the final board.")
+    @Check(id = "P6", title = "Publishing: a burst of 200 events")
     void burst(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Arena arena = arena(solution, schedule);
@@ -206,34 +184,27 @@ final class LeaderboardTest {
                 arena.world().runFor(5);
             }
             arena.world().runFor(4_600);
-            List<Arena.Frame> frames = arena.frames();
-            Require.that(
-                    "pushed",
-                    frames.size() >= 2 && frames.size() <= 10,
-                    "A burst of events led to too few or too many pushes.",
-                    frames.size() + " pushes; a first one and a few more would be right.");
-            Snapshot last = frames.getLast().snapshot();
-            Require.equal("rows", "The last push's rows",
-                    List.of(new SnapshotRow(1, "u1", "u1", 200), new SnapshotRow(2, "u0", "Zero", 100)), last.rows());
-            Require.equal("period", "The last push's period", JANUARY, last.period());
+            Pushes.requireOrderly(arena, "During a burst of events");
+            Pushes.requireTrue(arena, "4.6 s after a burst of events");
         });
     }
 
     @Test
-    @Check(id = "P7", title = "Bands: four users on two shards", hint = "A band includes its lower bound.")
+    @Check(id = "P7", title = "Bands: four users on two shards")
     void bands(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             World world = world(solution, schedule);
             List<SimulatedSortedSets> shards = List.of(new SimulatedSortedSets(world, "low"),
                     new SimulatedSortedSets(world, "high"));
             fourUsers(world, solution.bands(List.copyOf(shards), List.of(0L, 10L)));
-            Require.equal("content", "The members of the upper band", List.of(new SimulatedSortedSets.Scored("dan", 12),
+            Require.equal("content", "With the lower bounds 0 and 10, the list of members in the upper band",
+                    List.of(new SimulatedSortedSets.Scored("dan", 12),
                     new SimulatedSortedSets.Scored("ann", 10)), shards.get(1).members("lb"));
         });
     }
 
     @Test
-    @Check(id = "P8", title = "Hash: four users on two shards", hint = "Query every shard, and merge the results.")
+    @Check(id = "P8", title = "Hash: four users on two shards")
     void hashed(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             World world = world(solution, schedule);
@@ -259,30 +230,89 @@ final class LeaderboardTest {
                 "answer",
                 request.isAnswered(),
                 "The board failed or did not return.",
-                "The board gives no answer: " + request.state() + ".");
-        Require.equal("rank", "cid's rank", 4L, request.result());
+                "move(), top() and rank() must return when no shard fails, but the calls were "
+                        + request.state() + ".");
+        Require.equal("rank", "rank(\"cid\", 3) among the totals 12, 10, 9 and 3", 4L, request.result());
     }
 
     @Test
-    @Check(
-            id = "P9",
-            title = "Every capacity question has an answer",
-            hint = "Only the graded tests check whether the answers are right.")
+    @Check(id = "P9", title = "Every capacity question has an answer")
     void estimates(LeaderboardSolution solution) {
         Estimates estimates = solution.estimates();
-        double[] answers = {
-            estimates.usersPerSecond(),
-            estimates.peakEventsPerSecond(),
-            estimates.rawMegabytes(),
-            estimates.measuredMegabytes(),
-            estimates.largestPackedScore(),
-            estimates.skipListLevels(),
-            estimates.messagesPerSecond(),
-            estimates.serversAskedForRank()
-        };
-        Require.that(
-                "estimate",
-                Arrays.stream(answers).allMatch(answer -> answer > 0),
-                "The answer to a capacity question is not a positive number.");
+        positive("usersPerSecond", estimates.usersPerSecond());
+        positive("peakEventsPerSecond", estimates.peakEventsPerSecond());
+        positive("rawMegabytes", estimates.rawMegabytes());
+        positive("measuredMegabytes", estimates.measuredMegabytes());
+        positive("largestPackedScore", estimates.largestPackedScore());
+        positive("skipListLevels", estimates.skipListLevels());
+        positive("messagesPerSecond", estimates.messagesPerSecond());
+        positive("serversAskedForRank", estimates.serversAskedForRank());
+    }
+
+    private static void positive(String method, double answer) {
+        Require.that("estimate", answer > 0, "The answer to a capacity question is not a positive number.",
+                method + "() must return a positive number, but returned " + answer + ".");
+    }
+
+    @Test
+    @Check(id = "P10", title = "Ranked set: counts, both ends, and extreme values")
+    void ends(LeaderboardSolution solution) {
+        RankedSet set = solution.rankedSet();
+        set.set("ann", 4);
+        set.add("bob", 4);
+        set.add("cid", 0);
+        Ranked bob = new Ranked("bob", 4, 1);
+        Ranked ann = new Ranked("ann", 4, 1);
+        Ranked cid = new Ranked("cid", 0, 3);
+        String with = "After set(ann, 4), add(bob, 4) and add(cid, 0), ";
+        int all = Integer.MAX_VALUE;
+        Require.equal("size", with + "size()", 3, set.size());
+        Require.equal("score", with + "score(cid)", 0L, set.score("cid"));
+        Require.equal("score", with + "score(dan)", null, set.score("dan"));
+        Require.equal("above", with + "countAbove(4)", 0L, set.countAbove(4));
+        Require.equal("above", with + "countAbove(3)", 2L, set.countAbove(3));
+        Require.equal("range", with + "range(1, Integer.MAX_VALUE)", List.of(ann, cid), set.range(1, all));
+        Require.equal("range", with + "range(0, 0)", List.of(), set.range(0, 0));
+        Require.equal("range", with + "range(3, 1)", List.of(), set.range(3, 1));
+        Require.equal("around", with + "around(bob, 1, 1)", List.of(bob, ann), set.around("bob", 1, 1));
+        Require.equal("around", with + "around(cid, 1, 1)", List.of(ann, cid), set.around("cid", 1, 1));
+        Require.equal("around", with + "around(dan, 1, 1)", List.of(), set.around("dan", 1, 1));
+        Require.equal("around", with + "around(ann, Integer.MAX_VALUE, Integer.MAX_VALUE)", List.of(bob, ann, cid),
+                set.around("ann", all, all));
+        Require.refused("set() with the invalid name \"a b\"", IllegalArgumentException.class, () -> set.set("a b", 1));
+        Require.refused("add(ann, Long.MAX_VALUE) to a score of 4", ArithmeticException.class,
+                () -> set.add("ann", Long.MAX_VALUE));
+        Require.equal("score", "score(ann) after an add() that overflowed", 4L, set.score("ann"));
+        set.set("dan", Long.MIN_VALUE);
+        Require.equal("rank", "rank(dan) with the score Long.MIN_VALUE, behind 4, 4 and 0,", 4L, set.rank("dan"));
+    }
+
+    @Test
+    @Check(id = "P11", title = "Ranked set: 16 times as many members cost little more")
+    void costs(LeaderboardSolution solution) {
+        measured(solution, 4_096).requireGrowth(measured(solution, 256), 16, "");
+    }
+
+    private static Costs measured(LeaderboardSolution solution, int members) {
+        RankedSet set = solution.rankedSet();
+        for (int i = members - 1; i >= 0; i--) {
+            set.set("n" + i, i);
+        }
+        return Costs.of(set, members, members);
+    }
+
+    @Test
+    @Check(id = "P12", title = "Packing: the largest score, and the first and last tick")
+    void packingLimits(LeaderboardSolution solution) {
+        ScoreCodec codec = solution.codec(100, 175, 10);
+        long max = (1L << 50) - 1;
+        String with = "With codec(100, 175, 10), whose ticks 0 to 7 take 3 bits, ";
+        Require.equal("limit", with + "maxScore()", max, codec.maxScore());
+        Require.equal("round trip", with + "score(pack(maxScore(), 100))", max, codec.score(codec.pack(max, 100)));
+        Require.equal("round trip", with + "reachedAt(pack(maxScore(), 100))", 100L,
+                codec.reachedAt(codec.pack(max, 100)));
+        Require.equal("round trip", with + "reachedAt(pack(0, 174))", 170L, codec.reachedAt(codec.pack(0, 174)));
+        Require.that("order", codec.pack(1, 174) > codec.pack(0, 100),
+                with + "pack(1, 174) must be greater than pack(0, 100), because the higher score wins, but it is not.");
     }
 }

@@ -38,11 +38,7 @@ final class Libraries {
     }
 
     @Test
-    @Check(
-            id = "X1",
-            title = "Random operations on a ranked set",
-            schedules = 4,
-            hint = "The set is compared with SortedList. The message names the last change.")
+    @Check(id = "X1", title = "Random operations on a ranked set", schedules = 4)
     void rankedSet(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("operations");
@@ -57,7 +53,7 @@ final class Libraries {
                         + change(set, list, random, Draw.from(random, names), scores.getAsLong()) + ": ";
                 compare(set, list, random, after, Draw.from(random, names), scores.getAsLong());
             }
-            Require.equal("order", "The result of range(0, 10)", list.range(0, 200), set.range(0, 200));
+            Require.equal("order", "The result of range(0, 200)", list.range(0, 200), set.range(0, 200));
         });
     }
 
@@ -83,7 +79,10 @@ final class Libraries {
             Require.equal("add", "The result of add()", call, list.add(name, score), set.add(name, score));
         } else {
             Require.refused(
-                    "A sum that overflows", call + " to " + old, ArithmeticException.class, () -> set.add(name, score));
+                    "add() with a sum that overflows",
+                    call + " to " + old,
+                    ArithmeticException.class,
+                    () -> set.add(name, score));
         }
         return call;
     }
@@ -111,9 +110,10 @@ final class Libraries {
 
     private static void compare(
             RankedSet set, SortedList list, RandomStream random, String after, String name, long score) {
-        Require.equal("size", "The size", after + "size()", list.size(), set.size());
-        Require.equal("score", "A score", after + "score(" + name + ")", list.score(name), set.score(name));
-        Require.equal("rank", "A rank", after + "rank(" + name + ")", list.rank(name), set.rank(name));
+        Require.equal("size", "The result of size()", after + "size()", list.size(), set.size());
+        Require.equal(
+                "score", "The result of score()", after + "score(" + name + ")", list.score(name), set.score(name));
+        Require.equal("rank", "The result of rank()", after + "rank(" + name + ")", list.rank(name), set.rank(name));
         Require.equal(
                 "above",
                 "The result of countAbove()",
@@ -138,11 +138,7 @@ final class Libraries {
     }
 
     @Test
-    @Check(
-            id = "X2",
-            title = "Time and memory of a growing ranked set",
-            hint = "Every link must store how many members it skips. Do not keep references to removed or replaced"
-                    + " entries.")
+    @Check(id = "X2", title = "Time and memory of a growing ranked set")
     void costs(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("sizes");
@@ -164,8 +160,8 @@ final class Libraries {
                     "memory",
                     after <= 3 * before + 200,
                     "The set's memory grew with updates and removals.",
-                    "After 2,000 updates and removals, a set of 64 members takes " + after + " slots instead of "
-                            + before + ".");
+                    "A set of 64 members stored " + before + " values at first, and " + after
+                            + " after 2,000 calls each of set(), add() and remove(). Removed and replaced entries must take no memory.");
         });
     }
 
@@ -178,11 +174,7 @@ final class Libraries {
     }
 
     @Test
-    @Check(
-            id = "X3",
-            title = "Random periods, scores and times in a codec",
-            schedules = 2,
-            hint = "Count the ticks without overflow, rounding up, and give the score the remaining bits of 53.")
+    @Check(id = "X3", title = "Random periods, scores and times in a codec", schedules = 2)
     void codec(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("periods");
@@ -227,7 +219,7 @@ final class Libraries {
                 int expected = score != other ? 1 : Long.compare(tickStart(then), tickStart(time));
                 Require.equal(
                         "order",
-                        "The order of two packed numbers",
+                        "The order of two results of pack()",
                         "For " + this + ", the sign of pack(" + score + ", " + time + ") - pack(" + other + ", " + then
                                 + ")",
                         expected,
@@ -257,12 +249,11 @@ final class Libraries {
                     packed >= 0 && packed < EXACT_END && packed == Math.rint(packed),
                     "pack() returned something other than a whole number from 0 to 2^53 - 1.",
                     call + " is " + packed + ", which is not a whole number from 0 to 2^53 - 1.");
-            Require.equal(
-                    "round trip", "The score in a packed number", "The score in " + call, score, codec.score(packed));
+            Require.equal("round trip", "The result of score()", "score() of " + call, score, codec.score(packed));
             Require.equal(
                     "round trip",
-                    "The time in a packed number",
-                    "The time in " + call,
+                    "The result of reachedAt()",
+                    "reachedAt() of " + call,
                     tickStart(time),
                     codec.reachedAt(packed));
             return packed;

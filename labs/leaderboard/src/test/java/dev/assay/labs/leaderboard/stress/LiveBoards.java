@@ -1,11 +1,9 @@
 package dev.assay.labs.leaderboard.stress;
 
 import dev.assay.exam.Check;
-import dev.assay.exam.GradedIn;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
-import dev.assay.exam.WorkloadPart;
 import dev.assay.labs.leaderboard.LeaderboardConfig;
 import dev.assay.labs.leaderboard.LeaderboardPorts;
 import dev.assay.labs.leaderboard.LeaderboardService;
@@ -56,14 +54,7 @@ final class LiveBoards {
     }
 
     @Test
-    @Check(
-            id = "X4",
-            title = "Random events on several instances, with and without faults",
-            schedules = 10,
-            hint = "Store the rows and the position in one transaction, count each id once in memory, and repeat a"
-                    + " batch whose outcome is unknown.")
-    @GradedIn(part = "C", others = true)
-    @GradedIn(part = "D")
+    @Check(id = "X4", title = "Random events on several instances, with and without faults", schedules = 10)
     void counting(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("counting");
@@ -151,21 +142,10 @@ final class LiveBoards {
                     Truth.ask(arena, server, "around", service -> service.around(month, user, above, k)));
         }
         Truth.ask(arena, server, "invalid queries", Misuse::ofService);
-        WorkloadPart.run(
-                "D",
-                () -> Require.equal(
-                        "current",
-                        "current() on an instance that has never pushed",
-                        new Snapshot(0, Truth.month(arena.now()), List.of()),
-                        Truth.ask(arena, server, "current", LeaderboardService::current)));
     }
 
     @Test
-    @Check(
-            id = "X5",
-            title = "A large backlog, and restarts while events keep coming",
-            hint = "Work in batches and pages. In start(), read the positions before the rows, and discard the partial"
-                    + " board if a call fails.")
+    @Check(id = "X5", title = "A large backlog, and restarts while events keep coming")
     void backlog(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("backlog");
@@ -217,12 +197,7 @@ final class LiveBoards {
     }
 
     @Test
-    @Check(
-            id = "X6",
-            title = "Pushes under random settings, wins, nicknames and faults",
-            schedules = 5,
-            hint = "Compare what you would push now with what you last pushed successfully, and look again after every"
-                    + " throttle.")
+    @Check(id = "X6", title = "Pushes under random settings, wins, nicknames and faults", schedules = 5)
     void publishing(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("publishing");
@@ -251,7 +226,19 @@ final class LiveBoards {
                 arena.publishing("b", random.nextLong(-600_000, 600_000));
                 requirePushed(arena, Pushes.pushedAfter(arena), "After a machine with another clock took over");
             }
+            requireInitialSnapshot(arena);
         });
+    }
+
+    private static void requireInitialSnapshot(Arena arena) {
+        Server<LeaderboardService> server = arena.counting("c");
+        arena.world().runFor(5_000);
+        Require.that("start", server.isUp(), "start() had not returned after 5 s, although nothing failed.");
+        Require.equal(
+                "current",
+                "current() on an instance that has never pushed",
+                new Snapshot(0, Truth.month(arena.now()), List.of()),
+                Truth.ask(arena, server, "current", LeaderboardService::current));
     }
 
     /** Each change leaves the publisher the time that the contract allows, and no more. */
@@ -321,7 +308,7 @@ final class LiveBoards {
         Require.that(
                 "first push",
                 arena.frames().getLast().life() == arena.lives() - 1,
-                "A restarted publisher pushed nothing. The first push after a start is due even if nothing has"
+                "publish() pushed nothing after a restart. The first push after a start is due even if nothing has"
                         + " changed.");
     }
 }

@@ -32,11 +32,7 @@ final class ShardedBoards {
     private static final String LOWEST_HASH = "polygenelubricants";
 
     @Test
-    @Check(
-            id = "X7",
-            title = "Random moves on bands and on hashed shards",
-            schedules = 8,
-            hint = "A move may be repeated or interrupted between its calls, and a reader may run between them.")
+    @Check(id = "X7", title = "Random moves on bands and on hashed shards", schedules = 8)
     void moves(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("shards");
@@ -133,15 +129,16 @@ final class ShardedBoards {
             if (old >= 0 && bench.copies(user) == 0) {
                 throw Violation.of(
                         "gone",
-                        "A user was on no shard at some moment of a move.",
-                        user + " was on no shard during " + call + ".");
+                        "A user was on no shard at some moment during move().",
+                        "A user must always be on at least one shard, but '" + user + "' was on none during " + call
+                                + ".");
             }
         }
         Require.that(
                 "answer",
                 move.answer().isPresent(),
                 "A move that was repeated after failures never succeeded.",
-                call + " never succeeds.");
+                call + " never succeeded, although it was retried after each failure.");
         bench.totals().put(user, total);
         Request<List<Ranked>> top =
                 bench.reader().begin("top(" + k + ")", () -> bench.newBoard().top(k));
@@ -154,7 +151,7 @@ final class ShardedBoards {
                     "twice",
                     listed.stream().map(Ranked::userId).distinct().count() == listed.size(),
                     "top() listed a user twice while that user was being moved.",
-                    "During " + call + ", " + read.what() + " was " + listed + ".");
+                    "During " + call + ", " + read.what() + " must list each user only once, but was " + listed + ".");
         }
         if (top.isAnswered()) {
             Require.equal(

@@ -166,19 +166,19 @@ public final class Arena {
         Require.that(
                 "batches",
                 entriesRead >= 18 * batches,
-                "With a large backlog in the log, reads took far fewer than 25 entries on average.",
-                "Of a backlog of events, a read took "
-                        + entriesRead / Math.max(1, batches) + " on average; it takes what is there,"
-                        + " or at least 25.");
+                "With a large backlog in the log, consume() read far fewer than 25 entries at a time.",
+                "With a large backlog in the log, consume() must read at least 25 entries at a time, but it read "
+                        + entriesRead / Math.max(1, batches) + " on average.");
         // What start() needs, and whoever looks for a position when there is nothing to read, is not meant: 100
         // statements for that.
         long allowed = entriesRead + 4L * batches + 100;
         Require.that(
                 "budget",
                 statements <= allowed,
-                "Batches of n entries cost more than n + 4 store statements.",
-                "For " + entriesRead + " entries in " + batches + " batches the store got "
-                        + statements + " statements; n + 4 a batch would be " + (allowed - 100) + ".");
+                "consume() used more than n + 4 store statements for batches of n entries.",
+                "consume() may use n + 4 store statements for a batch of n entries, which makes " + (allowed - 100)
+                        + " for " + entriesRead + " entries in " + batches + " batches, but it used "
+                        + statements + ".");
     }
 
     /** Requires that the instance a, which has started since the call {@code from}, read over 1,200 rows in pages. */
@@ -191,7 +191,8 @@ public final class Arena {
                 "pages",
                 pages >= 2,
                 "start() read more than 1,000 rows of USER_SCORE in one scan.",
-                "A start has read more than 1,200 rows of USER_SCORE in " + pages + " scan; a page has 1,000 at most.");
+                "start() must read more than 1,200 rows of USER_SCORE in pages of at most 1,000, but the number of its"
+                        + " scans was " + pages + ".");
     }
 
     /** What the clocks show. */

@@ -9,6 +9,7 @@ import dev.assay.labs.leaderboard.Snapshot;
 import dev.assay.labs.leaderboard.SnapshotRow;
 import dev.assay.labs.leaderboard.UserRow;
 import dev.assay.labs.leaderboard.testbed.Arena.Frame;
+import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Server;
 import java.util.List;
 
@@ -37,28 +38,33 @@ public final class Pushes {
             Require.that(
                     "version",
                     frame.snapshot().version() > 0,
-                    "A snapshot was pushed with a version below 1.",
-                    when + ", version " + frame.snapshot().version() + " was pushed; 0 is what clients have before"
-                            + " the first push.");
-            if (before != null) {
-                Require.that(
-                        "version",
-                        frame.snapshot().version() > before.snapshot().version(),
-                        frame.life() == before.life()
-                                ? "A push did not have a higher version than the push before it."
-                                : "After a restart, a push did not have a higher version than the last push before the"
-                                        + " restart.",
-                        when + ", version went from " + before.snapshot().version() + " to "
-                                + frame.snapshot().version()
-                                + (frame.life() == before.life() ? "." : " after a restart."));
+                    "publish() pushed a snapshot with a version below 1.",
+                    when + ", publish() pushed version " + frame.snapshot().version()
+                            + ". Versions must be at least 1.");
+            if (before != null
+                    && frame.snapshot().version() <= before.snapshot().version()) {
+                boolean isRestarted = frame.life() != before.life();
+                throw Violation.of(
+                                "version",
+                                isRestarted
+                                        ? "After a restart, publish() pushed a version that was not higher than the last one before it."
+                                        : "publish() pushed a version that was not higher than the one before it.",
+                                when + ", publish() pushed version "
+                                        + frame.snapshot().version() + " after version "
+                                        + before.snapshot().version() + (isRestarted ? " and a restart" : "")
+                                        + ". Each version must be higher than all earlier ones.")
+                        .withHint(
+                                "Push a version only after the store has confirmed that it is saved. It must not depend on a clock, or on memory that a restart loses.");
             }
             if (before != null && frame.life() == before.life()) {
                 long gap = frame.calledAt() - before.calledAt();
                 Require.that(
                         "throttle",
                         gap >= arena.config().throttleMillis(),
-                        "Two pushes were less than the throttle apart.",
-                        when + ", two pushes were within " + gap + " ms.");
+                        "publish() pushed twice within less than config().throttleMillis().",
+                        when + ", publish() pushed twice within " + gap
+                                + " ms. Pushes must be at least the throttle of "
+                                + arena.config().throttleMillis() + " ms apart.");
                 boolean isSame = frame.snapshot()
                                 .period()
                                 .equals(before.snapshot().period())
@@ -66,8 +72,10 @@ public final class Pushes {
                 Require.that(
                         "repeated",
                         !isSame,
-                        "The same rows of the same period were pushed twice in a row.",
-                        when + ", the same rows were pushed twice in a row.");
+                        "publish() pushed the same rows of the same period twice in a row.",
+                        when + ", publish() pushed the same rows as versions "
+                                + before.snapshot().version() + " and "
+                                + frame.snapshot().version() + ". It must push only when they change.");
             }
             before = frame;
         }
@@ -93,23 +101,32 @@ public final class Pushes {
     }
 
     private static void requireLastPush(Arena arena, String when) {
+        for (Server<LeaderboardService> server : arena.servers()) {
+            Require.that(
+                    "loops",
+                    server.endedLoops().isEmpty(),
+                    "publish() or consume() ended. Both must run forever, even when a port fails.",
+                    when + ", publish() or consume() had ended. Both must run forever.");
+        }
         Require.that(
                 "pushed",
                 !arena.frames().isEmpty(),
-                "Nothing had been pushed when the first push was overdue.",
-                when + ", nothing has been pushed.");
+                "publish() had pushed nothing by its deadline. The first push is due even if the board is empty.",
+                when
+                        + ", publish() had pushed nothing. The first push is due throttle + 1 s after a start, even if the board is empty.");
         String period = Truth.month(arena.now());
         Snapshot last = arena.frames().getLast().snapshot();
         Require.equal(
                 "period", "The period of the last push", when + ", the last push's period", period, last.period());
         List<SnapshotRow> expected = expectedRows(arena, period);
         if (!expected.equals(last.rows())) {
+            requireCounted(arena, period, when);
             Require.equal(
                     "stale",
-                    "When every change had to be published, the list of rows in the last push",
-                    when + ", the last push ("
+                    "After the deadline for publishing every change, the list of rows in the last push",
+                    when + ", publish() had last pushed "
                             + (arena.world().nowMillis()
-                                    - arena.frames().getLast().calledAt()) + " ms old) and nothing after it: its rows",
+                                    - arena.frames().getLast().calledAt()) + " ms ago. The list of rows in that push",
                     expected,
                     last.rows());
         }
@@ -118,18 +135,27 @@ public final class Pushes {
         if (publisher.isUp()) {
             Require.equal(
                     "current",
-                    "When every change had to be published, the list of rows in current()",
+                    "After the deadline for publishing every change, the list of rows in current()",
                     when + ", the rows of current()",
                     expected,
                     Truth.ask(arena, publisher, "current", LeaderboardService::current)
                             .rows());
         }
+    }
+
+    /** A push can only be as right as the board that it is made from, so a wrong board is reported as the cause. */
+    private static void requireCounted(Arena arena, String period, String when) {
+        int k = arena.config().topK();
         for (Server<LeaderboardService> server : arena.servers()) {
-            Require.that(
-                    "loops",
-                    server.endedLoops().isEmpty(),
-                    "publish() or consume() ended. Both must run forever, even when a port fails.",
-                    when + ", publish() or consume() has ended. They run forever.");
+            if (server.isUp()) {
+                Require.equal(
+                        "board",
+                        "The result of top(), which pushes are built from,",
+                        when + ", top() for " + period + " on instance "
+                                + server.instance().name(),
+                        Truth.of(arena).board(period).stream().limit(k).toList(),
+                        Truth.ask(arena, server, "top", service -> service.top(period, k)));
+            }
         }
     }
 
@@ -147,8 +173,9 @@ public final class Pushes {
                             "current",
                             current.version() >= last.snapshot().version(),
                             "current() returned an older version than the last push.",
-                            when + ", current() has version " + current.version() + ", but version "
-                                    + last.snapshot().version() + " was pushed before."));
+                            when + ", current() must have at least version "
+                                    + last.snapshot().version() + ", which was already pushed, but had version "
+                                    + current.version() + "."));
         }
     }
 }

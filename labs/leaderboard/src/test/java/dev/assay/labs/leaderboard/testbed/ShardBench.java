@@ -85,7 +85,8 @@ public final class ShardBench {
                 FixedText.of(
                         isHashed ? "A hash board" : "A board of bands",
                         " made more calls for one operation than the contract allows."),
-                what + " used " + calls + " calls, limit " + mostCalls + ".");
+                "On a " + (isHashed ? "hash board" : "board of bands") + ", the number of calls to shards for " + what
+                        + " must be at most " + mostCalls + ", but was " + calls + ".");
         return answer;
     }
 
@@ -117,16 +118,17 @@ public final class ShardBench {
                 Require.that(
                         "content",
                         total != null && total == one.score(),
-                        "After all moves had succeeded, a shard held a total other than the user's latest.",
-                        one.member() + " has " + one.score() + " on shard " + i + ", the durable total is " + total
-                                + ".");
+                        "After every move() had succeeded, a shard held a total other than the user's latest.",
+                        "The last move() gave '" + one.member() + "' the total " + total + ", but shard " + i
+                                + " of the " + (isHashed ? "hash board" : "bands " + bounds) + " holds " + one.score()
+                                + " for that user.");
                 Require.that(
                         "content",
                         isHashed || band(total) == i,
                         "After all moves had succeeded, a user was in a band that does not contain the user's"
                                 + " total.",
-                        one.member() + " with " + total + " is in band " + i + ", and belongs in band " + band(total)
-                                + ".");
+                        "With the lower bounds " + bounds + ", move() must put '" + one.member() + "' with the total "
+                                + total + " into band " + band(total) + ", but put that user into band " + i + ".");
             }
         }
         for (String user : totals.keySet()) {
@@ -135,7 +137,8 @@ public final class ShardBench {
                     "content",
                     copies == 1,
                     "After all moves had succeeded, a user was not on exactly one shard.",
-                    user + " is on " + copies + " shards at rest.");
+                    "After move() has succeeded, '" + user + "' must be on exactly one shard, but was on " + copies
+                            + ".");
         }
         Require.equal("content", "The number of members on all shards", totals.size(), members);
     }
@@ -151,9 +154,9 @@ public final class ShardBench {
             Require.equal(
                     "rank",
                     "The result of rank()",
-                    "The rank of " + user + " with " + total,
+                    "rank(" + user + ", " + total + ")",
                     list.rank(user),
-                    ask("rank", calls, one -> one.rank(user, total)));
+                    ask("rank(" + user + ", " + total + ")", calls, one -> one.rank(user, total)));
         });
     }
 
@@ -187,7 +190,8 @@ public final class ShardBench {
                                     || (Long.parseLong(words[3]) >= 0
                                             && Long.parseLong(words[3]) - Long.parseLong(words[2]) < k),
                             "top(k) asked a shard for more than k members.",
-                            "top(" + k + ") asks a shard for more than " + k + " members: " + operation + ".");
+                            "top(" + k + ") may ask a shard for the ranks 0 to " + (k - 1) + " at most, but it called "
+                                    + operation + ".");
                 });
     }
 
@@ -216,12 +220,9 @@ public final class ShardBench {
             Require.that(
                     "top",
                     there.contains(one.userId()),
-                    isHashed
-                            ? "One of the best k users was missing from top(k). All of them may be on the same"
-                                    + " shard."
-                            : "One of the best k users was missing from top(k).",
-                    "In top(" + k + ") " + one.userId() + " is missing"
-                            + (isHashed ? ": the best " + k + " of every shard must be merged." : "."));
+                    "One of the best k users was missing from top(k).",
+                    "top(" + k + ") of the " + (isHashed ? "hash board" : "board of bands") + " must include '"
+                            + one.userId() + "', who has rank " + one.rank() + ", but it listed " + there + ".");
         }
     }
 

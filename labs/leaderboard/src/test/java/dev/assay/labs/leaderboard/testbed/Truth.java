@@ -148,8 +148,9 @@ public final class Truth {
                     "queries",
                     "A query was not answered at once. Queries must not call a port or wait for a lock that is held"
                             + " during one.",
-                    "The instance " + server.instance().name() + " does not answer " + what + " at once ("
-                            + request.state() + "): queries call no port.");
+                    "The query " + what + " on instance " + server.instance().name() + " must return immediately, but "
+                            + (request.state() == Request.State.RUNNING ? "it waited for a port or a lock."
+                                    : "it ended without a result (" + request.state() + ")."));
         }
         return request.result();
     }
@@ -168,16 +169,16 @@ public final class Truth {
                         FixedText.of(ended.what().equals("publish") ? "publish()" : "consume()",
                                 ended.failure() == null ? " returned"
                                 : FixedText.of(" ended with ", Blame.kind(ended.failure())), ". It must run forever."),
-                        when + ", " + ended.what() + "() of the instance " + server.instance().name() + " has ended"
-                                + (ended.failure() == null ? ""
-                                : ": " + ended.failure().getClass().getSimpleName() + " escaped") + ". It runs for"
-                                + " ever.");
+                        when + ", " + ended.what().replaceFirst("^(\\w+) ?(.*)$", "$1($2)") + " on instance "
+                                + server.instance().name() + (ended.failure() == null ? " had returned"
+                                : " had thrown " + ended.failure().getClass().getSimpleName())
+                                + ". It must run forever.");
             }
             Require.that(
                     "start",
                     server.isUp(),
-                    "An instance had not come up again after the last fault.",
-                    when + ", the instance " + server.instance().name() + " has not come up again.");
+                    "start() had not returned long after the last fault.",
+                    when + ", start() on instance " + server.instance().name() + " had still not returned.");
         }
         requireRows(arena, when);
         for (Server<LeaderboardService> server : arena.servers()) {
@@ -193,7 +194,7 @@ public final class Truth {
                     "rows",
                     counted.containsKey(row.id()),
                     "USER_SCORE has a row whose id is not that of a valid event.",
-                    when + ", USER_SCORE has a row '" + row.id() + "', which is the id of no event that counts.");
+                    when + ", USER_SCORE has a row '" + row.id() + "', but no valid event has that id.");
         }
         requireNoneStopped(rows, when);
         counted.forEach((id, one) -> {
@@ -202,13 +203,13 @@ public final class Truth {
             Require.that(
                     "rows",
                     rows.containsKey(id),
-                    "A valid event in the log had no row in USER_SCORE when it was overdue.",
-                    when + ", event " + id + " (partition " + one.partition() + ", offset " + one.offset()
-                            + ") has no row in USER_SCORE: it is lost as soon as the processes die.");
+                    "consume() had not stored a valid event in USER_SCORE by its deadline.",
+                    when + ", consume() must have stored event '" + id + "' (partition " + one.partition() + ", offset "
+                            + one.offset() + "), but USER_SCORE has no such row.");
             Require.equal(
                     "rows",
                     "The row of an event in USER_SCORE, which must be the first valid copy in the log,",
-                    when + ", the row of event " + id,
+                    when + ", the row '" + id + "' in USER_SCORE (the first valid event with that id)",
                     expected,
                     rows.get(id));
         });
@@ -225,9 +226,9 @@ public final class Truth {
             Require.that(
                     "malformed",
                     behind.isEmpty() || behind.stream().anyMatch(rows::containsKey),
-                    "A partition stopped at an invalid entry: nothing behind it was stored.",
-                    when + ", partition " + bad.partition() + " has stopped at the malformed entry " + bad.offset()
-                            + ": nothing behind it has a row in USER_SCORE.");
+                    "consume() stored none of the valid events that follow an invalid one in its partition.",
+                    when + ", consume(" + bad.partition() + ") had stored none of the events after the invalid event "
+                            + bad.value() + " at offset " + bad.offset() + ". It must skip that event and continue.");
         }
     }
 
@@ -241,8 +242,8 @@ public final class Truth {
             }
             Require.equal(
                     "board",
-                    "A month's board, with its order and ranks,",
-                    when + ", the board " + month + " of instance " + name,
+                    "The order or the ranks in the result of top()",
+                    when + ", top() for " + month + " on instance " + name,
                     expected,
                     actual);
             for (Ranked one : expected) {
@@ -250,7 +251,7 @@ public final class Truth {
                 Require.equal(
                         "rank",
                         "The result of rank() for a user with wins",
-                        when + ", the rank of " + one.userId() + " on the board " + month + " of instance " + name,
+                        when + ", rank() of " + one.userId() + " for " + month + " on instance " + name,
                         one.rank(),
                         rank);
             }
@@ -275,17 +276,17 @@ public final class Truth {
                 .filter(one -> difference < 0 || copies.containsKey(one.event().eventId()))
                 .findFirst()
                 .map(one -> difference < 0
-                        ? ": the points of event " + one.event().eventId() + " are missing"
-                        : ": event " + one.event().eventId() + " was counted twice (offsets " + one.offset() + " and "
+                        ? ". The difference equals the points of event '" + one.event().eventId() + "'"
+                        : ". The difference equals the points of event '" + one.event().eventId()
+                                + "', which is in the log twice (offsets " + one.offset() + " and "
                                 + copies.get(one.event().eventId()) + ")")
                 .orElse("");
         throw Violation.of(
                 "sum",
-                difference < 0 ? "A user had fewer points on an instance's board than that month's events in the log"
-                        + " give." : "A user had more points on an instance's board than that month's distinct events"
-                        + " in the log give.",
-                when + ", " + user + " has " + sum + " points on the board " + month + " of instance " + instance
-                        + ", and should have " + expected.score() + guess + ".");
+                difference < 0 ? "top() gave a user fewer points than the sum of that month's events in the log."
+                        : "top() gave a user more points than the sum of that month's distinct events in the log.",
+                when + ", top() for " + month + " on instance " + instance + " must give " + user + " "
+                        + expected.score() + " points, but gave " + sum + guess + ".");
     }
 
     /** While events still come: a board has at least what is 3 s old, and no more than there is. */
@@ -303,15 +304,16 @@ public final class Truth {
                 Require.that(
                         "fresh",
                         sum >= old.points(month, one.userId()),
-                        "An event was missing from an instance's board more than 3 s after it was appended.",
-                        one.userId() + " has " + sum + " points on the board of instance " + server.instance().name()
-                                + ", and had " + old.points(month, one.userId()) + " in the log 3 s ago.");
+                        "top() did not include an event more than 3 s after it was appended to the log.",
+                        "top() on instance " + server.instance().name() + " must give " + one.userId() + " at least the "
+                                + old.points(month, one.userId()) + " points that were in the log 3 s ago, but gave "
+                                + sum + ".");
                 Require.that(
                         "sum",
                         sum <= one.score(),
-                        "A user had more points on a board than all distinct events in the log give.",
-                        one.userId() + " has " + sum + " points on the board of instance " + server.instance().name()
-                                + "; all that is in the log is " + one.score() + ".");
+                        "top() gave a user more points than the sum of all distinct events in the log.",
+                        "top() on instance " + server.instance().name() + " gave " + one.userId() + " " + sum
+                                + " points, but the distinct events in the log add up to only " + one.score() + ".");
             }
         }
     }
