@@ -69,6 +69,8 @@ class HalfFinishedIT {
                         "Gate.respond",
                         "SharedLimiter.check",
                         "EdgeRegion.tryAcquire",
+                        "EdgeRegion.timer",
+                        "EdgeRegion.receive",
                         "Backoff.nextDelayMs"),
                 card.unwritten().stream().map(Scorecard.UnwrittenMethod::name).toList());
         assertTrue(card.tests().stream()

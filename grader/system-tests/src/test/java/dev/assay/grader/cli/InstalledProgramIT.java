@@ -143,7 +143,7 @@ class InstalledProgramIT {
         }
 
         solve(name -> name.compareTo("H") >= 0);
-        assertSays(0, "All 14 tests passed", student("check"));
+        assertSays(0, "All 23 tests passed", student("check"));
         Run graded = assay("grade", "rate-limiter", "rate-limiter", "--fail-under", "100");
         assertSays(0, "100", graded);
         assertFalse(graded.output().contains("another edition"), graded.output());
@@ -180,7 +180,7 @@ class InstalledProgramIT {
                 @dev.assay.exam.Part(id = "P", title = "Public tests")
                 final class AddedTest {
                     @org.junit.jupiter.api.Test
-                    @dev.assay.exam.Check(id = "P14", title = "A new bucket is full")
+                    @dev.assay.exam.Check(id = "P23", title = "A new bucket is full")
                     void full(dev.assay.labs.ratelimiter.RateLimiterSolution solution) {
                         org.junit.jupiter.api.Assertions.assertEquals(
                                 new dev.assay.labs.ratelimiter.Allowed(0), solution.tokenBucket(2, 1, 1_000).tryAcquire(0, 2));
@@ -191,8 +191,9 @@ class InstalledProgramIT {
         String classPath = installed.resolve("box") + "/*:" + lab.resolve("contract.jar");
         assertSays(0, "", run(folder, jdk + "/javac", "-proc:none", "-cp", classPath, "-d", "added", source.toString()));
         assertSays(0, "", run(folder, jdk + "/jar", "uf", lab + "/public.jar", "-C", "added", NEW_TEST + ".class"));
-        Files.writeString(lab.resolve("lab.json"), Files.readString(lab.resolve("lab.json")).replaceFirst("\"id\": \"A1\",", """
-                "id": "P14", "part": "P", "title": "A new bucket is full", "visibility": "public", "points": 0,
+        String manifest = Files.readString(lab.resolve("lab.json")).replace("[\"P1\", ", "[\"P23\", \"P1\", ");
+        Files.writeString(lab.resolve("lab.json"), manifest.replaceFirst("\"id\": \"A1\",", """
+                "id": "P23", "part": "P", "title": "A new bucket is full", "visibility": "public", "points": 0,
                 "schedules": 1, "hint": "", "feedback": "hint", "needs": [],
                 "method": "dev.assay.labs.ratelimiter.open.AddedTest#full" }, { $0"""));
     }
