@@ -43,12 +43,15 @@ final class DeservedVote<M> implements Monitor<M> {
                             "M8",
                             "A server granted its vote to a server that had not asked for it in that term.",
                             "S" + from + " granted S" + to + " a vote for term " + view.term(message) + " that S" + to
-                                    + " did not ask for.");
+                                    + " did not ask for.")
+                            .withHint("Send the reply to the sender of the request. Grant a vote only if the"
+                                    + " request's term equals your own, after you have adopted a higher term.");
                 case OLDER_LOG ->
                     throw Violation.of(
                             "M8",
                             "A server granted its vote to a candidate whose log is older than its own.",
-                            "S" + from + " granted its vote to S" + to + ", whose log is older.");
+                            "S" + from + " granted its vote in term " + view.term(message) + " to S" + to
+                                    + ", whose log is less up to date than its own. It must deny that request.");
                 default -> {}
             }
         }

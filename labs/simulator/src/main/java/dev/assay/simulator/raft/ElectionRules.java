@@ -15,10 +15,12 @@ public final class ElectionRules<M> {
     public ElectionRules(Cluster<M, ?, ?> cluster, ElectionView<M> view) {
         this.cluster = cluster;
         this.oneVote = new OneVote<>(cluster, view);
+        MajorityCertificate<M> certificate = new MajorityCertificate<>(cluster, view);
+        cluster.watch(new UnelectedSender<>(cluster, view, certificate));
         cluster.watch(new ElectionSafety<>(cluster, view));
         cluster.watch(oneVote);
         cluster.watch(new MonotoneTerm<>(cluster, view));
-        cluster.watch(new MajorityCertificate<>(cluster, view));
+        cluster.watch(certificate);
         cluster.watch(new StepDown<>(view));
         cluster.watch(new DeservedVote<>(cluster, view));
     }

@@ -141,8 +141,8 @@ final class ElectionTimer<M> implements Monitor<M> {
                     "timeout",
                     "A server did not campaign for more than a second, although nothing happened that may restart"
                             + " its election timer.",
-                    "S" + id + " has not campaigned for more than a second, although nothing happened that may"
-                            + " restart its election timer.");
+                    "S" + id + " has not started a campaign in a new term for more than a second, although nothing"
+                            + " happened that may restart its election timer.");
         }
     }
 }

@@ -51,14 +51,21 @@ final class MajorityCertificate<M> implements Monitor<M> {
         }
     }
 
+    boolean hasMajority(int id, long term) {
+        return votes(id, term) > cluster.size() / 2;
+    }
+
+    private int votes(int id, long term) {
+        return Integer.bitCount(voters[id].get(term) & ~(1 << id)) + 1;
+    }
+
     private void leads(int id, long term) {
-        int votes = Integer.bitCount(voters[id].get(term) & ~(1 << id)) + 1;
-        if (votes <= cluster.size() / 2) {
+        if (!hasMajority(id, term)) {
             throw Violation.of(
                     "M4",
                     "A server became leader without the votes of a majority of the cluster in that term.",
-                    "S" + id + " leads term " + term + " with " + votes + " of " + cluster.size()
-                            + " votes, its own included.");
+                    "S" + id + " leads term " + term + " with " + votes(id, term) + " of " + cluster.size()
+                            + " votes, its own included. It needs " + (cluster.size() / 2 + 1) + ".");
         }
     }
 }

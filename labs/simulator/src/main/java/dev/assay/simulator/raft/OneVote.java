@@ -64,9 +64,8 @@ final class OneVote<M> implements Monitor<M> {
                     ? "A server voted, restarted, and then voted for another candidate in the same term."
                     : "A server voted for two candidates in the same term. Its own candidacy counts as a vote.";
             String sentence = restarted
-                    ? "S%d voted for %s and, after its restart, for %s in term %d. What must be on disk before a message "
-                            + "leaves?"
-                    : "S%d voted for %s and for %s in term %d.";
+                    ? "S%d voted for %s and, after its restart, for %s in term %d. A server has one vote per term."
+                    : "S%d voted for %s and for %s in term %d. A server has one vote per term.";
             throw Violation.of(
                     "M2", statement, sentence.formatted(voter, name(earlier, voter), name(candidate, voter), term));
         }

@@ -1,6 +1,7 @@
 package dev.assay.simulator.raft;
 
 import dev.assay.simulator.Cluster;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Monitor;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.raft.ElectionView.Kind;
@@ -28,6 +29,10 @@ final class OwedVotes<M> implements Monitor<M> {
     private final long[] terms;
     /** For each server, the term of the message that it is handling, or was handling when it crashed. */
     private final long[] arriving;
+    /** The vote request that the running handler received; null in other handlers. */
+    private Request handling;
+
+    private record Request(int candidate, long term, boolean isUpToDate) {}
 
     OwedVotes(Cluster<M, ?, ?> cluster, ServerView<M> view, ElectionTimer<M> timer, Answers<M> answers) {
         this.cluster = cluster;
@@ -57,6 +62,9 @@ final class OwedVotes<M> implements Monitor<M> {
     public void delivered(int from, int to, M message) {
         Kind kind = view.kind(message);
         arriving[to] = kind == Kind.ASIDE ? NO_TERM : view.term(message);
+        handling = kind == Kind.REQUEST && !cluster.isPuppet(to)
+                ? new Request(from, view.term(message), view.isUpToDate(from, message, to))
+                : null;
         if (kind == Kind.LEADER) {
             add(to, view.term(message), LED | (1 << from));
         } else if (kind == Kind.REQUEST) {
@@ -117,16 +125,42 @@ final class OwedVotes<M> implements Monitor<M> {
         long term = view.savedTerm(id);
         int vote = view.savedVote(id);
         if (term <= arriving[id] && vote >= 0 && (holders[id].get(term) & (1 << vote)) == 0) {
+            if (handling != null && handling.candidate() == vote && handling.term() == term) {
+                throw wrongGrant(id);
+            }
             throw Violation.of(
                     "disk",
                     "A server saved a term together with a vote that does not belong to that term.",
                     "S" + id + " saved term " + term + " with a vote for S" + vote + ", which cannot have its vote in"
-                            + " that term.");
+                            + " that term. The saved vote must be one that was cast in the saved term, or none.");
         }
+    }
+
+    /** The server saved the vote that it is about to grant, so its mistake is the decision, not the write. */
+    private Violation wrongGrant(int id) {
+        String reason = handling.isUpToDate()
+                ? "it has already voted for another server in that term"
+                : "the candidate's log is less up to date than its own";
+        String hint = handling.isUpToDate()
+                ? "A server has one vote per term, and a candidate has used it on itself. Only a higher term frees it."
+                : "Check the log before every vote. Compare the last terms first, and the last indexes only if those"
+                        + " terms are equal.";
+        return Violation.of(
+                        "disk",
+                        FixedText.of("A server saved a vote for a candidate that it must deny, because ", reason, "."),
+                        "S" + id + " saved a vote for S" + handling.candidate() + " in term " + handling.term()
+                                + ". It must deny that request, because " + reason + ".")
+                .withHint(hint);
+    }
+
+    @Override
+    public void crashed(int id) {
+        handling = null;
     }
 
     @Override
     public void handled(int id) {
+        handling = null;
         arriving[id] = NO_TERM;
         terms[id] = view.term(id);
         if (view.isCandidate(id)) {

@@ -27,7 +27,8 @@ final class SavedBeforeSent<M> implements Monitor<M> {
             throw Violation.of(
                     "disk",
                     "A server sent a message before the term of that message was on its disk.",
-                    "S" + from + " sent " + message + " while its disk still had term " + saved + ".");
+                    "S" + from + " sent " + message + " while its disk still had term " + saved
+                            + ". It must save the new term first.");
         }
         if (saved > term || (kind != Kind.GRANT && kind != Kind.REQUEST)) {
             return;
@@ -37,7 +38,8 @@ final class SavedBeforeSent<M> implements Monitor<M> {
             throw Violation.of(
                     "disk",
                     "A server granted a vote or asked for votes before its own vote was on its disk.",
-                    "S" + from + " sent " + message + " while its disk did not have its vote for S" + holder + ".");
+                    "S" + from + " sent " + message + " before it had saved its vote for S" + holder
+                            + ". It must save the vote first.");
         }
         // A request that waited in an outbox may be older than entries that the term's leader has sent since.
         boolean isCampaigning = view.term(from) < term || view.isCandidate(from);
@@ -45,7 +47,8 @@ final class SavedBeforeSent<M> implements Monitor<M> {
             throw Violation.of(
                     "request",
                     "A candidate's vote request did not have the index and term of the last entry on its disk.",
-                    "S" + from + " asks for votes with " + message + ", which is not the end of its own log.");
+                    "S" + from + " asks for votes with " + message + ", but lastLogIndex and lastLogTerm must be"
+                            + " those of the last entry in its own log.");
         }
     }
 }

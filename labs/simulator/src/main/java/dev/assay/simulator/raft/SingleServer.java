@@ -78,7 +78,8 @@ public final class SingleServer<M> {
             throw Violation.of(
                     "answer",
                     "A server did not answer a request within 20 ms.",
-                    "S0 (term " + view.term(0) + ") did not answer " + message + " of S" + from + ".");
+                    "S0 received " + message + " from S" + from + " and must reply with " + answer.getSimpleName()
+                            + " within 20 ms, but it sent S" + from + " no such reply.");
         }
         return found;
     }
@@ -111,13 +112,23 @@ public final class SingleServer<M> {
      * @throws Violation if it asks for no votes in a new term in time
      */
     public long awaitCampaign(String since, long withinMillis) {
+        return awaitCampaign(since, withinMillis, 0);
+    }
+
+    /**
+     * Like {@link #awaitCampaign(String, long)}, after part of the time has already passed.
+     *
+     * @param elapsedMillis how much of {@code withinMillis} has passed
+     */
+    public long awaitCampaign(String since, long withinMillis, long elapsedMillis) {
         int before = sent.size();
         long lastTerm = campaignAfter(0, -1);
-        if (!cluster.runUntil(() -> campaignAfter(before, lastTerm) >= 0, withinMillis)) {
+        if (!cluster.runUntil(() -> campaignAfter(before, lastTerm) >= 0, withinMillis - elapsedMillis)) {
             throw Violation.of(
                     "timeout",
                     FixedText.of("A server did not start a campaign in time after ", since, "."),
-                    "S0 did not campaign within " + withinMillis + " ms of " + since + ".");
+                    "S0 did not campaign within " + withinMillis + " ms of " + since
+                            + ". It must send RequestVote in a new term when its election timer expires.");
         }
         return campaignAfter(before, lastTerm);
     }
