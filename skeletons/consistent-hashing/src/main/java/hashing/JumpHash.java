@@ -6,7 +6,10 @@ import dev.assay.labs.hashing.Jump;
 final class JumpHash implements Jump {
     @Override
     public int bucket(long key, int buckets) {
-        // TODO
+        if (buckets < 1) {
+            throw new IllegalArgumentException(buckets + " buckets; there must be at least 1");
+        }
+        // TODO Return the key's bucket. Follow the algorithm in the Javadoc of Jump.bucket exactly.
         throw new UnsupportedOperationException("JumpHash.bucket");
     }
 }

@@ -12,14 +12,23 @@ final class MaglevTable implements Maglev {
     private final String[] table;
 
     MaglevTable(Hasher hasher, List<String> backends, int tableSize) {
-        // TODO Fill the table, the backends taking turns.
+        if (backends.isEmpty()) {
+            throw new IllegalArgumentException("there must be at least one backend");
+        }
+        if (!Primes.isPrime(tableSize) || tableSize < backends.size()) {
+            throw new IllegalArgumentException("a table of " + tableSize + " for " + backends.size()
+                    + " backends: it must be a prime, and no smaller");
+        }
         this.hasher = hasher;
-        this.table = new String[0];
+        this.table = new String[tableSize];
+        // TODO Fill the table. The backends take turns in the order of their names, and each takes the next
+        // free entry of its permutation. Do not change the caller's list.
+        throw new UnsupportedOperationException("MaglevTable.new");
     }
 
     @Override
     public String owner(String key) {
-        // TODO
+        // TODO Return the table's entry at the key's unsigned hash modulo the size of the table.
         throw new UnsupportedOperationException("MaglevTable.owner");
     }
 

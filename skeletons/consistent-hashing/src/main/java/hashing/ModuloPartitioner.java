@@ -3,6 +3,7 @@ package hashing;
 import dev.assay.labs.hashing.Hasher;
 import dev.assay.labs.hashing.Partitioner;
 import java.util.List;
+import java.util.Objects;
 
 /** The naive approach: the hash modulo the number of nodes. */
 final class ModuloPartitioner implements Partitioner {
@@ -10,20 +11,23 @@ final class ModuloPartitioner implements Partitioner {
     private final List<String> nodes;
 
     ModuloPartitioner(Hasher hasher, List<String> nodes) {
-        // TODO Refuse an empty list. Can you rely on a list that the caller may still change?
-        this.hasher = hasher;
-        this.nodes = nodes;
+        if (nodes.isEmpty()) {
+            throw new IllegalArgumentException("there must be at least one node");
+        }
+        this.hasher = Objects.requireNonNull(hasher);
+        this.nodes = List.copyOf(nodes);
     }
 
     @Override
     public String owner(String key) {
-        // TODO A hash is unsigned.
+        // TODO Return the node whose index is the key's hash modulo the number of nodes. Read the hash as
+        // unsigned.
         throw new UnsupportedOperationException("ModuloPartitioner.owner");
     }
 
     /** How many of the keys have a different owner after the change. */
     static int moved(Partitioner before, Partitioner after, List<String> keys) {
-        // TODO
+        // TODO Count the keys for which before and after return different owners.
         throw new UnsupportedOperationException("ModuloPartitioner.moved");
     }
 }

@@ -3,6 +3,7 @@ package hashing;
 import dev.assay.labs.hashing.Hasher;
 import dev.assay.labs.hashing.Rendezvous;
 import java.util.List;
+import java.util.Objects;
 
 /** Rendezvous hashing: the highest bid wins. */
 final class RendezvousHash implements Rendezvous {
@@ -10,20 +11,27 @@ final class RendezvousHash implements Rendezvous {
     private final List<String> nodes;
 
     RendezvousHash(Hasher hasher, List<String> nodes) {
-        // TODO
-        this.hasher = hasher;
-        this.nodes = nodes;
+        if (nodes.isEmpty()) {
+            throw new IllegalArgumentException("there must be at least one node");
+        }
+        this.hasher = Objects.requireNonNull(hasher);
+        this.nodes = List.copyOf(nodes);
     }
 
     @Override
     public String owner(String key) {
-        // TODO
+        Objects.requireNonNull(key);
+        // TODO Return the node with the highest bid for the key.
         throw new UnsupportedOperationException("RendezvousHash.owner");
     }
 
     @Override
     public List<String> top(String key, int count) {
-        // TODO
+        if (count < 1) {
+            throw new IllegalArgumentException(count + " winners are wanted; it must be at least 1");
+        }
+        Objects.requireNonNull(key);
+        // TODO Compute each node's bid once, and return the count highest bidders, best first.
         throw new UnsupportedOperationException("RendezvousHash.top");
     }
 }

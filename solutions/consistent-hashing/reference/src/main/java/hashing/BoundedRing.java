@@ -14,18 +14,18 @@ import java.util.Objects;
 final class BoundedRing implements BoundedLoad {
     private final Ring ring;
     private final int epsilonPercent;
+    /** The number of keys on each node. The argument checks rely on it, so keep it up to date. */
+    private final Map<String, Integer> loads = new HashMap<>();
     // BEGIN SOLUTION
+    // STUB: // Add a field for the node of each key here.
     /** Which node each key is on, in the order in which keys were assigned. */
     private final Map<String, String> places = new LinkedHashMap<>();
-    private final Map<String, Integer> loads = new HashMap<>();
     // END SOLUTION
 
     BoundedRing(Ring ring, int epsilonPercent) {
-        // BEGIN SOLUTION
         if (epsilonPercent < 1 || epsilonPercent > 10_000) {
             throw new IllegalArgumentException("epsilon is " + epsilonPercent + " %; it must be 1 to 10,000 %");
         }
-        // END SOLUTION
         this.ring = Objects.requireNonNull(ring);
         this.epsilonPercent = epsilonPercent;
     }
@@ -33,7 +33,8 @@ final class BoundedRing implements BoundedLoad {
     @Override
     public long capacity(long keys, int nodes) {
         // BEGIN SOLUTION
-        // STUB: // TODO Compute this exactly, for any numbers. A double cannot represent 1.1.
+        // STUB: // TODO Return (1 + epsilonPercent / 100) * keys / nodes, rounded up. Compute it exactly, with
+        // STUB: // integers: a double cannot represent 1.1.
         // STUB: throw new UnsupportedOperationException("BoundedRing.capacity");
         long hundredNodes = 100L * nodes;
         return ((100L + epsilonPercent) * keys + hundredNodes - 1) / hundredNodes;
@@ -43,7 +44,12 @@ final class BoundedRing implements BoundedLoad {
     @Override
     public String assign(String key) {
         // BEGIN SOLUTION
-        // STUB: // TODO Find the first node clockwise from the key that is not full.
+        // STUB: Objects.requireNonNull(key);
+        // STUB: if (loads.isEmpty()) {
+        // STUB:     throw new IllegalStateException("there is no node");
+        // STUB: }
+        // STUB: // TODO Return the key's node if it has one. Otherwise, place the key on the first node of its
+        // STUB: // preference list whose load is below the capacity, and return that node.
         // STUB: throw new UnsupportedOperationException("BoundedRing.assign");
         String place = places.get(key);
         if (place == null) {
@@ -59,7 +65,9 @@ final class BoundedRing implements BoundedLoad {
     @Override
     public void release(String key) {
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: Objects.requireNonNull(key);
+        // STUB: // TODO Forget the key, and lower its node's load. Throw NoSuchElementException if the key is not
+        // STUB: // assigned.
         // STUB: throw new UnsupportedOperationException("BoundedRing.release");
         String place = places.remove(Objects.requireNonNull(key));
         if (place == null) {
@@ -71,10 +79,10 @@ final class BoundedRing implements BoundedLoad {
 
     @Override
     public int load(String node) {
-        // BEGIN SOLUTION
-        // STUB: // TODO
-        // STUB: throw new UnsupportedOperationException("BoundedRing.load");
         requireNode(node);
+        // BEGIN SOLUTION
+        // STUB: // TODO Return the number of keys on the node.
+        // STUB: throw new UnsupportedOperationException("BoundedRing.load");
         return loads.get(node);
         // END SOLUTION
     }
@@ -82,7 +90,7 @@ final class BoundedRing implements BoundedLoad {
     @Override
     public void addNode(String node) {
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Add the node to the ring, which refuses null and duplicates. Then record it in loads.
         // STUB: throw new UnsupportedOperationException("BoundedRing.addNode");
         ring.add(node);
         loads.put(node, 0);
@@ -91,10 +99,14 @@ final class BoundedRing implements BoundedLoad {
 
     @Override
     public Map<String, String> removeNode(String node) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Only this node's keys move.
-        // STUB: throw new UnsupportedOperationException("BoundedRing.removeNode");
         requireNode(node);
+        // BEGIN SOLUTION
+        // STUB: if (loads.size() == 1 && loads.get(node) > 0) {
+        // STUB:     throw new IllegalStateException(node + " is the last node, and there are keys on it");
+        // STUB: }
+        // STUB: // TODO Remove the node from the ring and from loads. Place its keys again, oldest first, and return
+        // STUB: // the new node of each. No other key moves.
+        // STUB: throw new UnsupportedOperationException("BoundedRing.removeNode");
         if (loads.size() == 1 && !places.isEmpty()) {
             throw new IllegalStateException(node + " is the last node, and there are keys on it");
         }
@@ -127,11 +139,11 @@ final class BoundedRing implements BoundedLoad {
             }
         }
     }
+    // END SOLUTION
 
     private void requireNode(String node) {
         if (!loads.containsKey(Objects.requireNonNull(node))) {
             throw new NoSuchElementException("there is no node " + node);
         }
     }
-    // END SOLUTION
 }

@@ -19,28 +19,24 @@ import java.util.TreeSet;
 final class HashRing implements Ring {
     private final Hasher hasher;
     private final int vnodesPerWeight;
+    /** The weight of each node on the ring. The argument checks rely on it, so keep it up to date. */
+    private final NavigableMap<String, Integer> weights = new TreeMap<>();
     // BEGIN SOLUTION
+    // STUB: // Add a field for the points of the ring here.
     /** Who stands at a position; the first of them owns it. */
     private final NavigableMap<Long, NavigableSet<String>> points = new TreeMap<>(Long::compareUnsigned);
-    private final NavigableMap<String, Integer> weights = new TreeMap<>();
     // END SOLUTION
 
     HashRing(Hasher hasher, int vnodesPerWeight) {
-        // BEGIN SOLUTION
         if (vnodesPerWeight < 1) {
             throw new IllegalArgumentException("a node needs at least one point, not " + vnodesPerWeight);
         }
-        // END SOLUTION
         this.hasher = Objects.requireNonNull(hasher);
         this.vnodesPerWeight = vnodesPerWeight;
     }
 
     @Override
     public List<Arc> add(String node, int weight) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Check the arguments before you change anything. Which arcs does the node take, and from which
-        // STUB: // owners?
-        // STUB: throw new UnsupportedOperationException("HashRing.add");
         Objects.requireNonNull(node);
         if (weight < 1) {
             throw new IllegalArgumentException("weight " + weight + " of " + node + " is less than 1");
@@ -48,6 +44,10 @@ final class HashRing implements Ring {
         if (weights.containsKey(node)) {
             throw new IllegalArgumentException(node + " is on the ring already");
         }
+        // BEGIN SOLUTION
+        // STUB: // TODO Step B: Record the node in weights, put its points on the ring, and return an empty list. Step
+        // STUB: // C: Return the arcs that the node takes over, each with its previous owner.
+        // STUB: throw new UnsupportedOperationException("HashRing.add");
         NavigableSet<Long> positions = positions(node, weight);
         NavigableMap<Long, String> sources = new TreeMap<>(Long::compareUnsigned);
         if (!points.isEmpty()) {
@@ -71,13 +71,14 @@ final class HashRing implements Ring {
 
     @Override
     public List<Arc> remove(String node) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Every arc of the leaving node needs a new owner.
-        // STUB: throw new UnsupportedOperationException("HashRing.remove");
         Objects.requireNonNull(node);
         if (!weights.containsKey(node)) {
             throw new NoSuchElementException(node + " is not on the ring");
         }
+        // BEGIN SOLUTION
+        // STUB: // TODO Step B: Remove the node from weights, take its points off the ring, and return an empty list.
+        // STUB: // Step C: Return the arcs that the node owned, each with its new owner.
+        // STUB: throw new UnsupportedOperationException("HashRing.remove");
         NavigableSet<Long> positions = positions(node, weights.remove(node));
         NavigableMap<Long, Long> begins = new TreeMap<>(Long::compareUnsigned);
         for (long position : positions) {
@@ -102,25 +103,26 @@ final class HashRing implements Ring {
 
     @Override
     public String owner(String key) {
-        // BEGIN SOLUTION
-        // STUB: // TODO The first point at or after the key, clockwise.
-        // STUB: throw new UnsupportedOperationException("HashRing.owner");
         Objects.requireNonNull(key);
         requireNodes();
+        // BEGIN SOLUTION
+        // STUB: // TODO Hash the key, and return the owner of the first point at or after that position, clockwise.
+        // STUB: throw new UnsupportedOperationException("HashRing.owner");
         return ownerAt(hasher.hash(key));
         // END SOLUTION
     }
 
     @Override
     public List<String> replicas(String key, int count) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Walk clockwise from the key, and collect each owner once.
-        // STUB: throw new UnsupportedOperationException("HashRing.replicas");
         Objects.requireNonNull(key);
         if (count < 1) {
             throw new IllegalArgumentException(count + " replicas are wanted; it must be at least 1");
         }
         requireNodes();
+        // BEGIN SOLUTION
+        // STUB: // TODO Walk clockwise from the key's position, and collect the owner of each point, each node once.
+        // STUB: // Stop at count nodes, or after one full turn.
+        // STUB: throw new UnsupportedOperationException("HashRing.replicas");
         long position = hasher.hash(key);
         Set<String> found = new LinkedHashSet<>();
         collect(points.tailMap(position, true), count, found);
@@ -132,7 +134,7 @@ final class HashRing implements Ring {
     @Override
     public List<String> nodes() {
         // BEGIN SOLUTION
-        // STUB: // TODO Ascending.
+        // STUB: // TODO Return a new list of the nodes' names, in ascending order.
         // STUB: throw new UnsupportedOperationException("HashRing.nodes");
         return new ArrayList<>(weights.keySet());
         // END SOLUTION
@@ -165,11 +167,11 @@ final class HashRing implements Ring {
         Long before = points.lowerKey(position);
         return before == null ? points.lastKey() : before;
     }
+    // END SOLUTION
 
     private void requireNodes() {
-        if (points.isEmpty()) {
+        if (weights.isEmpty()) {
             throw new IllegalStateException("there is no node on the ring");
         }
     }
-    // END SOLUTION
 }

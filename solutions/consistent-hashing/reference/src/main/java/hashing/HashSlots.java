@@ -12,15 +12,18 @@ import java.util.Objects;
 
 /** Hash slots as in Redis Cluster. */
 final class HashSlots implements Slots {
-    // BEGIN SOLUTION
-    private final String[] owners = new String[COUNT];
+    /** The number of slots of each node. The argument checks rely on it, so keep it up to date. */
     private final Map<String, Integer> sizes = new LinkedHashMap<>();
+    // BEGIN SOLUTION
+    // STUB: // Add a field for the node of each slot here.
+    private final String[] owners = new String[COUNT];
     // END SOLUTION
 
     @Override
     public int slot(String key) {
         // BEGIN SOLUTION
-        // STUB: // TODO First the tag, then the checksum.
+        // STUB: // TODO Return the CRC-16 of the key's tag modulo COUNT. If the key has no tag, or an empty one, use
+        // STUB: // the whole key.
         // STUB: throw new UnsupportedOperationException("HashSlots.slot");
         String hashed = key;
         int open = key.indexOf('{');
@@ -36,12 +39,13 @@ final class HashSlots implements Slots {
 
     @Override
     public List<SlotMove> add(String node) {
-        // BEGIN SOLUTION
-        // STUB: // TODO How many slots is a fair share, and which nodes do you take them from?
-        // STUB: throw new UnsupportedOperationException("HashSlots.add");
         if (sizes.containsKey(Objects.requireNonNull(node))) {
             throw new IllegalArgumentException(node + " is there already");
         }
+        // BEGIN SOLUTION
+        // STUB: // TODO Give the node its fair share of the slots, taken from the nodes that have the most. Update
+        // STUB: // sizes, and return the moves.
+        // STUB: throw new UnsupportedOperationException("HashSlots.add");
         List<SlotMove> moves = new ArrayList<>();
         if (sizes.isEmpty()) {
             for (int slot = 0; slot < COUNT; slot++) {
@@ -74,12 +78,12 @@ final class HashSlots implements Slots {
 
     @Override
     public List<SlotMove> remove(String node) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Which node has the fewest slots?
-        // STUB: throw new UnsupportedOperationException("HashSlots.remove");
         if (!sizes.containsKey(Objects.requireNonNull(node))) {
             throw new NoSuchElementException("there is no node " + node);
         }
+        // BEGIN SOLUTION
+        // STUB: // TODO Give the node's slots to the nodes that have the fewest. Update sizes, and return the moves.
+        // STUB: throw new UnsupportedOperationException("HashSlots.remove");
         List<SlotMove> moves = new ArrayList<>();
         if (sizes.size() > 1) {
             int share = COUNT / (sizes.size() - 1);
@@ -104,15 +108,15 @@ final class HashSlots implements Slots {
 
     @Override
     public String node(int slot) {
-        // BEGIN SOLUTION
-        // STUB: // TODO
-        // STUB: throw new UnsupportedOperationException("HashSlots.node");
         if (slot < 0 || slot >= COUNT) {
             throw new IllegalArgumentException("there is no slot " + slot);
         }
         if (sizes.isEmpty()) {
             throw new IllegalStateException("there is no node");
         }
+        // BEGIN SOLUTION
+        // STUB: // TODO Return the node to which the slot is assigned.
+        // STUB: throw new UnsupportedOperationException("HashSlots.node");
         return owners[slot];
         // END SOLUTION
     }
@@ -120,7 +124,7 @@ final class HashSlots implements Slots {
     @Override
     public Map<String, Integer> sizes() {
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Return a copy of the map from each node to its number of slots.
         // STUB: throw new UnsupportedOperationException("HashSlots.sizes");
         return new LinkedHashMap<>(sizes);
         // END SOLUTION

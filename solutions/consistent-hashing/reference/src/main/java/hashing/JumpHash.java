@@ -6,12 +6,12 @@ import dev.assay.labs.hashing.Jump;
 final class JumpHash implements Jump {
     @Override
     public int bucket(long key, int buckets) {
-        // BEGIN SOLUTION
-        // STUB: // TODO
-        // STUB: throw new UnsupportedOperationException("JumpHash.bucket");
         if (buckets < 1) {
             throw new IllegalArgumentException(buckets + " buckets; there must be at least 1");
         }
+        // BEGIN SOLUTION
+        // STUB: // TODO Return the key's bucket. Follow the algorithm in the Javadoc of Jump.bucket exactly.
+        // STUB: throw new UnsupportedOperationException("JumpHash.bucket");
         long state = key;
         long bucket = -1;
         long next = 0;

@@ -13,10 +13,6 @@ final class MaglevTable implements Maglev {
     private final String[] table;
 
     MaglevTable(Hasher hasher, List<String> backends, int tableSize) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Fill the table, the backends taking turns.
-        // STUB: this.hasher = hasher;
-        // STUB: this.table = new String[0];
         if (backends.isEmpty()) {
             throw new IllegalArgumentException("there must be at least one backend");
         }
@@ -26,6 +22,10 @@ final class MaglevTable implements Maglev {
         }
         this.hasher = hasher;
         this.table = new String[tableSize];
+        // BEGIN SOLUTION
+        // STUB: // TODO Fill the table. The backends take turns in the order of their names, and each takes the next
+        // STUB: // free entry of its permutation. Do not change the caller's list.
+        // STUB: throw new UnsupportedOperationException("MaglevTable.new");
         List<String> sorted = new ArrayList<>(backends);
         sorted.sort(null);
         long[] next = new long[sorted.size()];
@@ -47,7 +47,7 @@ final class MaglevTable implements Maglev {
     @Override
     public String owner(String key) {
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Return the table's entry at the key's unsigned hash modulo the size of the table.
         // STUB: throw new UnsupportedOperationException("MaglevTable.owner");
         return table[(int) Long.remainderUnsigned(hasher.hash(key), table.length)];
         // END SOLUTION

@@ -11,22 +11,18 @@ final class ModuloPartitioner implements Partitioner {
     private final List<String> nodes;
 
     ModuloPartitioner(Hasher hasher, List<String> nodes) {
-        // BEGIN SOLUTION
-        // STUB: // TODO Refuse an empty list. Can you rely on a list that the caller may still change?
-        // STUB: this.hasher = hasher;
-        // STUB: this.nodes = nodes;
         if (nodes.isEmpty()) {
             throw new IllegalArgumentException("there must be at least one node");
         }
         this.hasher = Objects.requireNonNull(hasher);
         this.nodes = List.copyOf(nodes);
-        // END SOLUTION
     }
 
     @Override
     public String owner(String key) {
         // BEGIN SOLUTION
-        // STUB: // TODO A hash is unsigned.
+        // STUB: // TODO Return the node whose index is the key's hash modulo the number of nodes. Read the hash as
+        // STUB: // unsigned.
         // STUB: throw new UnsupportedOperationException("ModuloPartitioner.owner");
         return nodes.get((int) Long.remainderUnsigned(hasher.hash(key), nodes.size()));
         // END SOLUTION
@@ -35,7 +31,7 @@ final class ModuloPartitioner implements Partitioner {
     /** How many of the keys have a different owner after the change. */
     static int moved(Partitioner before, Partitioner after, List<String> keys) {
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: // TODO Count the keys for which before and after return different owners.
         // STUB: throw new UnsupportedOperationException("ModuloPartitioner.moved");
         int moved = 0;
         for (String key : keys) {

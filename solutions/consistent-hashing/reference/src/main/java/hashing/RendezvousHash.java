@@ -13,22 +13,18 @@ final class RendezvousHash implements Rendezvous {
     private final List<String> nodes;
 
     RendezvousHash(Hasher hasher, List<String> nodes) {
-        // BEGIN SOLUTION
-        // STUB: // TODO
-        // STUB: this.hasher = hasher;
-        // STUB: this.nodes = nodes;
         if (nodes.isEmpty()) {
             throw new IllegalArgumentException("there must be at least one node");
         }
         this.hasher = Objects.requireNonNull(hasher);
         this.nodes = List.copyOf(nodes);
-        // END SOLUTION
     }
 
     @Override
     public String owner(String key) {
         // BEGIN SOLUTION
-        // STUB: // TODO
+        // STUB: Objects.requireNonNull(key);
+        // STUB: // TODO Return the node with the highest bid for the key.
         // STUB: throw new UnsupportedOperationException("RendezvousHash.owner");
         return top(key, 1).getFirst();
         // END SOLUTION
@@ -36,13 +32,13 @@ final class RendezvousHash implements Rendezvous {
 
     @Override
     public List<String> top(String key, int count) {
-        // BEGIN SOLUTION
-        // STUB: // TODO
-        // STUB: throw new UnsupportedOperationException("RendezvousHash.top");
         if (count < 1) {
             throw new IllegalArgumentException(count + " winners are wanted; it must be at least 1");
         }
         Objects.requireNonNull(key);
+        // BEGIN SOLUTION
+        // STUB: // TODO Compute each node's bid once, and return the count highest bidders, best first.
+        // STUB: throw new UnsupportedOperationException("RendezvousHash.top");
         List<Bid> bids = new ArrayList<>();
         for (String node : nodes) {
             bids.add(new Bid(node, hasher.hash(node + "/" + key)));

@@ -5,7 +5,7 @@ import dev.assay.kit.SameProcess;
 import java.util.List;
 
 /**
- * How the tests reach a solution. Every method returns a new object.
+ * The entry point for the tests. Every method returns a new object.
  *
  * <p>Throughout this contract, a {@code null} argument causes a {@link NullPointerException}, and a call that is
  * refused changes nothing. The caller may change a list after passing it, and this must not affect the object that was

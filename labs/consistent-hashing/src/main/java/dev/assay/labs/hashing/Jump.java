@@ -2,7 +2,7 @@ package dev.assay.labs.hashing;
 
 /**
  * Jump consistent hash (Lamping, Veach 2014): numbered buckets, no memory, about ln(buckets) steps. On average, a call
- * with 2^31 - 1 buckets costs at most 60 times as much as a call with one.
+ * with 2^31 - 1 buckets costs at most 60 times as much as a call with one, and allocates no more memory.
  */
 public interface Jump {
     /**

@@ -1,6 +1,6 @@
 package dev.assay.labs.hashing;
 
-/** Says where a key lives. */
+/** Maps each key to the node that owns it. */
 public interface Partitioner {
     /**
      * The node that owns a key.

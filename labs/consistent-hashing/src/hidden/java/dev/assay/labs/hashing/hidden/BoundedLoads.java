@@ -92,12 +92,7 @@ final class BoundedLoads {
     }
 
     @Test
-    @Check(
-            id = "E1",
-            title = "The capacity is exact, and no node is filled above it",
-            points = 5,
-            hint = "ceil((1 + 0.10) * 50) is 56 in double arithmetic, but the right answer is 55. Watch for int"
-                    + " overflow too.")
+    @Check(id = "E1", title = "The capacity is exact, and no node is filled above it", points = 5)
     void capacity(HashingSolution solution, Schedules schedules) {
         for (int percent : new int[] {1, 5, 10, 15, 25, 30, 60, 100, 9_999, 10_000}) {
             BoundedLoad loads = solution.boundedLoad(new BookRing(new Hash64(), 8), percent);
@@ -150,7 +145,7 @@ final class BoundedLoads {
         for (String key : Inputs.keys(schedule, 100 * (nodes / 2))) {
             String node = loads.assign(key);
             placed++;
-            Require.that("capacity",
+            Require.that("placement",
                     node != null && names.contains(node) && loads.load(node) <= Book.capacity(placed, nodes, percent),
                     "A key was assigned to a node that was already full, or to no node at all.",
                     "After " + placed + " keys on " + nodes + " nodes at " + percent
@@ -170,9 +165,7 @@ final class BoundedLoads {
             id = "E2",
             title = "A key goes to the first node of its preference list that is not full",
             points = 5,
-            schedules = 20,
-            hint = "Include the key that is being placed in the total number of keys. A node is full when its load"
-                    + " has reached the capacity.")
+            schedules = 20)
     void placement(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("requests");
@@ -213,9 +206,7 @@ final class BoundedLoads {
             id = "E3",
             title = "Only the keys of a node that leaves move; a node that joins moves nothing",
             points = 4,
-            schedules = 20,
-            hint = "Reassign its keys one at a time, oldest first, using the capacity for one node fewer. A key that"
-                    + " was released and assigned again counts as the newest.")
+            schedules = 20)
     void membership(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("membership");
@@ -270,11 +261,7 @@ final class BoundedLoads {
     }
 
     @Test
-    @Check(
-            id = "E4",
-            title = "Assigning a key twice changes nothing, and invalid calls are refused",
-            points = 3,
-            hint = "A key that is already assigned stays on its node, even if that node is now over capacity.")
+    @Check(id = "E4", title = "Assigning a key twice changes nothing, and invalid calls are refused", points = 3)
     void edges(HashingSolution solution) {
         Require.refused(
                 "An epsilon of 0 %",

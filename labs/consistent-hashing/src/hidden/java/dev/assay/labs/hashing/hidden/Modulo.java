@@ -24,8 +24,9 @@ final class Modulo {
             title = "The owner of a key is the node at hash modulo n",
             points = 3,
             schedules = 20,
-            hint = "Use Long.remainderUnsigned, because half of all hashes are negative when read as signed. Copy"
-                    + " the list of nodes unchanged, and reject null.")
+            hint = "The owner is the node whose index in the given list is the key's hash modulo the list's size. Use"
+                    + " the given hasher and Long.remainderUnsigned, and keep an unchanged copy of the list.",
+            hintFor = "owner")
     @AlsoRuns(stress = "PartitionerStress#modulo", schedules = 4)
     void owner(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -63,9 +64,7 @@ final class Modulo {
     @Check(
             id = "A2",
             title = "From four nodes to five, four keys in five move; from four to three, three in four",
-            points = 3,
-            hint = "Count the keys whose owner differs, comparing with equals. If the share is far off, check how"
-                    + " you handle the sign of the hash.")
+            points = 3)
     void movedShare(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Hasher hasher = Inputs.hasher(schedule);
@@ -94,18 +93,17 @@ final class Modulo {
     @Test
     @Check(
             id = "A3",
-            title = "On a ring, the eleventh node takes its share and no more",
+            title = "moved() shows that an eleventh node of a ring takes only its share",
             points = 2,
             schedules = 5,
-            hint = "With 100 points per node, about one key in eleven moves. Are all of a node's points on your ring?",
-            keeps = "the ring beside modulo, measured by the same moved()")
+            keeps = "the tests' own ring beside modulo, measured by the same moved()")
     void ringMovesLittle(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Hasher hasher = Inputs.hasher(schedule);
             List<String> keys = Inputs.keys(schedule, 5_000);
             List<String> nodes = Inputs.nodes(schedule, 11);
-            Ring before = solution.ring(hasher, 100);
-            Ring after = solution.ring(hasher, 100);
+            Ring before = new BookRing(hasher, 100);
+            Ring after = new BookRing(hasher, 100);
             for (String node : nodes) {
                 after.add(node);
                 if (!node.equals(nodes.getLast())) {

@@ -34,8 +34,6 @@ final class MovedArcs {
             id = "C1",
             title = "The arcs of nine changes on a fixed example ring",
             points = 4,
-            hint = "An arc ends on one of the node's points, and starts just after the previous point. Its source is"
-                    + " its previous owner.",
             keeps = "a drawing, whose sentences name the arcs")
     void drawnRing(HashingSolution solution) {
         TableHasher drawing = new TableHasher()
@@ -119,8 +117,6 @@ final class MovedArcs {
             title = "Every position changes its owner if and only if it lies in an arc",
             points = 6,
             schedules = 40,
-            hint = "If two points of the new node are adjacent, both arcs come from the next node after them, not"
-                    + " from the new node itself. Watch for arcs that cross zero.",
             keeps = "both sides of every point, of which C1 draws a few")
     void everyPosition(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -179,7 +175,6 @@ final class MovedArcs {
             title = "The keys in the arcs are the keys that move",
             points = 3,
             schedules = 10,
-            hint = "The arcs must tell the caller exactly which keys to copy before the node serves them.",
             keeps = "weights above 1, which C2 does not use")
     @AlsoRuns(stress = "RingStress#changes", schedules = 8)
     void keysInArcs(HashingSolution solution, Schedules schedules) {
@@ -220,11 +215,7 @@ final class MovedArcs {
     }
 
     @Test
-    @Check(
-            id = "C4",
-            title = "The whole circle as one arc, and the arcs of a node that owns nothing",
-            points = 3,
-            hint = "On a ring with a single position, the point before a point is the point itself.")
+    @Check(id = "C4", title = "The whole circle as one arc, and the arcs of a node that owns nothing", points = 3)
     void wholeCircle(HashingSolution solution) {
         TableHasher drawing = new TableHasher().place("A#0", 7).place("B#0", 7).place("C#0", 7);
         Ring ring = solution.ring(drawing, 1);

@@ -32,7 +32,6 @@ final class Replicas {
             title = "The preference list has the owners of the following points, each once",
             points = 4,
             schedules = 20,
-            hint = "Skip a node that has a point at a position but does not own that position.",
             keeps = "the definition itself, with collisions")
     @AlsoRuns(stress = "RingStress#changes", schedules = 8)
     void preferenceLists(HashingSolution solution, Schedules schedules) {
@@ -58,11 +57,7 @@ final class Replicas {
     }
 
     @Test
-    @Check(
-            id = "D2",
-            title = "More replicas than nodes, one, none, and an empty ring",
-            points = 2,
-            hint = "Walk at most once around the circle.")
+    @Check(id = "D2", title = "More replicas than nodes, one, none, and an empty ring", points = 2)
     void edges(HashingSolution solution) {
         Hasher hasher = new Hash64();
         Ring ring = solution.ring(hasher, 4);
@@ -74,7 +69,7 @@ final class Replicas {
             for (int i = 0; i < 20; i++) {
                 String key = "key" + i;
                 Require.equal(RULE, "The preference list for a count above the number of nodes",
-                        "10 replicas on " + book.nodes().size() + " nodes", book.replicas(key, 10),
+                        "replicas(key, 10) on a ring of " + book.nodes().size() + " nodes", book.replicas(key, 10),
                         replicas(ring, key, 10));
                 Require.equal(RULE, "The result of replicas(key, 1)", List.of(book.owner(key)), replicas(ring, key, 1));
                 Require.equal(
@@ -92,6 +87,7 @@ final class Replicas {
                 "The preference list on a ring whose two nodes share its only position",
                 List.of("A"),
                 replicas(crowd, "key", 2));
+        Require.refused("replicas(null, 1)", NullPointerException.class, () -> ring.replicas(null, 1));
         Require.refused("A count of 0 replicas", IllegalArgumentException.class, () -> ring.replicas("key", 0));
         Require.refused("A count of -1 replicas", IllegalArgumentException.class, () -> ring.replicas("key", -1));
     }
@@ -102,8 +98,6 @@ final class Replicas {
             title = "When a node leaves, the survivors of a preference list keep their order",
             points = 2,
             schedules = 10,
-            hint = "The list is a walk around the ring. A node that has left is skipped, and another node is added"
-                    + " at the end.",
             keeps = "the property that makes fail-over cheap, stated without the definition")
     void failover(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -132,7 +126,8 @@ final class Replicas {
             id = "D4",
             title = "Three replicas cost about the same on a large ring",
             points = 2,
-            hint = "Hash the key once, and walk only as far as needed. The positions of the points are already known.")
+            hint = "Find the first point in logarithmic time, and stop walking as soon as you have enough nodes.",
+            hintFor = "cost")
     void cost(HashingSolution solution) {
         Costs.ofReplicas(solution, new Hash64());
     }

@@ -32,8 +32,6 @@ final class Rings {
             id = "B1",
             title = "The clockwise rule on a fixed example ring, at every boundary of the circle",
             points = 4,
-            hint = "Positions are unsigned: -1 is the last point of the circle, and 0 comes after it. Use"
-                    + " Long.compareUnsigned.",
             keeps = "a drawing, whose sentences name the positions")
     void drawnRing(HashingSolution solution) {
         TableHasher drawing = new TableHasher().place("A#0", 100).place("B#0", 200).place("C#0", -1);
@@ -62,13 +60,7 @@ final class Rings {
     }
 
     @Test
-    @Check(
-            id = "B2",
-            title = "Follows the clockwise rule through random changes",
-            points = 6,
-            schedules = 25,
-            hint = "Every node has vnodesPerWeight * weight points, labelled node#0, node#1, and so on. Removing a"
-                    + " node removes all of its points.")
+    @Check(id = "B2", title = "Follows the clockwise rule through random changes", points = 6, schedules = 25)
     @AlsoRuns(stress = "RingStress#changes", schedules = 8)
     void randomChanges(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -124,8 +116,6 @@ final class Rings {
             title = "Ownership depends on the set of nodes, not on history",
             points = 3,
             schedules = 20,
-            hint = "Add the same nodes in another order, or add one and remove it again: every key must be where it"
-                    + " was.",
             keeps = "what lets two clients agree, stated without the definition")
     void historyDoesNotMatter(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -160,8 +150,6 @@ final class Rings {
             title = "Colliding points: the smallest name owns the position until it leaves",
             points = 3,
             schedules = 20,
-            hint = "Several nodes can share one position. When its owner leaves, the next smallest name owns it, so"
-                    + " keep all of them.",
             keeps = "collisions alone, so that a mistake there costs no more than that")
     void collisions(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -179,15 +167,11 @@ final class Rings {
     }
 
     @Test
-    @Check(
-            id = "B5",
-            title = "Invalid arguments are refused, and a refused call changes nothing",
-            points = 2,
-            hint = "Check all arguments before you change anything.")
+    @Check(id = "B5", title = "Invalid arguments are refused, and a refused call changes nothing", points = 2)
     void refusals(HashingSolution solution) {
         Hasher hasher = new Hash64();
-        Require.refused("A ring with 0 points a node", IllegalArgumentException.class, () -> solution.ring(hasher, 0));
-        Require.refused("A ring with -1 points a node", IllegalArgumentException.class,
+        Require.refused("A ring with vnodesPerWeight 0", IllegalArgumentException.class, () -> solution.ring(hasher, 0));
+        Require.refused("A ring with vnodesPerWeight -1", IllegalArgumentException.class,
                 () -> solution.ring(hasher, -1));
         Require.refused("A null hasher", NullPointerException.class, () -> solution.ring(null, 8));
         Ring ring = solution.ring(hasher, 8);
@@ -206,7 +190,6 @@ final class Rings {
         Require.refused("Adding a null node", NullPointerException.class, () -> ring.add(null, 1));
         Require.refused("Removing null", NullPointerException.class, () -> ring.remove(null));
         Require.refused("The owner of a null key", NullPointerException.class, () -> ring.owner(null));
-        Require.refused("Replicas of a null key", NullPointerException.class, () -> ring.replicas(null, 1));
         List<String> keys = new ArrayList<>();
         for (int i = 0; i < 300; i++) {
             keys.add("key" + i);
@@ -227,8 +210,9 @@ final class Rings {
             id = "B6",
             title = "A lookup hashes once and takes logarithmic time",
             points = 3,
-            hint = "Keep the points sorted between changes, and use binary search. Do not hash the nodes' labels to"
-                    + " look up a key.")
+            hint = "Keep the points sorted between changes, and search them in logarithmic time. Do not copy or scan"
+                    + " them in a lookup.",
+            hintFor = "cost")
     void cost(HashingSolution solution) {
         Costs.ofLookups(solution, new Hash64());
     }
@@ -238,8 +222,9 @@ final class Rings {
             id = "B7",
             title = "A hundred points per node balance the shares",
             points = 2,
-            hint = "Each point needs its own position on the circle, far from the node's other points. Which label"
-                    + " does point i have?",
+            hint = "Point i of a node is at hash(node + \"#\" + i). Is each of the points on your ring, under the"
+                    + " whole name of its node?",
+            hintFor = "balance",
             keeps = "the balance as students measure it, stated without the definition")
     void balance(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -272,7 +257,6 @@ final class Rings {
             title = "Weights multiply the points",
             points = 2,
             schedules = 20,
-            hint = "A node of weight 3 has three times as many points, and all of them are removed when it leaves.",
             keeps = "weights alone, so that a mistake there costs no more than that")
     void weights(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

@@ -58,9 +58,7 @@ final class Rivals {
             id = "F1",
             title = "Jump hash gives the published bucket for every key and any number of buckets",
             points = 4,
-            schedules = 4_000,
-            hint = "Add 1 to the key's product, shift unsigned, divide in double precision, and only then multiply."
-                    + " Integer arithmetic rounds differently.")
+            schedules = 4_000)
     void jump(HashingSolution solution, @ForAll long key, @ForAll @IntRange(min = 1) int buckets) {
         requireBucket(solution.jump(), key, buckets);
         requireBucket(solution.jump(), ROUNDED.get(buckets % ROUNDED.size()), 1 << 21);
@@ -77,13 +75,16 @@ final class Rivals {
             title = "Jump hash moves keys to the new bucket only, in about ln(n) steps and no memory",
             points = 2,
             schedules = 1,
-            hint = "Jump directly to the next bucket that the key would move to, instead of visiting every bucket.")
+            hint = "Jump directly to the next bucket that the key would move to, and keep nothing but the last"
+                    + " bucket.",
+            hintFor = "cost")
     void jumpMoves(HashingSolution solution, Schedules schedules) {
         Jump jump = solution.jump();
         Require.refused("A count of 0 buckets", IllegalArgumentException.class, () -> jump.bucket(1, 0));
         Require.refused("A count of -1 buckets", IllegalArgumentException.class, () -> jump.bucket(1, -1));
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("keys");
+            boolean hasMoved = false;
             for (int i = 0; i < 500; i++) {
                 long key = random.nextBits();
                 int before = jump.bucket(key, 1);
@@ -93,9 +94,11 @@ final class Rivals {
                             "When a bucket was added, a key moved to a bucket other than the new one.",
                             "From " + (buckets - 1) + " buckets to " + buckets + ", a key moves from bucket " + before
                                     + " to " + after + ", but it may move only to the new bucket.");
+                    hasMoved |= after != before;
                     before = after;
                 }
             }
+            Require.that("jump", hasMoved, "bucket() moved none of 500 keys to a new bucket when buckets were added.");
             Costs.ofJumps(jump);
         });
     }
@@ -105,10 +108,7 @@ final class Rivals {
             id = "F3",
             title = "Rendezvous hashing: the highest bid wins, and the smallest name breaks ties",
             points = 5,
-            schedules = 20,
-            hint = "A bid is hash(node + \"/\" + key), compared as unsigned. The result must not depend on the order"
-                    + " of the nodes, or on later changes to the caller's list. Hash once per node and key, for the"
-                    + " list of winners too. Reject null.")
+            schedules = 20)
     @AlsoRuns(stress = "PartitionerStress#rendezvous", schedules = 4)
     void rendezvous(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -153,13 +153,7 @@ final class Rivals {
     }
 
     @Test
-    @Check(
-            id = "F4",
-            title = "Maglev's table is filled as the paper says",
-            points = 5,
-            schedules = 10,
-            hint = "Offset and skip are unsigned remainders, and the skip is never 0. An index times a skip can"
-                    + " overflow an int.")
+    @Check(id = "F4", title = "Maglev's table is filled as the paper says", points = 5, schedules = 10)
     void maglev(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("size");
@@ -206,12 +200,7 @@ final class Rivals {
     }
 
     @Test
-    @Check(
-            id = "F5",
-            title = "Maglev refuses invalid arguments, and ignores the order of the backends",
-            points = 2,
-            hint = "The permutations reach every entry only if the size is prime. Copy the list of backends, because"
-                    + " it belongs to the caller.")
+    @Check(id = "F5", title = "Maglev refuses invalid arguments, and ignores the order of the backends", points = 2)
     @AlsoRuns(stress = "PartitionerStress#maglev", schedules = 3)
     void maglevEdges(HashingSolution solution) {
         Hasher hasher = new Hash64();
@@ -262,12 +251,7 @@ final class Rivals {
     }
 
     @Test
-    @Check(
-            id = "F6",
-            title = "Slots by CRC-16 of the key or of its tag",
-            points = 3,
-            hint = "The tag is between the first opening brace and the first closing brace after it. An empty tag"
-                    + " does not count. Hash the UTF-8 bytes.")
+    @Check(id = "F6", title = "Slots by CRC-16 of the key or of its tag", points = 3)
     @AlsoRuns(stress = "SlotStress#keys", schedules = 1)
     void slotOfKey(HashingSolution solution) {
         Slots slots = solution.slots();
@@ -291,10 +275,7 @@ final class Rivals {
     @Check(
             id = "F7",
             title = "Slots stay balanced with the fewest moves, and move only to a joining node or from a leaving one",
-            points = 3,
-            hint = "With n nodes, each has 16384 / n slots or one more, and a new node takes as few as possible."
-                    + " Take slots from the nodes that have the most, and give them to those that have the fewest."
-                    + " A refused call changes nothing.")
+            points = 3)
     void slotMoves(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("leavers");

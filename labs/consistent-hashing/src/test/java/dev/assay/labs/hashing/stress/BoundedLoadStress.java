@@ -38,10 +38,7 @@ final class BoundedLoadStress {
     }
 
     @Test
-    @Check(
-            id = "X3",
-            title = "The capacity for random numbers of keys and nodes",
-            hint = "Compute in long and round up once. Doubles are not exact enough, and ints overflow.")
+    @Check(id = "X3", title = "The capacity for random numbers of keys and nodes")
     @SuppressWarnings("ReturnValueIgnored") // called for its effect
     void capacity(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -57,8 +54,8 @@ final class BoundedLoadStress {
                         "capacity",
                         !hasRoom(capacity, keys, nodes, percent) && hasRoom(capacity - 1, keys, nodes, percent),
                         "The capacity was not (1 + epsilon) * keys / nodes, rounded up.",
-                        "At " + percent + " %, capacity(" + keys + ", " + nodes + ") is " + capacity + ", which is not "
-                                + (100 + percent) + " * " + keys + " / (100 * " + nodes + ") rounded up.");
+                        "At " + percent + " %, capacity(" + keys + ", " + nodes + ") must be " + (100 + percent) + " * "
+                                + keys + " / (100 * " + nodes + "), rounded up, but is " + capacity + ".");
             }
             for (int percent : List.of(0, -1, 10_001)) {
                 Require.refused(
@@ -72,12 +69,7 @@ final class BoundedLoadStress {
     }
 
     @Test
-    @Check(
-            id = "X4",
-            title = "Keys and nodes come and go at random under bounded loads",
-            schedules = 8,
-            hint = "A key goes to the first node of its preference list that is not full, counting the key itself. A "
-                    + "leaving node's keys are placed oldest first, and keep their age.")
+    @Check(id = "X4", title = "Keys and nodes come and go at random under bounded loads", schedules = 8)
     void placement(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> CallLog.run(log -> {
             RandomStream random = schedule.stream("calls");
@@ -182,8 +174,8 @@ final class BoundedLoadStress {
                             && isFree.test(held.get(at))
                             && held.subList(0, at).stream().noneMatch(isFree),
                     "A key was not placed on the first node of its preference list that had room.",
-                    "With " + keys + " keys in all, " + key + " goes to \"" + node + "\", which is not the first with "
-                            + "room in its preference list " + walk + ", whose loads are " + held + ".");
+                    "With " + keys + " keys in all, " + key + " was placed on \"" + node + "\". It must go to the first"
+                            + " node with room in its preference list " + walk + ", whose loads were " + held + ".");
             places.put(key, node);
         }
 

@@ -62,7 +62,7 @@ final class PartitionerStress {
             Require.equal(
                     "owner",
                     "The owner of a key",
-                    "The owner of the key at " + position + ", which is entry " + index + " of " + table.size() + ",",
+                    "owner() of the key at " + position + ", which is entry " + index + " of " + table.size() + ",",
                     table.get(index),
                     partitioner.owner(key));
         }
@@ -73,7 +73,9 @@ final class PartitionerStress {
             id = "X5",
             title = "Modulo on random nodes and keys",
             schedules = 8,
-            hint = "Read the hash as unsigned, copy the list as it is, and compare names with equals.")
+            hint = "The owner is the node whose index in the given list is the key's hash modulo the list's size. Use"
+                    + " the given hasher and Long.remainderUnsigned, and keep an unchanged copy of the list.",
+            hintFor = "owner")
     void modulo(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("nodes");
@@ -97,11 +99,7 @@ final class PartitionerStress {
     }
 
     @Test
-    @Check(
-            id = "X6",
-            title = "Rendezvous hashing on random nodes and keys",
-            schedules = 8,
-            hint = "A bid is hash(node + \"/\" + key), unsigned, and is computed once. The smaller name wins a tie.")
+    @Check(id = "X6", title = "Rendezvous hashing on random nodes and keys", schedules = 8)
     void rendezvous(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("nodes");
@@ -114,7 +112,7 @@ final class PartitionerStress {
                         "hashes",
                         hasher.callsOf(() -> rendezvous.owner(key)) <= nodes.size()
                                 && hasher.callsOf(() -> rendezvous.top(key, count)) <= nodes.size(),
-                        "A lookup hashed more than one text for each node.");
+                        "owner() or top() called the hasher more than once for each node.");
                 Map<String, BigInteger> bids = new TreeMap<>();
                 nodes.forEach(
                         node -> bids.put(node, new BigInteger(Long.toUnsignedString(hasher.hash(node + "/" + key)))));
@@ -130,7 +128,7 @@ final class PartitionerStress {
                 Require.equal(
                         "rendezvous",
                         "The owner of a key",
-                        "With the bids " + bids + ", the owner",
+                        "With the bids " + bids + ", owner()",
                         top.getFirst(),
                         rendezvous.owner(key));
             }
@@ -157,8 +155,8 @@ final class PartitionerStress {
             id = "X7",
             title = "Maglev tables of random sizes",
             schedules = 6,
-            hint = "Backends take turns in ascending order. Offset and skip are unsigned remainders, and an index "
-                    + "times a skip does not fit an int.")
+            hint = "A key's owner is the table's entry at the key's unsigned hash modulo the size of the table.",
+            hintFor = "owner")
     void maglev(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("table");
@@ -219,10 +217,7 @@ final class PartitionerStress {
     }
 
     @Test
-    @Check(
-            id = "X8",
-            title = "Jump hash on random keys and numbers of buckets",
-            hint = "Follow the generator in the contract exactly: an unsigned shift, doubles, and the division first.")
+    @Check(id = "X8", title = "Jump hash on random keys and numbers of buckets")
     void jump(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("keys");

@@ -27,12 +27,7 @@ import org.junit.jupiter.api.Test;
 @Part(id = Part.STRESS, title = "Stress")
 final class RingStress {
     @Test
-    @Check(
-            id = "X1",
-            title = "Nodes join and leave a ring at random",
-            schedules = 15,
-            hint = "Positions are unsigned, the smallest name owns a shared position, and a refused call changes "
-                    + "nothing.")
+    @Check(id = "X1", title = "Nodes join and leave a ring at random", schedules = 15)
     @GradedIn(part = "B")
     @GradedIn(part = "C")
     @GradedIn(part = "D", others = true)
@@ -76,15 +71,14 @@ final class RingStress {
         for (String key : keys) {
             List<String> walk = circle.walkFrom(hasher.hash(key));
             String where = " of the key at " + Long.toUnsignedString(hasher.hash(key));
-            Require.equal(
-                    "owner", "The owner of a key", points + "the owner" + where, walk.getFirst(), ring.owner(key));
+            Require.equal("owner", "The owner of a key", points + "owner()" + where, walk.getFirst(), ring.owner(key));
             int count = Draw.oneOf(random, 1, 2, 3, 3, 5, Integer.MAX_VALUE);
             WorkloadPart.run(
                     "D",
                     () -> Require.equal(
                             "replicas",
                             "The preference list of a key",
-                            points + count + " replicas" + where,
+                            points + "replicas(key, " + count + ")" + where,
                             walk.subList(0, Math.min(count, walk.size())),
                             Returned.list("replicas()", String.class, ring.replicas(key, count))));
         }
@@ -135,10 +129,7 @@ final class RingStress {
     }
 
     @Test
-    @Check(
-            id = "X2",
-            title = "A ring's arguments, and the cost of its lookups",
-            hint = "Keep the points sorted between changes, hash a key once, and walk no further than needed.")
+    @Check(id = "X2", title = "A ring's arguments, and the cost of its lookups")
     void costs(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Hasher hasher = Inputs.hasher(schedule);

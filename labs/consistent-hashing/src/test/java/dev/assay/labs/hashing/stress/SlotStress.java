@@ -28,11 +28,7 @@ final class SlotStress {
     private static final Pattern TAG = Pattern.compile("[^{]*\\{([^}]+)}.*");
 
     @Test
-    @Check(
-            id = "X9",
-            title = "The slots of random keys with and without tags",
-            hint = "Find the first opening brace, then the first closing brace after it. An empty tag is no tag, and "
-                    + "the checksum is taken over UTF-8 bytes.")
+    @Check(id = "X9", title = "The slots of random keys with and without tags")
     void keys(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("keys");
@@ -65,11 +61,7 @@ final class SlotStress {
     }
 
     @Test
-    @Check(
-            id = "X10",
-            title = "Nodes of hash slots join and leave at random",
-            hint = "Take slots from the nodes that have the most, give them to those that have the fewest, and report "
-                    + "every move.")
+    @Check(id = "X10", title = "Nodes of hash slots join and leave at random")
     void changes(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> CallLog.run(log -> {
             RandomStream random = schedule.stream("changes");

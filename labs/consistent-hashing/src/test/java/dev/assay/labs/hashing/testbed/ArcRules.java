@@ -5,6 +5,7 @@ import dev.assay.labs.hashing.Arc;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Violation;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** What the arcs that {@code add} and {@code remove} return must satisfy. */
 public final class ArcRules {
@@ -21,11 +22,11 @@ public final class ArcRules {
         Require.that(
                 RULE,
                 !isOnlyNode || arcs.isEmpty(),
-                "Adding the first node or removing the last one returned arcs; the list must be empty.");
+                "add() of the first node or remove() of the last node returned arcs. The list must be empty.");
         Require.that(
                 RULE,
                 arcs.size() <= points,
-                "A change returned more arcs than the node has points.",
+                "add() or remove() returned more arcs than the node has points.",
                 "A node of " + points + " points was added or removed, and the call returned " + arcs.size()
                         + " arcs. It may return at most one arc per point.");
     }
@@ -35,16 +36,20 @@ public final class ArcRules {
         List<Arc> here = arcs.stream().filter(arc -> contains(arc, position)).toList();
         String problem = problem(here, source, target);
         if (!problem.isEmpty()) {
-            String statement = FixedText.of(joins ? "When a node joined, " : "When a node left, ", problem);
+            String call = joins ? "add()" : "remove()";
+            String unsigned = Long.toUnsignedString(position);
+            String required = source.equals(target)
+                    ? "Position %s stays with \"%s\", so %s must return no arc that contains it."
+                            .formatted(unsigned, source, call)
+                    : "Position %s moves from \"%s\" to \"%s\", so %s must return exactly one arc that says so."
+                            .formatted(unsigned, source, target, call);
+            String found = here.stream()
+                    .map(arc -> shown(arc) + " from \"" + arc.source() + "\" to \"" + arc.target() + "\"")
+                    .collect(Collectors.joining(" and "));
             throw Violation.of(
                     RULE,
-                    statement,
-                    statement + " Position " + Long.toUnsignedString(position)
-                            + " belonged to \"" + source + "\", belongs to \"" + target + "\" now, and lies in "
-                            + here.stream()
-                                    .map(arc -> shown(arc) + " from " + arc.source() + " to " + arc.target())
-                                    .toList()
-                            + ".");
+                    FixedText.of("In the result of ", call, ", ", problem),
+                    required + (here.isEmpty() ? " No returned arc contains it." : " It returned " + found + "."));
         }
     }
 

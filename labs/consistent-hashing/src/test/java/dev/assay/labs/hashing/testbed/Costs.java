@@ -24,19 +24,19 @@ public final class Costs {
         Require.that(
                 "hashes",
                 hasher.callsOf(() -> large.add("one-more")) <= POINTS,
-                "Adding a node hashed more labels than the node has points.");
+                "add() called the hasher more often than the node has points. It may hash each point once.");
         Require.that(
                 "hashes",
                 hasher.callsOf(() -> large.remove("one-more")) <= POINTS,
-                "Removing a node hashed more labels than the node has points.");
-        requireLogarithmic("A lookup", hasher, small, large, Ring::owner);
+                "remove() called the hasher more often than the node has points. It may hash each point once.");
+        requireLogarithmic("owner()", hasher, small, large, Ring::owner);
     }
 
     /** Checks preference lists of three nodes. */
     public static void ofReplicas(HashingSolution solution, Hasher inner) {
         Counting hasher = new Counting(inner);
         requireLogarithmic(
-                "A list of three replicas",
+                "replicas(key, 3)",
                 hasher,
                 ring(solution, hasher, 8),
                 ring(solution, hasher, 128),
@@ -56,7 +56,7 @@ public final class Costs {
         Require.that(
                 "hashes",
                 hasher.callsOf(() -> calls.accept(large, 100)) == 100,
-                FixedText.of(subject, " did not hash exactly one text."));
+                FixedText.of(subject, " must call the hasher exactly once, for the key, but did not."));
         calls.accept(small, 10); // whatever is built at the first lookup
         Work inSmall = Work.of(() -> calls.accept(small, 200));
         Work inLarge = Work.of(() -> calls.accept(large, 200));
@@ -74,11 +74,11 @@ public final class Costs {
         Require.that(
                 "cost",
                 !many.exceeds(60, few),
-                "With 2^31 - 1 buckets a call cost more than 60 times as much as with one; 22 times is expected.");
+                "bucket() cost more than 60 times as much with 2^31 - 1 buckets as with one; about 22 is expected.");
         Require.that(
                 "cost",
                 many.bytes() - few.bytes() <= 64_000,
-                "With 2^31 - 1 buckets a call allocated more memory than with one; none is needed.");
+                "bucket() allocated more memory with 2^31 - 1 buckets than with one. It needs none.");
     }
 
     private static void jumps(Jump jump, int buckets) {

@@ -35,7 +35,7 @@ public final class SlotLedger {
 
     /** Adds a node that is not there, and then tries to add it again. */
     public void add(String node) {
-        change = "When a node joined, ";
+        change = "When add() added a node, ";
         nodes.add(node);
         List<SlotMove> moves = Returned.list("The list of moves", SlotMove.class, slots.add(node));
         Require.refused("Adding a node twice", IllegalArgumentException.class, () -> slots.add(Inputs.copy(node)));
@@ -52,7 +52,7 @@ public final class SlotLedger {
 
     /** Removes a node that is there, and then tries to remove it again. */
     public void remove(String node) {
-        change = "When a node left, ";
+        change = "When remove() removed a node, ";
         nodes.remove(node);
         List<SlotMove> moves = Returned.list("The list of moves", SlotMove.class, slots.remove(Inputs.copy(node)));
         Require.refused("Removing a node twice", NoSuchElementException.class, () -> slots.remove(node));
@@ -75,7 +75,13 @@ public final class SlotLedger {
         }
         Map<String, Integer> counts = new TreeMap<>();
         for (int slot = 0; slot < Slots.COUNT; slot++) {
-            require(owners[slot].equals(slots.node(slot)), "the node of a slot contradicted the reported moves.", slot);
+            String node = slots.node(slot);
+            if (!owners[slot].equals(node)) {
+                require(
+                        false,
+                        "node(slot) contradicted the returned moves.",
+                        "node(" + slot + ") is " + node + ", but the moves leave that slot with " + owners[slot]);
+            }
             counts.merge(owners[slot], 1, Integer::sum);
         }
         require(

@@ -4,8 +4,9 @@ import dev.assay.labs.hashing.Hasher;
 import dev.assay.simulator.Violation;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeSet;
 
-/** A hasher for drawings: it places just the labels that it has been told of, and complains of others. */
+/** A hasher for small examples. It has a fixed position for each of its labels, and fails the test for any other. */
 public final class TableHasher implements Hasher {
     private final Map<String, Long> positions = new HashMap<>();
 
@@ -22,8 +23,8 @@ public final class TableHasher implements Hasher {
             throw Violation.of("label",
                     "A label was hashed that the contract does not define. Points are labelled node#0, node#1 and so "
                             + "on, and a key is hashed as it is.",
-                    "Hashed an unexpected label '" + text + "'. Points are labelled node#0, node#1, ...;"
-                            + " a key is hashed as it is.");
+                    "The hasher was called with \"" + text + "\". In this test, the contract defines only these"
+                            + " strings: " + new TreeSet<>(positions.keySet()) + ".");
         }
         return position;
     }
