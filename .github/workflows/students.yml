@@ -60,7 +60,7 @@ jobs:
           ./assay check > told || status=$?
           cat told
           [ "$status" = 1 ]
-          grep -q '0 of 8 passed' told
+          grep -q '0 of 19 passed' told
       - name: Check on Windows
         if: runner.os == 'Windows'
         working-directory: raft-election
@@ -68,5 +68,5 @@ jobs:
         run: |
           $told = .\assay.cmd check | Out-String
           $told
-          if ($LASTEXITCODE -ne 1 -or $told -notmatch '0 of 8 passed') { exit 1 }
+          if ($LASTEXITCODE -ne 1 -or $told -notmatch '0 of 19 passed') { exit 1 }
           exit 0

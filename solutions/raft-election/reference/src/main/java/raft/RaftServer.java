@@ -35,7 +35,7 @@ public final class RaftServer implements RaftNode {
     public void start(RaftContext context) {
         ctx = context;
         // BEGIN SOLUTION
-        // STUB: // TODO What did this server promise before it crashed? Then wait for a leader.
+        // STUB: // TODO Step 1: Read term and votedFor from ctx.stable(), then arm the election timer with a random timeout.
         HardState kept = ctx.stable().hardState();
         term = kept.term();
         votedFor = kept.votedFor();
@@ -47,16 +47,16 @@ public final class RaftServer implements RaftNode {
     public void receive(int from, RaftMessage message) {
         switch (message) {
             // BEGIN SOLUTION
-            // STUB: case RequestVote request -> {} // TODO Grant or deny.
-            // STUB: case RequestVoteReply reply -> {} // TODO Count the vote, if it is one.
-            // STUB: case AppendEntries heartbeat -> {} // TODO Is this the leader of your term?
-            // STUB: case AppendEntriesReply reply -> {} // TODO What can a leader learn from it?
+            // STUB: case RequestVote request -> {} // TODO Step 2: Decide on the vote, save it, and send the reply.
+            // STUB: case RequestVoteReply reply -> {} // TODO Step 3: Record a granted vote, and lead with a majority.
+            // STUB: case AppendEntries heartbeat -> {} // TODO Step 4: Follow the sender unless its term is old. Reply.
+            // STUB: case AppendEntriesReply reply -> {} // Step 5: Only its term matters. Adopt it if it is higher.
             case RequestVote request -> answerVoteRequest(from, request);
             case RequestVoteReply reply -> countVote(from, reply);
             case AppendEntries heartbeat -> answerHeartbeat(from, heartbeat);
             case AppendEntriesReply reply -> adopt(reply.term());
             // END SOLUTION
-            case PreVote ignored -> {} // optional, see the handout's last chapter
+            case PreVote ignored -> {} // Pre-votes are optional. Ignore both messages, including their terms.
             case PreVoteReply ignored -> {}
         }
     }
@@ -65,8 +65,8 @@ public final class RaftServer implements RaftNode {
     public void timer(String name) {
         switch (name) {
             // BEGIN SOLUTION
-            // STUB: case ELECTION -> {} // TODO Nobody leads.
-            // STUB: case HEARTBEAT -> {} // TODO Tell everybody that you still lead.
+            // STUB: case ELECTION -> {} // TODO Step 1: The election timer fired. Start a campaign in the next term.
+            // STUB: case HEARTBEAT -> {} // TODO Step 4: Send AppendEntries to all other servers, and arm this timer again.
             case ELECTION -> campaign();
             case HEARTBEAT -> sendHeartbeats();
             // END SOLUTION
@@ -80,7 +80,7 @@ public final class RaftServer implements RaftNode {
     }
 
     // BEGIN SOLUTION
-    // STUB: // TODO Your own methods go here.
+    // STUB: // Add your own helper methods here.
     private void answerVoteRequest(int from, RequestVote request) {
         adopt(request.term());
         boolean granted = request.term() == term && (votedFor == NONE || votedFor == from) && isUpToDate(request);

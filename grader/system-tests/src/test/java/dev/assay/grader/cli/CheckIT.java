@@ -46,8 +46,8 @@ class CheckIT {
     void theReferencePassesAndItsLabIsKnown() throws Exception {
         Program.Result result = assay.run("check", path());
         assertEquals(0, result.exitCode(), result.out() + result.err());
-        assertTrue(result.out().matches("(?s)Raft leader election +8 of 8 passed\n.*"), result.out());
-        assertTrue(result.out().contains("All 8 tests passed."), result.out());
+        assertTrue(result.out().matches("(?s)Raft leader election +19 of 19 passed\n.*"), result.out());
+        assertTrue(result.out().contains("All 19 tests passed."), result.out());
         assertFalse(Files.exists(folder.resolve("scratch/assay-out/score.json")), "a check is no grade");
     }
 
@@ -55,21 +55,20 @@ class CheckIT {
     void aFailureIsToldWithItsRuleAndHintAndOfHiddenTestsThereIsNoWord() throws Exception {
         project.edited(MAJORITY, ALL);
         // As on Windows while a program has the file open.
-        Files.createDirectories(folder.resolve("scratch/assay-out/traces/P8.json/in the way"));
+        Files.createDirectories(folder.resolve("scratch/assay-out/traces/P14.json/in the way"));
         Program.Result result = assay.run("check", "raft-election", path());
         assertEquals(1, result.exitCode(), result.out() + result.err());
-        assertTrue(result.out().contains("✗ P4  A crashed leader is replaced\n    why   The servers that can reach"), result.out());
-        assertTrue(result.out().contains("hint  A follower that hears nothing from a leader starts a"
-                + " campaign"), result.out());
+        assertTrue(result.out().contains("✗ P8  A majority of four servers is three\n    why   S0 must be a leader"), result.out());
+        assertTrue(result.out().contains("hint  Become the leader as soon as"), result.out());
         assertFalse(result.out().contains("A1"), result.out());
-        assertTrue(result.err().contains("could not replace traces/P8.json in assay-out"), result.err());
-        assertTrue(result.out().contains("rerun assay replay assay-out/traces/P4.json "), result.out());
+        assertTrue(result.err().contains("could not replace traces/P14.json in assay-out"), result.err());
+        assertTrue(result.out().contains("rerun assay replay assay-out/traces/P8.json "), result.out());
         assertFalse(Files.exists(folder.resolve("scratch/assay-out/traces/P1.json")), "it has passed");
         String page = Files.readString(folder.resolve("scratch/assay-out/check.html"));
         assertTrue(page.contains("assay replay assay-out/traces/"), "the command works in the project's folder");
-        assertTrue(page.contains("What happened in P4") && !page.contains("Score by part"), page);
+        assertTrue(page.contains("What happened in P8") && !page.contains("Score by part"), page);
         assertTrue(result.err().contains("check.html to see a diagram"), result.err());
-        Program.Result replay = assay.run("replay", "assay-out/traces/P4.json", path());
+        Program.Result replay = assay.run("replay", "assay-out/traces/P8.json", path());
         assertEquals(1, replay.exitCode(), replay.out() + replay.err());
         assertTrue(replay.out().contains("REPRODUCED"), replay.out());
     }
@@ -79,12 +78,12 @@ class CheckIT {
         project.edited(MAJORITY, ALL);
         assertEquals(0, assay.run("grade", "raft-election", path(), "--audience", "instructor").exitCode());
         Path traces = folder.resolve("scratch/assay-out/traces");
-        assertTrue(Files.exists(traces.resolve("P4.json")) && Files.exists(traces.resolve("C2.json")));
+        assertTrue(Files.exists(traces.resolve("P8.json")) && Files.exists(traces.resolve("C2.json")));
         Path page = Files.writeString(traces.resolveSibling("check.html"), "of an earlier check");
         project.edited(ALL, MAJORITY);
         assertEquals(0, assay.run("check", path()).exitCode());
         assertFalse(Files.exists(page));
-        assertFalse(Files.exists(traces.resolve("P4.json")));
+        assertFalse(Files.exists(traces.resolve("P8.json")));
         assertTrue(Files.exists(traces.resolve("C2.json")));
     }
 
@@ -132,19 +131,19 @@ class CheckIT {
         Process process = assay.start(List.of(), "check", path(), "--watch");
         try {
             awaitErr(process, "Ctrl-C to stop");
-            awaitOut(process, "5 of 8 tests passed.", 1);
+            awaitOut(process, "13 of 19 tests passed.", 1);
             project.edited(ALL, MAJORITY);
-            awaitOut(process, "All 8 tests passed.", 1);
+            awaitOut(process, "All 19 tests passed.", 1);
             project.edited(MAJORITY, "votes.size() > nothing");
             awaitOut(process, "error raft/RaftServer.java:", 1);
             project.edited("votes.size() > nothing", MAJORITY);
-            awaitOut(process, "All 8 tests passed.", 2);
+            awaitOut(process, "All 19 tests passed.", 2);
             Files.move(project.folder(), folder.resolve("away"));
             awaitErr(process, "no longer contains any source files; waiting");
             Files.move(folder.resolve("away"), project.folder());
-            awaitOut(process, "All 8 tests passed.", 3);
+            awaitOut(process, "All 19 tests passed.", 3);
             project.edited(MAJORITY, ALL);
-            awaitOut(process, "5 of 8 tests passed.", 2);
+            awaitOut(process, "13 of 19 tests passed.", 2);
             assertEquals(
                     5,
                     assay.errSoFar(process).lines().filter(line -> line.startsWith("assay: saved ")).count(),
@@ -172,12 +171,12 @@ class CheckIT {
             List<ProcessHandle> first = testProcesses(process);
             assertFalse(first.isEmpty());
             project.edited(MAJORITY, ALL);
-            awaitOut(process, "5 of 8 tests passed.", 1);
+            awaitOut(process, "13 of 19 tests passed.", 1);
             assertEquals(first, testProcesses(process));
 
             first.forEach(ProcessHandle::destroyForcibly);
             project.edited(ALL, MAJORITY);
-            awaitOut(process, "All 8 tests passed.", 2);
+            awaitOut(process, "All 19 tests passed.", 2);
             List<ProcessHandle> second = testProcesses(process);
             assertFalse(second.isEmpty());
 
@@ -185,7 +184,7 @@ class CheckIT {
             project.edited(MAJORITY, huge);
             awaitOut(process, "used up its memory", 1);
             project.edited(huge, MAJORITY);
-            awaitOut(process, "All 8 tests passed.", 3);
+            awaitOut(process, "All 19 tests passed.", 3);
             assertTrue(Collections.disjoint(second, testProcesses(process)));
         } finally {
             process.destroy();

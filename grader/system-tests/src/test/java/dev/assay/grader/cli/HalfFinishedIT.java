@@ -95,7 +95,6 @@ class HalfFinishedIT {
             paxos, AppliesOutOfOrder, PaxosServer.isLeader
             payment-gateway, FormatLosesSign, Payments Payouts Outbox Matching Sizes
             primary-backup, AnyServerAcknowledges, Server Client
-            raft-election, NoPersistOnGrant, RaftServer.timer
             raft-key-value, EverybodyReplies, KeyValueMachine GroupClerk
             raft-log, BiggestMatchWins, RaftServer.compact
             sharded-key-value, LeavingGroupStays, ShardController ShardClerk

@@ -85,8 +85,8 @@ class StudentPackageIT {
     void check() throws Exception {
         Run check = assay("check");
         assertEquals(1, check.exitCode(), check.output());
-        assertTrue(check.output().contains("0 of 8 tests passed."), check.output());
-        assertTrue(check.output().contains("hint  Answer every request"), check.output());
+        assertTrue(check.output().contains("0 of 19 tests passed."), check.output());
+        assertTrue(check.output().contains("hint  In start(), read the term"), check.output());
         Matcher again = Pattern.compile("rerun \\./assay (replay \\S+)").matcher(check.output());
         assertTrue(again.find(), check.output());
         Run replay = assay(again.group(1).split(" "));
@@ -154,7 +154,7 @@ class StudentPackageIT {
         process.getOutputStream().close();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(1, process.waitFor(), output);
-        assertTrue(output.contains("0 of 8 tests passed."), output);
+        assertTrue(output.contains("0 of 19 tests passed."), output);
         assertFalse(output.contains("metered library"), "caches lie elsewhere: " + output);
         assertFalse(Files.exists(folder.resolve("bare/.assay/cache")), "what is handed in would be large");
     }

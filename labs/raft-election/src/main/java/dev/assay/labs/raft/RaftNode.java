@@ -5,9 +5,21 @@ import dev.assay.kit.Node;
 /**
  * A Raft server, as far as leader election goes. You write {@code RaftServer implements RaftNode}.
  *
- * <p><b>Terms.</b> Any message with a higher term than yours makes you a follower in that term, even a late reply. The
- * only exception is pre-votes, which change no server's term. In a new term your vote is free again, however you
- * learned of that term.
+ * <p><b>Elections.</b> A server boots as a follower with the term and vote on its disk, and sends nothing until it
+ * receives a message or its election timer expires. It then starts a campaign: it becomes a candidate in the next term,
+ * votes for itself, and asks all other servers for their votes. It becomes the leader as soon as more than half of all
+ * servers have voted for it in that term. Votes that arrive after it has won must not make it announce itself again.
+ *
+ * <p><b>Votes.</b> Grant a vote if the request's term is not older than yours, no other server has your vote in that
+ * term, and the candidate's log is at least as up to date as yours: its last entry has a higher term, or the same term
+ * and at least the same index.
+ *
+ * <p><b>Heartbeats.</b> A leader keeps sending heartbeats to every follower, whether or not it replies, until it steps
+ * down. A candidate that receives a heartbeat of its own term becomes a follower, and keeps its vote.
+ *
+ * <p><b>Terms.</b> Any message with a higher term than yours makes you a follower in that term, even a late reply. This
+ * does not apply to pre-votes, which change no server's term: neither {@link PreVote} nor {@link PreVoteReply} does. In
+ * a new term your vote is free again, however you learned of that term.
  *
  * <p><b>Replies</b> must be sent within 20 ms, whatever your role. A {@link RequestVote} or {@link AppendEntries} of an
  * older term is answered with your term and {@code granted}/{@code success} false. If the candidate that has your vote
@@ -26,13 +38,14 @@ import dev.assay.kit.Node;
  * timer is armed, draw a new timeout uniformly from a range of at least 100 ms, in steps of at most 10 ms. The timeout
  * is between 150 and 1,000 ms, and exceeds the heartbeat interval by 50 ms or more. A new leader announces itself to
  * all servers within 20 ms. No server ever sends more than 40 messages within a second to any one other server.
+ * When the leader of a healthy cluster crashes, the median time until there is a new one is at most two seconds.
  */
 public interface RaftNode extends Node<RaftMessage, RaftContext> {
     /** The value of {@code votedFor} when the server has not voted. */
     int NONE = -1;
 
     /**
-     * What the server believes about itself right now. It must not change anything; the tests call it after every
+     * The server's current role and term. It must not change anything; the tests call it after every
      * event.
      *
      * @return never null

@@ -2,7 +2,7 @@ package dev.assay.labs.raft;
 
 import dev.assay.kit.Entry;
 
-/** How the tests reach a solution. The class {@code raft.Solution} in the skeleton implements it; leave it as it is. */
+/** The entry point for the tests. The skeleton's class {@code raft.Solution} implements it and is finished. */
 @Entry("raft.Solution")
 public interface RaftSolution {
     /** A new server, not started yet. Called for every boot. */

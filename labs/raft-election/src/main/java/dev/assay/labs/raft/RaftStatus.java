@@ -1,7 +1,7 @@
 package dev.assay.labs.raft;
 
 /**
- * What a server believes about itself.
+ * A server's role and term.
  *
  * @param role its role, not null
  * @param term its current term, at least 0

@@ -40,7 +40,6 @@ final class Crashes {
             points = 4,
             schedules = 30,
             feedback = Feedback.TRACE,
-            hint = "Term and vote must be on disk before any message that depends on them leaves.",
             keeps = "random restarts, for crash mistakes that nobody thought of")
     @AlsoRuns(stress = "ElectionStress#oneServer", schedules = 30)
     void storm(RaftSolution solution, Schedules schedules) {
@@ -73,9 +72,7 @@ final class Crashes {
             title = "A crash at any point while granting a vote does not lead to a second vote",
             points = 6,
             schedules = 2,
-            feedback = Feedback.TRACE,
-            hint = "Imagine a crash between any two calls to save and send in your handler. What is on disk at that"
-                    + " point, and what have other servers been told? Save the term and vote in one write.")
+            feedback = Feedback.TRACE)
     void crashWhileVoting(RaftSolution solution, Schedules schedules) {
         List<Question> questions = List.of(
                 new Question(HardState.INITIAL, 1, 1),
@@ -135,8 +132,6 @@ final class Crashes {
             points = 3,
             schedules = 2,
             feedback = Feedback.TRACE,
-            hint = "A term that you learn from a heartbeat must also be on disk before you reply. Do not save it"
-                    + " with the vote of an older term.",
             keeps = "the only deterministic test of terms learnt from others; D1 and E3 need luck")
     void memory(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -146,7 +141,8 @@ final class Crashes {
                 throw Violation.of(
                         "value",
                         "A server did not answer a heartbeat of a new term with that term and success.",
-                        "S0 answers a heartbeat of the new term 9 with " + reply + ".");
+                        "S0 must answer a heartbeat of the new term 9 with " + new AppendEntriesReply(9, true)
+                                + ", but sent " + reply + ".");
             }
             bench.restart();
             requireTerm(bench, 9, "it had sent that term to its leader");
@@ -220,7 +216,8 @@ final class Crashes {
                     "vote",
                     "After a restart, a server refused a vote that it had to grant: no other candidate had its vote"
                             + " in that term.",
-                    "S0 denies S" + candidate + " the vote of term " + request.term() + " that it should grant.");
+                    "After a restart, S0 denied S" + candidate + "'s " + request + ". It must grant it, because no"
+                            + " other candidate has its vote in that term.");
         }
     }
 
@@ -231,7 +228,6 @@ final class Crashes {
             points = 3,
             schedules = 4,
             feedback = Feedback.TRACE,
-            hint = "A candidate votes for itself. That vote must be on disk before the first request is sent.",
             keeps = "deterministic; E3 finds requests sent before the save only by luck")
     void crashWhileCampaigning(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

@@ -16,13 +16,7 @@ import org.junit.jupiter.api.Test;
 @Part(id = "B", title = "Healthy cluster")
 final class HealthyCluster {
     @Test
-    @Check(
-            id = "B1",
-            title = "Three servers elect one leader and keep it",
-            points = 4,
-            schedules = 30,
-            hint = "A new leader sends heartbeats to all servers immediately, and its heartbeats keep them from"
-                    + " campaigning.")
+    @Check(id = "B1", title = "Three servers elect one leader and keep it", points = 4, schedules = 30)
     void initialElection(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RaftCluster cluster = new RaftCluster(solution, 3, schedule).requireAnnouncement().boot();
@@ -33,12 +27,7 @@ final class HealthyCluster {
     }
 
     @Test
-    @Check(
-            id = "B2",
-            title = "Clusters of one to seven servers elect a leader",
-            points = 4,
-            schedules = 20,
-            hint = "A majority of n servers is n/2 + 1, rounded down, for even n too. One server is a majority of one.")
+    @Check(id = "B2", title = "Clusters of one to seven servers elect a leader", points = 4, schedules = 20)
     void everySize(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int size : new int[] {1, 2, 4, 5, 7}) {
@@ -54,9 +43,7 @@ final class HealthyCluster {
             id = "B3",
             title = "An idle minute needs few messages, no disk writes and no new term",
             points = 4,
-            schedules = 6,
-            hint = "In an idle cluster nothing changes, so nothing has to be saved. Ten heartbeats per second are"
-                    + " enough.")
+            schedules = 6)
     void peace(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             SteadyState.require(new RaftCluster(solution, 5, schedule).limitMessages(40).boot());
@@ -69,7 +56,6 @@ final class HealthyCluster {
             title = "Split votes end, even when all servers start together",
             points = 3,
             schedules = 40,
-            hint = "Two candidates that time out at the same moment must not keep doing so in every later round.",
             keeps = "the only test of servers that start at the same moment; A7 shows only one server's dice")
     void splitVotes(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -92,7 +78,9 @@ final class HealthyCluster {
             id = "B5",
             title = "Half of all crashed leaders are replaced within two seconds",
             points = 3,
-            hint = "Election timeouts above one second leave a cluster without a leader for too long.",
+            hint = "Keep election timeouts below one second, and grant votes again once the old leader has been"
+                    + " silent for an election timeout.",
+            hintFor = "slow",
             keeps = "the only bound on how long a whole cluster is without a leader")
     void timeToLeader(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

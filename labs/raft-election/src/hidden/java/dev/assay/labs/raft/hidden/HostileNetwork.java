@@ -28,7 +28,6 @@ final class HostileNetwork {
             points = 4,
             schedules = 24,
             feedback = Feedback.TRACE,
-            hint = "Any message may arrive twice, or long after a message that was sent later.",
             keeps = "the mildest storm, with the most readable trace")
     void lossAndDuplicates(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -47,7 +46,6 @@ final class HostileNetwork {
             points = 4,
             schedules = 45,
             feedback = Feedback.TRACE,
-            hint = "A reply may belong to an election that ended long ago. Check its term.",
             keeps = "the only test in which most replies belong to an earlier election")
     void lateReplies(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -73,8 +71,6 @@ final class HostileNetwork {
             points = 5,
             schedules = 60,
             feedback = Feedback.TRACE,
-            hint = "A failure here is usually caused by a bug that an earlier part also shows. Fix those failures"
-                    + " first.",
             keeps = "catches the most of all tests: crashes inside handlers of a whole cluster")
     @AlsoRuns(stress = "ElectionStress#faults", schedules = 6)
     @AlsoRuns(stress = "ElectionStress#anyOrder", schedules = 4)
@@ -116,7 +112,8 @@ final class HostileNetwork {
             title = "Servers without a quorum do not flood the network",
             points = 2,
             schedules = 10,
-            hint = "Retry at the next election timeout, not immediately.")
+            hint = "Retry at the next election timeout, not immediately.",
+            hintFor = "M10")
     void patience(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RaftCluster cluster = new RaftCluster(solution, 5, schedule).limitMessages(40);
@@ -131,7 +128,7 @@ final class HostileNetwork {
     private static void settle(RaftCluster cluster, long calmMillis) {
         cluster.links(LinkOptions.LAN).world().calm();
         cluster.runFor(DRAIN_MILLIS);
-        int leader = cluster.awaitSettledLeader("the storm was over");
+        int leader = cluster.awaitSettledLeader("the faults ended");
         if (calmMillis > 0) {
             cluster.requireCalm(leader, calmMillis);
         }

@@ -38,9 +38,7 @@ final class OneServer {
             id = "A1",
             title = "Boots as a follower from its disk, waits, then campaigns in the next term",
             points = 2,
-            schedules = 4,
-            hint = "At boot, a server continues from the term and vote on its disk. It sends nothing just because it"
-                    + " has booted.")
+            schedules = 4)
     void boot(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             bootsQuietly(new Bench(solution, 3, schedule, HardState.INITIAL), HardState.INITIAL, 0, 0);
@@ -62,7 +60,7 @@ final class OneServer {
                     "S0 sent " + bench.sent().getFirst().message() + " less than 150 ms after it booted. It must stay"
                             + " silent until its first election timeout.");
         }
-        long term = bench.awaitCampaign("its boot", LATEST_CAMPAIGN_MILLIS - 149);
+        long term = bench.awaitCampaign("its boot", LATEST_CAMPAIGN_MILLIS, 149);
         requireEqual("term of a server's first campaign after its boot", kept.term() + 1, term);
         for (Bench.Sent sent : bench.sent()) {
             if (sent.message() instanceof RequestVote request
@@ -77,14 +75,7 @@ final class OneServer {
     }
 
     @Test
-    @Check(
-            id = "A2",
-            title = "Grants and denies votes by the rules",
-            points = 5,
-            schedules = 2,
-            hint = "A server has one vote per term, and the same candidate may ask again. Adopt a higher term even"
-                    + " when you deny the vote. Every new term frees the vote, even if you learn of it from a late"
-                    + " reply.")
+    @Check(id = "A2", title = "Grants and denies votes by the rules", points = 5, schedules = 2)
     void voteTable(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (long past : new long[] {0, 1L << 40}) { // terms are longs, small or large
@@ -151,8 +142,6 @@ final class OneServer {
             id = "A3",
             title = "Compares logs by last term, then by last index",
             points = 4,
-            hint = "The log whose last entry has the higher term is newer. The length decides only if those terms"
-                    + " are equal.",
             keeps = "names the broken comparison; C6 shows the same mistakes only as a late symptom")
     void logComparison(RaftSolution solution, Schedules schedules) {
         List<long[]> logs = List.of(
@@ -180,13 +169,7 @@ final class OneServer {
     }
 
     @Test
-    @Check(
-            id = "A4",
-            title = "Follows leaders, and steps down for higher terms",
-            points = 5,
-            schedules = 2,
-            hint = "Any message with a higher term makes a candidate or leader a follower. A heartbeat of the same"
-                    + " term also ends a campaign, but does not free the vote.")
+    @Check(id = "A4", title = "Follows leaders, and steps down for higher terms", points = 5, schedules = 2)
     @AlsoRuns(stress = "ElectionStress#oneServer", schedules = 30)
     void stepDown(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -226,7 +209,7 @@ final class OneServer {
         Bench late = new Bench(solution, 3, schedule, HardState.INITIAL).boot();
         term = late.awaitCampaign("its boot", LATEST_CAMPAIGN_MILLIS);
         vote(late, 1, new RequestVote(term + 1, 0, 0), true, term + 1, "the request's term is new");
-        late.requireRole(Role.FOLLOWER, term + 1, "a candidate of a higher term spoke");
+        late.requireRole(Role.FOLLOWER, term + 1, "it received a vote request of a higher term");
 
         Bench steady = new Bench(solution, 3, schedule, new HardState(5, NONE)).boot();
         term = steady.awaitCampaign("its boot", LATEST_CAMPAIGN_MILLIS);
@@ -251,7 +234,7 @@ final class OneServer {
         Bench deposedByLeader = new Bench(solution, 3, schedule, HardState.INITIAL).boot();
         term = deposedByLeader.makeLeader();
         heartbeat(deposedByLeader, 1, term + 2, true, term + 2);
-        requireDeposed(deposedByLeader, term + 2, "a leader with a higher term spoke");
+        requireDeposed(deposedByLeader, term + 2, "it received a heartbeat of a higher term");
 
         for (int log = 1; log <= 2; log++) {
             Bench rivalled = new Bench(solution, 3, schedule, new HardState(5, NONE), 2, 2).boot();
@@ -262,7 +245,7 @@ final class OneServer {
                 requireEqual(
                         "answer of a leader that stepped down for a vote request",
                         new RequestVoteReply(term + 1, log == 2), reply);
-                requireDeposed(rivalled, term + 1, "a candidate with a higher term spoke");
+                requireDeposed(rivalled, term + 1, "it received a vote request of a higher term");
             }
         }
 
@@ -299,7 +282,7 @@ final class OneServer {
                     "S0 started a campaign less than 150 ms after it stepped down as leader. It stepped down because"
                             + " " + because + ".");
         }
-        bench.awaitCampaign("stepping down as leader", LATEST_CAMPAIGN_MILLIS - 130);
+        bench.awaitCampaign("stepping down as leader", LATEST_CAMPAIGN_MILLIS, 130);
         int elected = bench.sentCount();
         bench.elect();
         requireAnnounced(bench, elected);
@@ -317,9 +300,7 @@ final class OneServer {
             id = "A5",
             title = "Re-arms its election timer for the right messages, and for no others",
             points = 4,
-            schedules = 6,
-            hint = "Three events re-arm the election timer: granting a vote, receiving a heartbeat of the current"
-                    + " term, and starting a campaign. No other message may delay a campaign.")
+            schedules = 6)
     void electionTimer(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream gaps = schedule.stream("gaps");
@@ -362,7 +343,7 @@ final class OneServer {
             requireNextCampaign(solution, schedule, "copies of one vote", term -> new RequestVoteReply(term, true));
             requireNextCampaign(solution, schedule, "vote requests of a rival", term -> new RequestVote(term, 0, 0));
 
-            requireTimeAfter(solution, schedule, "the leader of its term spoke", AppendEntries::new);
+            requireTimeAfter(solution, schedule, "it received a heartbeat of its term", AppendEntries::new);
             requireTimeAfter(solution, schedule, "it granted its vote", term -> new RequestVote(term + 1, 0, 0));
             requireFreeVote(solution, schedule);
 
@@ -467,8 +448,9 @@ final class OneServer {
             title = "Leads exactly when a majority has voted for it",
             points = 5,
             schedules = 4,
-            hint = "Count distinct voters instead of replies, and only votes of the current term. You need a"
-                    + " majority of the whole cluster. Ignore votes that arrive after you have won.")
+            hint = "Count distinct voters instead of replies, and only granted votes of the current term. You need"
+                    + " more than half of the whole cluster.",
+            hintFor = {"majority", "M4"})
     void counting(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int size : new int[] {2, 4, 5, 6}) {
@@ -517,7 +499,8 @@ final class OneServer {
             throw Violation.of(
                     "announce",
                     "A server that was already leader announced itself to all servers again for each late vote.",
-                    "S0 leads term " + term + " already; late votes made it announce itself again.");
+                    "S0 already leads term " + term + ", but late votes made it send all its heartbeats again.")
+                    .withHint("Count a vote only while the server is a candidate.");
         }
     }
 
@@ -562,14 +545,7 @@ final class OneServer {
     }
 
     @Test
-    @Check(
-            id = "A7",
-            title = "Draws a new random election timeout every time",
-            points = 2,
-            schedules = 2,
-            hint = "Every server that is not the leader needs a running election timer, including a leader that has"
-                    + " just stepped down. Draw a new timeout each time. If you draw it only once, or from a narrow"
-                    + " range, the same servers collide again and again.")
+    @Check(id = "A7", title = "Draws a new random election timeout every time", points = 2, schedules = 2)
     void timeouts(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Bench alone = new Bench(solution, 3, schedule, HardState.INITIAL).boot();
@@ -608,7 +584,7 @@ final class OneServer {
                             ": ",
                             because,
                             "."),
-                    "S0 " + (granted ? "denied" : "granted") + " S" + from + "'s " + request + "; it should "
+                    "S0 " + (granted ? "denied" : "granted") + " S" + from + "'s " + request + ", but must "
                             + (granted ? "grant" : "deny") + " it: " + because + ".");
         }
         requireEqual("term in the answer to a vote request", term, reply.term());

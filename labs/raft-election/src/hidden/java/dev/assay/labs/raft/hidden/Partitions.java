@@ -26,7 +26,6 @@ final class Partitions {
             points = 5,
             schedules = 30,
             feedback = Feedback.TRACE,
-            hint = "A leader that was cut off must step down as soon as it receives a message with a higher term.",
             keeps = "MIT's TestReElection3A, the first re-election that a student meets")
     void reElection(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -51,9 +50,10 @@ final class Partitions {
                 }
             }
             cluster.network().reconnect(other);
-            cluster.awaitLeader("two of three servers met again", other, alone);
+            cluster.awaitLeader("two of three servers were reconnected", other, alone);
             cluster.network().reconnect(second);
-            cluster.awaitLeader("all three servers met again");
+            cluster.awaitLeader("all three servers were reconnected");
+            requireLastingLeader(cluster);
         });
     }
 
@@ -63,8 +63,7 @@ final class Partitions {
             title = "Any four of seven servers elect a leader",
             points = 5,
             schedules = 30,
-            feedback = Feedback.TRACE,
-            hint = "Any four of seven servers are a majority.")
+            feedback = Feedback.TRACE)
     void manyElections(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RaftCluster cluster = new RaftCluster(solution, 7, schedule).boot();
@@ -79,7 +78,7 @@ final class Partitions {
                 for (int victim : victims) {
                     cluster.network().reconnect(victim);
                 }
-                cluster.awaitLeader("seven servers met again");
+                cluster.awaitLeader("all seven servers were reconnected");
             }
         });
     }
@@ -90,9 +89,7 @@ final class Partitions {
             title = "A cluster has a leader exactly when it has a quorum, and keeps that leader",
             points = 3,
             schedules = 40,
-            feedback = Feedback.TRACE,
-            hint = "Two of five servers are not a majority, however long they wait. A server that comes back must"
-                    + " still be able to vote.")
+            feedback = Feedback.TRACE)
     void quorum(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RaftCluster cluster = new RaftCluster(solution, 5, schedule).boot();
@@ -123,7 +120,7 @@ final class Partitions {
             }
             int back = victims[random.nextInt(3)];
             cluster.world().boot(back);
-            cluster.awaitLeader("a third of five servers booted", survivors[0], survivors[1], back);
+            cluster.awaitLeader("one of three crashed servers booted again", survivors[0], survivors[1], back);
         });
     }
 
@@ -134,8 +131,6 @@ final class Partitions {
             points = 4,
             schedules = 30,
             feedback = Feedback.TRACE,
-            hint = "Links can fail in one direction. A leader whose messages are lost can still receive those of its"
-                    + " successor.",
             keeps = "the only scripted test of one-way links; E3 has them by luck")
     void oneWay(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -152,7 +147,7 @@ final class Partitions {
                         "S" + old + " still leads 3 s after its successor was elected, whose heartbeats it gets.");
             }
             mute.network().heal();
-            mute.awaitLeader("the mute leader's links were repaired");
+            mute.awaitLeader("the old leader's outgoing links were repaired");
 
             RaftCluster deaf = new RaftCluster(solution, 5, schedule).boot();
             int leader = deaf.awaitSettledLeader("five servers booted");
@@ -161,7 +156,8 @@ final class Partitions {
             }
             deaf.runFor(5_000);
             deaf.network().heal();
-            deaf.awaitLeader("the deaf leader's links were repaired");
+            deaf.awaitLeader("the leader's incoming links were repaired");
+            requireLastingLeader(deaf);
         });
     }
 
@@ -172,7 +168,6 @@ final class Partitions {
             points = 4,
             schedules = 30,
             feedback = Feedback.TRACE,
-            hint = "The old leader is on the minority side. When the partition heals, the higher term wins.",
             keeps = "the only scripted split in which a follower stays with the old leader")
     void partition(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -184,7 +179,8 @@ final class Partitions {
             cluster.awaitLeader("the cluster was split, on the side of three", cluster.allBut(leader, companion));
             cluster.runFor(random.nextLong(0, 3_000));
             cluster.network().heal();
-            cluster.awaitLeader("the two sides met again");
+            cluster.awaitLeader("the partition healed");
+            requireLastingLeader(cluster);
         });
     }
 
@@ -195,8 +191,6 @@ final class Partitions {
             points = 3,
             schedules = 40,
             feedback = Feedback.TRACE,
-            hint = "Servers with old logs cannot win, but they can raise the term. The other servers must still"
-                    + " elect a leader.",
             keeps = "the only test in which real candidates carry real logs; A1 and A3 see one side each")
     void logs(RaftSolution solution, Schedules schedules) {
         List<long[][]> known = List.of(
@@ -219,6 +213,12 @@ final class Partitions {
             }
             electsTwice(new RaftCluster(solution, 5, schedule), logs);
         });
+    }
+
+    /** A cluster that holds one election after another has a leader again and again, but has not recovered. */
+    private static void requireLastingLeader(RaftCluster cluster) {
+        cluster.runFor(2_000); // A server that was cut off may still start one election.
+        cluster.requireCalm(cluster.awaitSettledLeader("all links were repaired"), 2_000);
     }
 
     private static void electsTwice(RaftCluster cluster, long[][] logs) {

@@ -18,6 +18,7 @@ final class Stretch {
             schedules = 10,
             hint = "Ask whether you would win before you campaign, so that you do not raise the term for nothing"
                     + " (Raft thesis, section 9.6).",
+            hintFor = "pre-vote",
             keeps = "a stretch goal")
     void preVote(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -47,6 +48,7 @@ final class Stretch {
             schedules = 10,
             hint = "If its followers have not replied for an election timeout, a leader cannot know whether it still"
                     + " leads (Raft thesis, section 6.2).",
+            hintFor = "quorum",
             keeps = "a stretch goal")
     void checkQuorum(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

@@ -29,11 +29,7 @@ import org.junit.jupiter.api.Test;
 @Part(id = Part.STRESS, title = "Stress")
 final class ElectionStress {
     @Test
-    @Check(
-            id = "X1",
-            title = "One server receives random messages and crashes at random points",
-            schedules = 40,
-            hint = "Replay the steps, and compare the last one with the rules in RaftNode.")
+    @Check(id = "X1", title = "One server receives random messages and crashes at random points", schedules = 40)
     @GradedIn(part = "A")
     @GradedIn(part = "D", rules = "disk")
     @GradedIn(part = "E", others = true)
@@ -45,17 +41,13 @@ final class ElectionStress {
     @Check(
             id = "X2",
             title = "A cluster of any size survives random faults, and any majority elects a leader",
-            schedules = 8,
-            hint = "Messages can be lost, late or duplicated, and a crash can follow any save or send.")
+            schedules = 8)
     void faults(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> disturb(cluster(solution, schedule).checkEachServer(), schedule));
     }
 
     @Test
-    @Check(
-            id = "X3",
-            title = "A cluster stays safe when messages and timers are delayed without limit",
-            hint = "Safety must not depend on timing. An answer may belong to an election that ended long ago.")
+    @Check(id = "X3", title = "A cluster stays safe when messages and timers are delayed without limit")
     @Explore(walk = 3, pct = 3)
     void anyOrder(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -68,10 +60,7 @@ final class ElectionStress {
     }
 
     @Test
-    @Check(
-            id = "X4",
-            title = "Servers that start together elect a leader, keep it cheaply, and behave repeatably",
-            hint = "Draw timeouts from ctx.random(), save only what has changed, and send ten heartbeats a second.")
+    @Check(id = "X4", title = "Servers that start together elect a leader, keep it cheaply, and behave repeatably")
     void steadyState(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("cluster");
@@ -86,11 +75,7 @@ final class ElectionStress {
     }
 
     @Test
-    @Check(
-            id = "X5",
-            title = "Election timeouts are random, whichever event arms the timer",
-            schedules = 5,
-            hint = "Draw a new timeout from ctx.random() every time you arm the election timer.")
+    @Check(id = "X5", title = "Election timeouts are random, whichever event arms the timer", schedules = 5)
     void timeouts(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Bench bench = new Bench(solution, 3, schedule, HardState.INITIAL).boot();

@@ -62,7 +62,7 @@ final class Announcement implements Monitor<RaftMessage> {
                     "A new leader did not send a heartbeat to every other server within 20 ms.",
                     "S" + leader + " has led term " + ledTerm[leader] + " for 20 ms and has not yet sent a heartbeat"
                             + " to S" + forgotten
-                            + ".");
+                            + ". A new leader must send AppendEntries to every other server at once.");
         }
     }
 

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * One server, S0, on the bench: the test plays all the others. Messages take no time here. Pre-votes are answered with
+ * Runs one server, S0, while the test scripts all the others. Messages take no time here. Pre-votes are answered with
  * yes at once, so a server that asks for them campaigns like one that does not.
  */
 public final class Bench {
@@ -130,6 +130,11 @@ public final class Bench {
         return server.awaitCampaign(since, withinMillis);
     }
 
+    /** Like {@link #awaitCampaign(String, long)}, when {@code elapsedMillis} of that time have already passed. */
+    public long awaitCampaign(String since, long withinMillis, long elapsedMillis) {
+        return server.awaitCampaign(since, withinMillis, elapsedMillis);
+    }
+
     /** Lets S0 campaign and gives it votes until it leads; returns the term that it leads. */
     public long makeLeader() {
         awaitCampaign("its boot", 1_200);
@@ -157,8 +162,8 @@ public final class Bench {
                             ", because ",
                             because,
                             "."),
-                    "S0 is " + word(status().role()) + " in term " + status().term() + "; it should be " + word(role)
-                            + " in term " + term + ", because " + because + ".");
+                    "S0 must be a " + word(role) + " in term " + term + ", because " + because + ". Its status() says"
+                            + " that it is a " + word(status().role()) + " in term " + status().term() + ".");
         }
     }
 

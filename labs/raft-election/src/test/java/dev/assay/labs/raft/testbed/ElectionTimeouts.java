@@ -13,8 +13,8 @@ public final class ElectionTimeouts {
     private ElectionTimeouts() {}
 
     /**
-     * Requires a hundred timeouts to differ as the contract says. A range of 100 ms shows less than 75 of them with a
-     * probability of 10<sup>-11</sup>.
+     * Requires a hundred timeouts to differ as the contract says. With a range of 100 ms in steps of 10 ms, they span
+     * less than 75 ms or take fewer than 9 values with a probability below 10<sup>-8</sup>.
      *
      * @param since a string constant: what happened last to a server
      * @param event makes that happen, for the rounds 1 to 100
@@ -34,16 +34,19 @@ public final class ElectionTimeouts {
                     "S0 campaigned " + timeouts.first() + " to " + timeouts.last() + " ms after " + since
                             + "; a timeout must be between 150 and 1000 ms.");
         }
-        if (timeouts.size() < 5 || timeouts.last() - timeouts.first() < 75) {
+        if (timeouts.size() < 9 || timeouts.last() - timeouts.first() < 75) {
             throw Violation.of(
-                    "timeout",
-                    FixedText.of(
-                            "A server's election timeouts after ",
-                            since,
-                            " were too similar. Each must be drawn again, from a range of at least 100 ms."),
-                    "S0's 100 timeouts after " + since + " took " + timeouts.size() + " different values between "
-                            + timeouts.first() + " and " + timeouts.last()
-                            + " ms; they must be drawn afresh from a range of at least 100 ms.");
+                            "timeout",
+                            FixedText.of(
+                                    "A server's election timeouts after ",
+                                    since,
+                                    " were too similar. Each must be drawn from a range of at least 100 ms, in steps of at most"
+                                            + " 10 ms."),
+                            "S0's 100 timeouts after " + since + " took " + timeouts.size()
+                                    + " different values between "
+                                    + timeouts.first() + " and " + timeouts.last()
+                                    + " ms. Each must be drawn from a range of at least 100 ms, in steps of at most 10 ms.")
+                    .withHint("Draw a new number of milliseconds from ctx.random() each time you arm the timer.");
         }
     }
 }

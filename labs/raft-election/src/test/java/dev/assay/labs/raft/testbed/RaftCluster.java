@@ -241,8 +241,8 @@ public final class RaftCluster {
                             "The leader ",
                             where,
                             " was replaced, or its term changed, although nothing disturbed it."),
-                    "S" + leader + " led term " + term + " " + where + ", but did not keep it for " + millis / 1000
-                            + " s.");
+                    "S" + leader + " was the leader " + where + " in term " + term + ". Its heartbeats must prevent new"
+                            + " elections, but there was one within " + millis / 1000 + " s.");
         }
     }
 
@@ -332,8 +332,8 @@ public final class RaftCluster {
             long term = Math.max(term(id), heartbeat.term());
             return answer -> answer.equals(new AppendEntriesReply(term, heartbeat.term() == term))
                     ? Optional.empty()
-                    : Optional.of("A heartbeat got a wrong answer. The answer must have the server's term after the"
-                            + " heartbeat, and must be a success unless the heartbeat is of an older term.");
+                    : Optional.of("An AppendEntriesReply must carry the server's term after it has handled the"
+                            + " heartbeat. Its success must be true unless the heartbeat's term is older.");
         }
 
         @Override
