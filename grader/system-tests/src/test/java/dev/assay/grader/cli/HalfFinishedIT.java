@@ -203,7 +203,10 @@ class HalfFinishedIT {
             stub.matcher(sources)
                     .results()
                     .forEach(found -> assertTrue(methods.contains(found.group(1)), found.group()));
-            methods.forEach(name -> assertTrue(sources.indexOf(name.replaceFirst(".*\\.", " ") + "(") >= 0, name));
+            for (String name : methods) {
+                String declaration = name.replaceFirst("\\.new$", "").replaceFirst(".*\\.", " ") + "(";
+                assertTrue(sources.indexOf(declaration) >= 0, name);
+            }
         }
     }
 
