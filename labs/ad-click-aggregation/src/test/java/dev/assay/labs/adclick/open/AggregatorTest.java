@@ -87,8 +87,8 @@ final class AggregatorTest {
     @Check(
             id = "P16",
             title = "FAST rows, FINAL rows and Progress are each emitted once, when they are due",
-            hint =
-                    "This test has windowMs = 100, outOfOrderMs = 10 and allowedLatenessMs = 20. ClickAggregator.accept says when each result is due.",
+            hint = "This test has windowMs = 100, outOfOrderMs = 10 and allowedLatenessMs = 20."
+                    + " ClickAggregator.accept says when each result is due.",
             hintFor = {"results", "progress", "verdict", "watermark"})
     void results(AdClickSolution solution) {
         new Feed(solution)
@@ -116,8 +116,9 @@ final class AggregatorTest {
     @Check(
             id = "P17",
             title = "Late clicks and duplicates",
-            hint =
-                    "This test has windowMs = 100, outOfOrderMs = 10, allowedLatenessMs = 20 and dedupeHorizonMs = 300. Update the watermark first, and then apply the rules of ClickAggregator in their order.",
+            hint = "This test has windowMs = 100, outOfOrderMs = 10, allowedLatenessMs = 20 and dedupeHorizonMs ="
+                    + " 300. Update the watermark first, and then apply the rules of ClickAggregator in their"
+                    + " order.",
             hintFor = {"verdict", "watermark"})
     void verdicts(AdClickSolution solution) {
         new Feed(solution)
@@ -136,8 +137,8 @@ final class AggregatorTest {
     @Check(
             id = "P18",
             title = "Rejected records change nothing",
-            hint =
-                    "In this test, every record has the log timestamp 1000, and maxFutureSkewMs is 500. Reject a record before you change any state.",
+            hint = "In this test, every record has the log timestamp 1000, and maxFutureSkewMs is 500. Reject a"
+                    + " record before you change any state.",
             hintFor = {"verdict", "watermark"})
     void rejected(AdClickSolution solution) {
         new Feed(solution)
@@ -157,8 +158,8 @@ final class AggregatorTest {
     @Check(
             id = "P19",
             title = "A snapshot is a copy, and does not keep expired impressions",
-            hint =
-                    "Copy the collections into the snapshot, including the time of each impression, and copy them again when you restore it.",
+            hint = "Copy the collections into the snapshot, including the time of each impression, and copy them"
+                    + " again when you restore it.",
             hintFor = {"verdict", "watermark", "results"})
     void snapshots(AdClickSolution solution) {
         Feed original = new Feed(solution).click("a", 50, Verdict.COUNTED, 40, "a new impression");
@@ -192,7 +193,8 @@ final class AggregatorTest {
                 "state",
                 size <= 64,
                 "snapshot() must not keep expired impressions or closed windows.",
-                "When all impressions have expired and all windows are closed, snapshot() may hold 64 elements, but it holds "
+                "When all impressions have expired and all windows are closed, snapshot() may hold 64 elements, but it"
+                        + " holds "
                         + size + ".");
     }
 }

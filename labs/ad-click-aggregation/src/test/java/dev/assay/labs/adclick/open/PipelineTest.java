@@ -98,8 +98,8 @@ final class PipelineTest {
     @Check(
             id = "P25",
             title = "The endpoint redirects while the log or the cache fails",
-            hint =
-                    "Try to append two or three times, and add the impression to the cache only after an append has succeeded. Treat a failed cache call as a miss.",
+            hint = "Try to append two or three times, and add the impression to the cache only after an append has"
+                    + " succeeded. Treat a failed cache call as a miss.",
             hintFor = {"tracked", "answer"})
     void outages(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -119,8 +119,8 @@ final class PipelineTest {
     @Check(
             id = "P26",
             title = "The time at which an ad was served selects its split",
-            hint =
-                    "Use the ad's latest split with fromServedAtMs <= servedAtMs. A split into k ways must use exactly k partitions, and an ad without a split uses one.",
+            hint = "Use the ad's latest split with fromServedAtMs <= servedAtMs. A split into k ways must use exactly"
+                    + " k partitions, and an ad without a split uses one.",
             hintFor = "ways")
     void splits(AdClickSolution solution) {
         ClickPartitioner partitioner =
@@ -134,7 +134,8 @@ final class PipelineTest {
             Require.equal(
                     "ways",
                     "The number of partitions that partitionOf() uses for an ad",
-                    "With 5 ways from time 100 and 2 ways from time 200, the number of partitions that partitionOf() uses for impressions served at "
+                    "With 5 ways from time 100 and 2 ways from time 200, the number of partitions that partitionOf()"
+                            + " uses for impressions served at "
                             + example[0],
                     example[1],
                     used.size());
@@ -145,8 +146,8 @@ final class PipelineTest {
     @Check(
             id = "P27",
             title = "Reconciliation counts the first valid click of an impression",
-            hint =
-                    "Skip rejected clicks, and count the click with the smallest (timestamp, partition, offset). A served key that has no clicks needs a correction too.",
+            hint = "Skip rejected clicks, and count the click with the smallest (timestamp, partition, offset). A"
+                    + " served key that has no clicks needs a correction too.",
             hintFor = "corrections")
     void reconcile(AdClickSolution solution) {
         List<LogEntry<LogEvent>> log = List.of(
@@ -166,8 +167,8 @@ final class PipelineTest {
     @Check(
             id = "P28",
             title = "A writer survives timeouts, and never lowers a tier",
-            hint =
-                    "A write that timed out may not have taken effect. Move the position only with or after the rows, and keep the highest tier of each row.",
+            hint = "A write that timed out may not have taken effect. Move the position only with or after the rows,"
+                    + " and keep the highest tier of each row.",
             hintFor = "stored")
     void writer(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

@@ -113,8 +113,8 @@ final class WorkerTest {
     @Check(
             id = "P21",
             title = "A worker crashes right after it has saved a checkpoint",
-            hint =
-                    "Save a checkpoint only after its results are committed. Its offset is that of the first record that the snapshot does not include.",
+            hint = "Save a checkpoint only after its results are committed. Its offset is that of the first record"
+                    + " that the snapshot does not include.",
             hintFor = "results")
     void checkpoint(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

@@ -177,8 +177,8 @@ final class ServiceTest {
     @Check(
             id = "P18",
             title = "A commit takes effect once when a request or a reply is lost",
-            hint =
-                    "A call that timed out may or may not have taken effect. Start again from the reads, and look for the opId in Schema.OPERATIONS.",
+            hint = "A call that timed out may or may not have taken effect. Start again from the reads, and look for"
+                    + " the opId in Schema.OPERATIONS.",
             hintFor = {"commit", "answer"})
     void lostCalls(FileStorageSolution solution, Schedules schedules) {
         List<Fault> faults = List.of(new Fault.LostRequest(), new Fault.LostReply());
@@ -235,8 +235,8 @@ final class ServiceTest {
     @Check(
             id = "P19",
             title = "Other requests change rows just before a commit writes",
-            hint =
-                    "The transaction must check every row that the commit has read. If a check fails, read the rows again; a lost race does not count as a failure.",
+            hint = "The transaction must check every row that the commit has read. If a check fails, read the rows"
+                    + " again; a lost race does not count as a failure.",
             hintFor = {"commit", "answer"})
     void races(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -261,7 +261,8 @@ final class ServiceTest {
                     "commit",
                     result instanceof Committed,
                     "commit() must return Committed after it has lost races against commits of other files.",
-                    "commit() must return Committed after it has lost races against commits of other files, but it returned "
+                    "commit() must return Committed after it has lost races against commits of other files, but it"
+                            + " returned "
                             + result + ".");
 
             SimulatedStore store = office.cloud().store();
@@ -315,8 +316,8 @@ final class ServiceTest {
     @Check(
             id = "P27",
             title = "An upload reuses a garbage chunk during a collection",
-            hint =
-                    "An upload can touch a chunk between any two calls of collect(). Delete a chunk only with the generation that you saw when you decided that it was old.",
+            hint = "An upload can touch a chunk between any two calls of collect(). Delete a chunk only with the"
+                    + " generation that you saw when you decided that it was old.",
             hintFor = "J1")
     void reuse(FileStorageSolution solution, Schedules schedules) {
         Office[] current = new Office[1];

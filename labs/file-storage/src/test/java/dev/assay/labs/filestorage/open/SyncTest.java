@@ -140,8 +140,8 @@ final class SyncTest {
     @Check(
             id = "P22",
             title = "The user saves in the middle of a download or an upload",
-            hint =
-                    "The user can save between any two calls. Use the revision that came with the content that you read, both for replace() and for the base.",
+            hint = "The user can save between any two calls. Use the revision that came with the content that you"
+                    + " read, both for replace() and for the base.",
             hintFor = {"J2", "J3"})
     void meanwhile(FileStorageSolution solution, Schedules schedules) {
         Household[] current = new Household[1];
@@ -159,8 +159,8 @@ final class SyncTest {
     @Check(
             id = "P23",
             title = "A device crashes in the middle of a download or an upload",
-            hint =
-                    "Save the cursor only after its changes are applied. Save a commit before you send it, and repeat it after a restart before you fetch changes.",
+            hint = "Save the cursor only after its changes are applied. Save a commit before you send it, and repeat"
+                    + " it after a restart before you fetch changes.",
             hintFor = {"J2", "J3", "J4"})
     void crashes(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(
@@ -175,8 +175,8 @@ final class SyncTest {
     @Check(
             id = "P24",
             title = "One chunk is gone, and another arrives damaged",
-            hint =
-                    "If getChunk() returns nothing, skip that change and go on. If a chunk's hash is wrong, fetch it again.",
+            hint = "If getChunk() returns nothing, skip that change and go on. If a chunk's hash is wrong, fetch it"
+                    + " again.",
             hintFor = {"J3", "gone"})
     void chunks(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
