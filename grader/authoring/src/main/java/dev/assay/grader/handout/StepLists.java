@@ -56,7 +56,7 @@ final class StepLists {
         Step step = lab.guidance().steps().get(stepIds().indexOf(stepId));
         List<String> links = new ArrayList<>();
         for (String type : types) {
-            links.add("[`%s`](../%s)".formatted(type, source(type)));
+            links.add(lab.isJUnit() ? inSkeleton(type) : "[`%s`](../%s)".formatted(type, source(type)));
         }
         Stream<String> files = step.methods().stream()
                 .flatMap(name -> methods.stream().filter(method -> method.name().equals(name)))
@@ -74,7 +74,7 @@ final class StepLists {
         }
         lines.add("- **Public tests:** `./assay check --part %s`".formatted(step.id()));
         step.tests().forEach(id -> lines.add(item(id)));
-        if (!step.stress().isEmpty()) {
+        if (lab.withStressTests().tests().stream().anyMatch(step::has)) {
             lines.add("- **Stress tests:** `./assay stress --part %s`".formatted(step.id()));
             step.stress().forEach(id -> lines.add(item(id)));
         }
@@ -84,6 +84,14 @@ final class StepLists {
     private String item(String testId) {
         String title = lab.test(testId).orElseThrow().title();
         return "  - %s: %s".formatted(testId, title.replaceAll("[\\\\*_<\\[]", "\\\\$0"));
+    }
+
+    /** A JUnit lab has no contract, so its Javadoc is in the student's own files. */
+    private String inSkeleton(String type) throws Invalid {
+        if (methods.stream().noneMatch(method -> method.name().startsWith(type + "."))) {
+            throw new Invalid("the skeleton has no class %s".formatted(type));
+        }
+        return "`" + type + "`";
     }
 
     /** The path of a type's source in the lab's contract, or else in the kit. */

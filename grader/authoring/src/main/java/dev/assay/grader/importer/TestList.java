@@ -120,7 +120,7 @@ public final class TestList {
                 test.withNeeds(test.needs().stream().filter(ids::contains).toList()));
         parts.removeIf(part -> listed.stream().noneMatch(test -> test.part().equals(part.id()))
                 && old.rules().stream().noneMatch(rule -> rule.part().equals(part.id())));
-        return LabManifest.ofJUnit(
+        LabManifest updated = LabManifest.ofJUnit(
                 old.id(),
                 old.title(),
                 old.version(),
@@ -138,6 +138,8 @@ public final class TestList {
                         settings.timeoutFactors(),
                         skipped,
                         settings.setup()));
+        return updated.withRulesAndSteps(
+                old.guidance().rules(), StepUpdate.of(old.guidance().steps(), updated));
     }
 
     /**
@@ -206,6 +208,7 @@ public final class TestList {
                 test.hint(),
                 test.feedback(),
                 test.needs(),
-                test.method());
+                test.method(),
+                test.hintFor());
     }
 }

@@ -72,9 +72,8 @@ final class StepCheck {
                 .map(LabManifest.Test::id)
                 .toList();
         if (!hintsWithoutRules.isEmpty()) {
-            findings.advice.add(
-                    "the hints of %s are never shown; list the rules that each describes in the `hintFor` of its @Check"
-                            .formatted(String.join(", ", hintsWithoutRules)));
+            findings.advice.add("the hints of %s are never shown; list the rules that each describes in its `hintFor`"
+                    .formatted(String.join(", ", hintsWithoutRules)));
         }
         List<VerifyFindings> found =
                 Parallel.map(IntStream.rangeClosed(0, steps.size()).boxed().toList(), options.atOnce(), this::check);
@@ -200,7 +199,7 @@ final class StepCheck {
 
     private void checkStubsAreListed(PreparedSolution.Fit skeleton, SubmittedSources sources, VerifyFindings findings) {
         List<String> listed = lab.manifest().guidance().methodsOfFirstSteps(steps.size());
-        new SkeletonStubs(List.of(), Set.of())
+        new SkeletonStubs(List.of(), SkeletonStubs.of(lab).starter())
                 .leftIn(skeleton.compiled(), sources.files()).stream()
                         .filter(Stub::stopsTests)
                         .map(Stub::name)

@@ -41,12 +41,13 @@ public record SkeletonStubs(List<String> methods, Set<String> starter) {
     /** Reads what a lab says. */
     public static SkeletonStubs of(Lab lab) {
         Guidance guidance = lab.manifest().guidance();
-        if (!guidance.steps().isEmpty()) {
-            return new SkeletonStubs(
-                    guidance.methodsOfFirstSteps(guidance.steps().size()), Set.of());
+        List<String> ofSteps = guidance.methodsOfFirstSteps(guidance.steps().size());
+        if (!ofSteps.isEmpty() && !lab.manifest().isJUnit()) {
+            return new SkeletonStubs(ofSteps, Set.of());
         }
         Map<String, byte[]> resources = TestJar.read(lab.contractJar()).resources();
-        return new SkeletonStubs(lines(resources, METHODS), Set.copyOf(lines(resources, STARTER)));
+        return new SkeletonStubs(
+                ofSteps.isEmpty() ? lines(resources, METHODS) : ofSteps, Set.copyOf(lines(resources, STARTER)));
     }
 
     private static List<String> lines(Map<String, byte[]> resources, String name) {

@@ -1,7 +1,9 @@
 package dev.assay.grader.lab;
 
 import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import dev.assay.grader.io.JsonValue;
 import dev.assay.grader.lab.LabManifest.Feedback;
 import dev.assay.grader.lab.LabManifest.Part;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Reads and writes the lab.json of a JUnit lab. Instructors edit it, so it has no field that follows from others. */
@@ -53,6 +56,8 @@ final class JUnitManifestJson {
                 "closed",
                 "skipped",
                 "codeRules",
+                "rules",
+                "steps",
                 "parts",
                 "tests");
         lab.get("schema").oneOf(LabManifest.SCHEMA);
@@ -71,7 +76,7 @@ final class JUnitManifestJson {
                     .ifPresent(value -> timeoutFactors.put(test.id(), value.intValue(1, MAX_TIMEOUT_FACTOR)));
             return test;
         });
-        return LabManifest.ofJUnit(
+        LabManifest manifest = LabManifest.ofJUnit(
                 lab.get("id").string(),
                 lab.get("title").string(),
                 lab.get("version").string(),
@@ -87,6 +92,9 @@ final class JUnitManifestJson {
                         timeoutFactors,
                         strings(lab.get("skipped")),
                         setup(lab)));
+        return manifest.withRulesAndSteps(
+                ManifestReader.optionalList(lab.get("rules"), ManifestReader::rule),
+                ManifestReader.optionalList(lab.get("steps"), ManifestReader::step));
     }
 
     private static JUnitSetup setup(JsonValue lab) {
@@ -139,6 +147,7 @@ final class JUnitManifestJson {
                 "visibility",
                 "points",
                 "hint",
+                "hintFor",
                 "feedback",
                 "needs",
                 "fuel",
@@ -158,7 +167,8 @@ final class JUnitManifestJson {
                         .map(level -> level.oneOf(Feedback.values(), Feedback::word))
                         .orElse(Feedback.HINT),
                 strings(test.get("needs")),
-                test.get("method").string());
+                test.get("method").string(),
+                strings(test.get("hintFor")));
     }
 
     static int hundredths(JsonValue value) {
@@ -211,11 +221,9 @@ final class JUnitManifestJson {
         json.addProperty("fuelPerTest", lab.fuelPerTest());
         addUnlessEmpty(json, "closed", lab.guidance().closed());
         addUnlessEmpty(json, "skipped", settings.skipped());
-        if (!lab.rules().isEmpty()) {
-            JsonArray rules = new JsonArray();
-            lab.rules().forEach(rule -> rules.add(CodeRuleJson.write(rule)));
-            json.add("codeRules", rules);
-        }
+        addUnlessEmpty(json, "codeRules", lab.rules(), CodeRuleJson::write);
+        addUnlessEmpty(json, "rules", lab.guidance().rules(), JUnitManifestJson::json);
+        addUnlessEmpty(json, "steps", lab.guidance().steps(), JUnitManifestJson::json);
         JsonArray parts = new JsonArray();
         for (Part part : lab.parts()) {
             JsonObject one = new JsonObject();
@@ -230,6 +238,25 @@ final class JUnitManifestJson {
         return ManifestWriter.PRETTY.toJson(json) + "\n";
     }
 
+    private static JsonObject json(Guidance.Rule rule) {
+        JsonObject json = new JsonObject();
+        json.addProperty("rule", rule.id());
+        if (!rule.hint().isEmpty()) {
+            json.addProperty("hint", rule.hint());
+        }
+        return json;
+    }
+
+    private static JsonObject json(Step step) {
+        JsonObject json = new JsonObject();
+        json.addProperty("id", step.id());
+        json.addProperty("title", step.title());
+        addUnlessEmpty(json, "methods", step.methods());
+        addUnlessEmpty(json, "tests", step.tests());
+        addUnlessEmpty(json, "parts", step.parts());
+        return json;
+    }
+
     private static JsonObject json(Test test, JUnitSettings settings) {
         JsonObject json = new JsonObject();
         json.addProperty("id", test.id());
@@ -238,6 +265,7 @@ final class JUnitManifestJson {
         json.addProperty("visibility", test.visibility().word());
         json.addProperty("points", decimal(test.points()));
         json.addProperty("hint", test.hint());
+        addUnlessEmpty(json, "hintFor", test.hintFor());
         if (test.isHidden() || test.feedback() != Feedback.HINT) {
             json.addProperty("feedback", test.feedback().word());
         }
@@ -261,8 +289,15 @@ final class JUnitManifestJson {
     }
 
     static void addUnlessEmpty(JsonObject json, String name, List<String> texts) {
-        if (!texts.isEmpty()) {
-            json.add(name, ManifestWriter.PRETTY.toJsonTree(texts));
+        addUnlessEmpty(json, name, texts, JsonPrimitive::new);
+    }
+
+    private static <T> void addUnlessEmpty(
+            JsonObject json, String name, List<T> values, Function<T, JsonElement> toJson) {
+        if (!values.isEmpty()) {
+            JsonArray array = new JsonArray();
+            values.forEach(value -> array.add(toJson.apply(value)));
+            json.add(name, array);
         }
     }
 }

@@ -132,6 +132,13 @@ public record LabManifest(
                 guidance, Optional.of(settings), rules);
     }
 
+    /** This manifest with other hints by rule and other steps, unchecked. */
+    public LabManifest withRulesAndSteps(List<Guidance.Rule> hints, List<Step> steps) {
+        return new LabManifest(
+                id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts, tests, design,
+                new Guidance(hints, guidance.closed(), guidance.stress(), steps), junit, rules);
+    }
+
     /** Whether the lab's tests are ordinary JUnit tests, without a contract and without simulation. */
     public boolean isJUnit() {
         return junit.isPresent();

@@ -93,7 +93,7 @@ final class ManifestReader {
                         optionalList(lab.get("steps"), ManifestReader::step)));
     }
 
-    private static Step step(JsonValue step) {
+    static Step step(JsonValue step) {
         step.only("id", "title", "methods", "tests", "stress", "parts");
         return new Step(
                 step.get("id").string(),
@@ -126,7 +126,7 @@ final class ManifestReader {
                 optionalList(test.get("hintFor"), JsonValue::string));
     }
 
-    private static Guidance.Rule rule(JsonValue rule) {
+    static Guidance.Rule rule(JsonValue rule) {
         rule.only("rule", "hint");
         return new Guidance.Rule(
                 rule.get("rule").string(), rule.get("hint").ifPresent().map(JsonValue::string).orElse(""));

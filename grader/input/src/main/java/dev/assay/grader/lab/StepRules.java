@@ -67,6 +67,19 @@ final class StepRules {
         eachInOneStep("public test", publicTests, Step::tests);
         eachInOneStep("stress test", stressTests, Step::stress);
         eachInOneStep("graded part", gradedParts, Step::parts);
+        lab.tests().forEach(this::checkNotAfterItsPart);
+    }
+
+    /** A public test can belong to a graded part, whose points cannot be earned before the test passes. */
+    private void checkNotAfterItsPart(LabManifest.Test test) {
+        steps.stream()
+                .dropWhile(step -> !step.parts().contains(test.part()))
+                .skip(1)
+                .filter(step -> step.tests().contains(test.id()))
+                .forEach(step -> report(
+                        step,
+                        "lists \"%s\", but an earlier step completes its part \"%s\"; move the test or the part"
+                                .formatted(test.id(), test.part())));
     }
 
     private void eachInOneStep(String kind, List<String> ids, Function<Step, List<String>> listed) {

@@ -1,7 +1,7 @@
 package dev.assay.grader.cli.student;
 
 import dev.assay.grader.intake.PrintableText;
-import dev.assay.grader.lab.Guidance;
+import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.Step;
 import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.score.Scorecard;
@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * @param step the step that was selected; empty if all were run
  */
-record AfterPassing(Guidance lab, Optional<Step> step, TerminalCard.Style style) {
+record AfterPassing(LabManifest lab, Optional<Step> step, TerminalCard.Style style) {
     private static final int MAX_CHARS = 300;
 
     /** The advice after {@code check}, or empty if there is nothing left to run. */
@@ -29,8 +29,8 @@ record AfterPassing(Guidance lab, Optional<Step> step, TerminalCard.Style style)
                             method.line(),
                             style.onProject("check", "")));
         }
-        boolean hasStress =
-                step.map(one -> !one.stress().isEmpty()).orElse(!lab.stress().isEmpty());
+        boolean hasStress = lab.withStressTests().tests().stream()
+                .anyMatch(test -> step.map(one -> one.has(test)).orElse(true));
         return hasStress
                 ? Optional.of("Next, search for bugs that these examples miss: "
                         + style.runOn("")
@@ -41,7 +41,7 @@ record AfterPassing(Guidance lab, Optional<Step> step, TerminalCard.Style style)
 
     /** Where to continue after the selected step. */
     Optional<String> nextStep() {
-        List<Step> steps = lab.steps();
+        List<Step> steps = lab.guidance().steps();
         return step.map(done -> steps.indexOf(done) + 1).map(index -> {
             if (index == steps.size()) {
                 return "Next, check the whole lab: " + style.onProject("check", "");

@@ -198,7 +198,7 @@ public final class CheckCommand extends LabCommand {
         }
         LabManifest lab = subject.lab().manifest();
         if (exitCode(card) == ExitCode.HOLDS && !card.steps().isEmpty() && selection.namedTests().isEmpty()) {
-            new AfterPassing(lab.guidance(), selection.step(lab), style(subject))
+            new AfterPassing(lab, selection.step(lab), style(subject))
                     .check(card)
                     .ifPresent(advice -> terminal.out().print("\n" + advice + "\n"));
         }

@@ -190,7 +190,7 @@ public final class StressCommand extends LabCommand {
                 .println(("No bug found in %d runs with seed %d. There may still be bugs: --seed %d tries different"
                                 + " runs.")
                         .formatted(runs, seed, seed + 1));
-        new AfterPassing(lab.guidance(), selection.step(lab), style().of(path, out.toString()))
+        new AfterPassing(lab, selection.step(lab), style().of(path, out.toString()))
                 .nextStep()
                 .ifPresent(terminal.out()::println);
         return ExitCode.HOLDS;
