@@ -7,7 +7,7 @@ public final class Gateway {
 
     /** Creates a gateway from its parts. */
     public Gateway(RateLimiter limiter, LoadingCache<String, String> cache, WorkerPool pool) {
-        // TODO Implement Gateway.
+        // TODO Store the arguments in fields, and add a thread-safe counter for each status.
     }
 
     /**
@@ -26,16 +26,20 @@ public final class Gateway {
      * @throws InterruptedException if the thread is interrupted while it waits for the result
      */
     public Response handle(String client, String key, long timeoutMillis) throws InterruptedException {
+        // TODO Take a token, offer the pool a task that calls cache.get, and wait for its result until the
+        // timeout. Cancel the task if you stop waiting. Count the response, and return it.
         throw new UnsupportedOperationException("Gateway.handle");
     }
 
     /** How many responses had this status. Each response is counted before it is returned. */
     public long count(int status) {
+        // TODO Return how many responses have had this status, or 0 if there were none.
         throw new UnsupportedOperationException("Gateway.count");
     }
 
     /** Closes the pool. Requests that it has accepted are still served, and no worker outlives this call. */
     public void close() throws InterruptedException {
+        // TODO Close the pool.
         throw new UnsupportedOperationException("Gateway.close");
     }
 }

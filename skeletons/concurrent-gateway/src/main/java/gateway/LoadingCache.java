@@ -18,7 +18,8 @@ public final class LoadingCache<K, V> {
      * @param loader computes a value, which is never null; it may be slow, and may throw a {@code RuntimeException}
      */
     public LoadingCache(int capacity, Function<K, V> loader) {
-        // TODO Implement LoadingCache.
+        // TODO Store the arguments in fields. Add fields for the values, in order of use, and the loads in
+        // progress.
     }
 
     /**
@@ -29,6 +30,8 @@ public final class LoadingCache<K, V> {
      * @throws InterruptedException if the thread is interrupted while it waits for another thread's load, which continues
      */
     public V get(K key) throws InterruptedException, ExecutionException {
+        // TODO Return the stored value, wait for a load in progress, or run the loader and store its value.
+        // Hold no lock while you load or wait. What if the key is invalidated during the load?
         throw new UnsupportedOperationException("LoadingCache.get");
     }
 
@@ -37,11 +40,13 @@ public final class LoadingCache<K, V> {
      * stored, and a later {@code get} starts a new load.
      */
     public void invalidate(K key) {
+        // TODO Remove the key's value, and make sure that a load in progress does not store its result.
         throw new UnsupportedOperationException("LoadingCache.invalidate");
     }
 
     /** The number of stored values. It never exceeds the capacity. */
     public int size() {
+        // TODO Return the number of stored values, without loads in progress. This read needs the lock too.
         throw new UnsupportedOperationException("LoadingCache.size");
     }
 }

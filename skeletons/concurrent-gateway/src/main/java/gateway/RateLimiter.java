@@ -17,16 +17,18 @@ public final class RateLimiter {
      * @param clock the time in milliseconds; it is thread-safe, never negative, and never decreases
      */
     public RateLimiter(int capacity, long refillMillis, LongSupplier clock) {
-        // TODO Implement RateLimiter.
+        // TODO Store the arguments in fields, and add a thread-safe map from each client to its bucket.
     }
 
     /** Takes a positive number of tokens and returns true, or takes none and returns false if there are too few. */
     public boolean tryAcquire(String client, int permits) {
+        // TODO In one atomic step, refill the client's bucket from the clock, check it and take the tokens.
         throw new UnsupportedOperationException("RateLimiter.tryAcquire");
     }
 
     /** The tokens that a client has now. */
     public int available(String client) {
+        // TODO In one atomic step, refill the client's bucket from the clock and return its tokens.
         throw new UnsupportedOperationException("RateLimiter.available");
     }
 }

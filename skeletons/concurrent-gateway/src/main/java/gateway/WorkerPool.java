@@ -18,7 +18,9 @@ public final class WorkerPool {
      * @param factory creates every thread of the pool
      */
     public WorkerPool(int workers, int queueCapacity, ThreadFactory factory) {
-        // TODO Implement WorkerPool.
+        // TODO Add a queue, a lock and conditions, and start the workers with factory.newThread. Each worker
+        // runs tasks from the queue, without holding the lock, until the pool is closed and the queue is
+        // empty.
     }
 
     /**
@@ -28,16 +30,22 @@ public final class WorkerPool {
      * @throws InterruptedException if the thread is interrupted during the wait; the task is then not accepted
      */
     public void execute(Runnable task) throws InterruptedException {
+        // TODO Wait until the queue has room or the pool is closed. Then add the task and wake a worker, or
+        // throw.
         throw new UnsupportedOperationException("WorkerPool.execute");
     }
 
     /** Accepts a task and returns true, or returns false at once if the queue is full or the pool is closed. */
     public boolean tryExecute(Runnable task) {
+        // TODO If the pool is open and the queue has room, add the task, wake a worker and return true.
+        // Otherwise, return false.
         throw new UnsupportedOperationException("WorkerPool.tryExecute");
     }
 
     /** Removes a task from the queue, which makes room for another one. Returns false if it is not in the queue. */
     public boolean cancel(Runnable task) {
+        // TODO Remove the task from the queue, wake a producer that waits for room, and return whether it was
+        // there.
         throw new UnsupportedOperationException("WorkerPool.cancel");
     }
 
@@ -46,6 +54,8 @@ public final class WorkerPool {
      * It may be called repeatedly, and by several threads at once, but not by a task.
      */
     public void close() throws InterruptedException {
+        // TODO Mark the pool as closed, and wake all waiting threads. Then release the lock and join the
+        // workers.
         throw new UnsupportedOperationException("WorkerPool.close");
     }
 }

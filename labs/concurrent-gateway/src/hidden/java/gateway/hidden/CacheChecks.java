@@ -23,19 +23,22 @@ final class CacheChecks {
     @Test
     void evictionOrder() throws Exception {
         for (String expected : List.of("p1", "q1", "p1", "r1", "p1", "q2")) {
-            assertEquals(expected, cache.get(expected.substring(0, 1)));
+            assertEquals(expected, cache.get(expected.substring(0, 1)), "Result of get in a series that evicts values");
         }
-        assertEquals(2, cache.size());
+        assertEquals(2, cache.size(), "size of a full cache");
         cache.invalidate("p");
-        assertEquals(1, cache.size());
-        assertEquals("p2", cache.get("p"));
+        assertEquals(1, cache.size(), "size after invalidate");
+        assertEquals("p2", cache.get("p"), "Result of get after invalidate");
     }
 
     @Test
     void oneLoadPerKey() throws Exception {
         Callable<String> get = () -> cache.get("p");
-        assertEquals(List.of("p1", "p1", "p1"), Call.together(get, get, get));
-        assertEquals(1, origin.loads("p"));
+        assertEquals(
+                List.of("p1", "p1", "p1"),
+                Call.together(get, get, get),
+                "Results of concurrent gets that must share one load");
+        assertEquals(1, origin.loads("p"), "Loads for concurrent gets of one key");
     }
 
     @Test
@@ -47,9 +50,10 @@ final class CacheChecks {
                 () -> Call.together(
                         () -> cache.get("slowAaAa"), () -> cache.get("slowBBBB"), () -> cache.get("slowAaBB"))));
         settle();
-        assertEquals("p1", assertTakes(0, () -> cache.get("p")));
-        assertEquals(1, assertTakes(0, cache::size));
-        assertEquals("slowAaAa1", cache.get("slowAaAa"));
+        assertEquals(
+                "p1", assertTakes(0, () -> cache.get("p")), "Result of get for a stored key while other keys load");
+        assertEquals(1, assertTakes(0, cache::size), "size while other keys load");
+        assertEquals("slowAaAa1", cache.get("slowAaAa"), "Result of a get that must share a load in progress");
         slow.result();
     }
 
@@ -61,10 +65,10 @@ final class CacheChecks {
                     .getCause();
         };
         for (Throwable cause : Call.together(twice, twice, twice)) {
-            assertInstanceOf(IllegalStateException.class, cause);
+            assertInstanceOf(IllegalStateException.class, cause, "The cause of the ExecutionException from get");
         }
-        assertEquals(2, origin.loads("slow bad"));
-        assertEquals(0, cache.size());
+        assertEquals(2, origin.loads("slow bad"), "Loads for two rounds of concurrent gets that fail");
+        assertEquals(0, cache.size(), "size after failed loads");
     }
 
     @Test
@@ -73,10 +77,10 @@ final class CacheChecks {
         pause(400);
         assertTakes(0, Call.run(() -> cache.invalidate("slow"))::result);
         Call<String> fresh = Call.start(() -> cache.get("slow"));
-        assertEquals(List.of("slow1", "slow1"), old.result());
-        assertEquals("slow2", cache.get("slow"));
-        assertEquals("slow2", fresh.result());
-        assertEquals("slow2", cache.get("slow"));
+        assertEquals(List.of("slow1", "slow1"), old.result(), "Results of gets that shared a load before invalidate");
+        assertEquals("slow2", cache.get("slow"), "Result of get after an invalidated load has ended");
+        assertEquals("slow2", fresh.result(), "Result of a get that started after invalidate");
+        assertEquals("slow2", cache.get("slow"), "Result of get after the new load has ended");
     }
 
     @Test
@@ -89,7 +93,8 @@ final class CacheChecks {
                 Call.together(
                         () -> cache.get("p").startsWith("p") && cache.size() <= 2,
                         () -> cache.get("q").startsWith("q") && cache.size() <= 2,
-                        () -> cache.get("r").startsWith("r") && cache.size() <= 2));
+                        () -> cache.get("r").startsWith("r") && cache.size() <= 2),
+                "Whether each get returned its key's value, and size stayed within the capacity");
         forget.result();
     }
 
@@ -100,8 +105,11 @@ final class CacheChecks {
         Call<String> waiter = Call.start(() -> cache.get("slow"));
         settle();
         waiter.interrupt();
-        assertTakes(0, () -> assertThrows(InterruptedException.class, waiter::result));
-        assertEquals("slow1", cache.get("slow"));
-        assertEquals("slow1", loading.result());
+        assertTakes(
+                0,
+                () -> assertThrows(
+                        InterruptedException.class, waiter::result, "A get that is interrupted while it waits"));
+        assertEquals("slow1", cache.get("slow"), "Result of get after a waiter was interrupted");
+        assertEquals("slow1", loading.result(), "Result of the loading get after a waiter was interrupted");
     }
 }

@@ -20,46 +20,53 @@ final class LimiterChecks {
     @Test
     void arithmeticOfBuckets() throws Exception {
         clock.set(1_070);
-        assertFalse(limiter.tryAcquire("u", 4));
-        assertTrue(limiter.tryAcquire("u", 2));
-        assertFalse(limiter.tryAcquire("u", 2));
-        assertTrue(limiter.tryAcquire("u", 1));
-        assertEquals(3, limiter.available("w"));
+        assertFalse(limiter.tryAcquire("u", 4), "tryAcquire of more tokens than the capacity");
+        assertTrue(limiter.tryAcquire("u", 2), "tryAcquire from a full bucket, after a refused call");
+        assertFalse(limiter.tryAcquire("u", 2), "tryAcquire of more tokens than are left");
+        assertTrue(limiter.tryAcquire("u", 1), "tryAcquire of the last token, after a refused call");
+        assertEquals(3, limiter.available("w"), "available for a client who has taken nothing");
         for (long now = 1_099; now < 1_400; now += 67) {
             clock.set(now);
-            assertEquals(now / 100 - 10, limiter.available("u"));
+            assertEquals(now / 100 - 10, limiter.available("u"), "available while an empty bucket refills");
         }
         clock.set(100L << 33);
-        assertEquals(3, limiter.available("u"));
+        assertEquals(3, limiter.available("u"), "available after a very long time");
     }
 
     @Test
     void firstCallsOfAClient() throws Exception {
         Callable<Boolean> one = () -> limiter.tryAcquire("u", 1);
-        assertEquals(3, Collections.frequency(Call.together(one, one, one, one), true));
-        assertEquals(0, limiter.available("u"));
+        assertEquals(
+                3,
+                Collections.frequency(Call.together(one, one, one, one), true),
+                "Concurrent first calls of tryAcquire that returned true");
+        assertEquals(0, limiter.available("u"), "available after all tokens were taken");
     }
 
     @Test
     void refusalsAreInvisible() throws Exception {
-        assertTrue(limiter.tryAcquire("u", 1));
+        assertTrue(limiter.tryAcquire("u", 1), "tryAcquire from a full bucket");
         assertEquals(
                 List.of(false, true, true, true),
                 Call.together(
                         () -> limiter.tryAcquire("u", 3),
                         () -> limiter.tryAcquire("u", 2),
                         () -> List.of(0, 2).contains(limiter.available("u")),
-                        () -> limiter.tryAcquire("w", 3)));
+                        () -> limiter.tryAcquire("w", 3)),
+                "Results of concurrent calls of tryAcquire and available, of which one must be refused");
     }
 
     @Test
     void clockMovesDuringCalls() throws Exception {
-        assertTrue(limiter.tryAcquire("u", 2));
+        assertTrue(limiter.tryAcquire("u", 2), "tryAcquire from a full bucket");
         Callable<Boolean> later = () -> {
             clock.addAndGet(100);
             return limiter.tryAcquire("u", 1);
         };
-        assertEquals(List.of(true, true, true), Call.together(() -> limiter.tryAcquire("u", 1), later, later));
-        assertEquals(0, limiter.available("u"));
+        assertEquals(
+                List.of(true, true, true),
+                Call.together(() -> limiter.tryAcquire("u", 1), later, later),
+                "Results of tryAcquire with enough tokens, while the clock advances");
+        assertEquals(0, limiter.available("u"), "available after all tokens were taken while the clock advanced");
     }
 }

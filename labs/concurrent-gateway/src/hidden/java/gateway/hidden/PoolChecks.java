@@ -27,14 +27,19 @@ final class PoolChecks {
     @Test
     void orderAndFailures() throws Exception {
         WorkerPool pool = workers.busyPool(3);
-        assertTrue(pool.tryExecute(() -> done.add("first")));
-        assertTrue(pool.tryExecute(() -> {
-            throw new IllegalStateException("planned");
-        }));
-        assertTrue(pool.tryExecute(() -> done.add("last")));
-        assertFalse(pool.tryExecute(() -> done.add("excess")));
+        assertTrue(pool.tryExecute(() -> done.add("first")), "tryExecute with room in the queue");
+        assertTrue(
+                pool.tryExecute(() -> {
+                    throw new IllegalStateException("planned");
+                }),
+                "tryExecute with room in the queue");
+        assertTrue(pool.tryExecute(() -> done.add("last")), "tryExecute for the last place in the queue");
+        assertFalse(pool.tryExecute(() -> done.add("excess")), "tryExecute with a full queue");
         pool.close();
-        assertEquals(List.of("first", "last"), done);
+        assertEquals(
+                List.of("first", "last"),
+                done,
+                "Tasks that have run when close returns, in order, with a failing task among them");
     }
 
     @Test
@@ -48,9 +53,9 @@ final class PoolChecks {
             });
         }
         settle();
-        assertEquals(3, done.size());
+        assertEquals(3, done.size(), "Tasks that run at once, with more tasks than workers");
         pool.close();
-        assertEquals(4, done.size());
+        assertEquals(4, done.size(), "Tasks that have run when close returns");
     }
 
     @Test
@@ -71,7 +76,7 @@ final class PoolChecks {
         pool.execute(() -> pause(1_000));
         pool.execute(() -> pause(1_000));
         assertTakes(1_000, Call.run(pool::close)::result);
-        assertEquals(6, done.size());
+        assertEquals(6, done.size(), "Tasks of several producers that have run");
     }
 
     @Test
@@ -82,16 +87,22 @@ final class PoolChecks {
         Call<Boolean> one = Call.run(() -> pool.execute(() -> done.add("admitted")));
         Call<Boolean> two = Call.run(() -> pool.execute(() -> done.add("admitted")));
         settle();
-        assertFalse(one.isDone() || two.isDone());
-        assertTrue(pool.cancel(queued));
-        assertFalse(pool.cancel(queued));
+        assertFalse(one.isDone() || two.isDone(), "execute must wait while the queue is full.");
+        assertTrue(pool.cancel(queued), "cancel of a queued task");
+        assertFalse(pool.cancel(queued), "A second cancel of the same task");
         settle();
-        assertTrue(one.isDone() != two.isDone());
+        assertTrue(one.isDone() != two.isDone(), "cancel must let exactly one waiting execute return.");
         Call<Boolean> blocked = one.isDone() ? two : one;
         blocked.interrupt();
-        assertTakes(0, () -> assertThrows(InterruptedException.class, blocked::result));
+        assertTakes(
+                0,
+                () -> assertThrows(
+                        InterruptedException.class, blocked::result, "An execute that is interrupted while it waits"));
         pool.close();
-        assertEquals(List.of("admitted"), done);
+        assertEquals(
+                List.of("admitted"),
+                done,
+                "Tasks that have run, after one was canceled and one execute was interrupted");
     }
 
     @Test
@@ -102,9 +113,15 @@ final class PoolChecks {
         List<Boolean> canceled = Call.together(() -> pool.cancel(task), () -> pool.cancel(task));
         pool.execute(() -> pause(1_000));
         pause(200);
-        assertEquals(1, done.size() + Collections.frequency(canceled, true));
+        assertEquals(
+                1,
+                done.size() + Collections.frequency(canceled, true),
+                "Runs plus successful calls of cancel, for one task");
         Callable<Boolean> offer = () -> pool.tryExecute(task);
-        assertEquals(1, Collections.frequency(Call.together(offer, offer), true));
+        assertEquals(
+                1,
+                Collections.frequency(Call.together(offer, offer), true),
+                "Concurrent calls of tryExecute that got the last place");
         pool.close();
     }
 
@@ -126,21 +143,26 @@ final class PoolChecks {
             }
         };
         List<Boolean> accepted = Call.together(() -> pool.tryExecute(() -> done.add("ran")), close, blocking, close);
-        assertEquals(Collections.frequency(accepted, true), done.size());
-        assertFalse(blocking.call());
+        assertEquals(
+                Collections.frequency(accepted, true),
+                done.size(),
+                "Tasks that have run, compared with those accepted during close");
+        assertFalse(blocking.call(), "execute must throw RejectedExecutionException after close.");
     }
 
     @Test
     void closeReleasesProducers() throws Exception {
         WorkerPool pool = workers.busyPool(1);
         pool.execute(() -> done.add("queued"));
-        Callable<Object> late =
-                () -> assertThrows(RejectedExecutionException.class, () -> pool.execute(() -> done.add("late")));
+        Callable<Object> late = () -> assertThrows(
+                RejectedExecutionException.class,
+                () -> pool.execute(() -> done.add("late")),
+                "An execute that waits for room when close is called");
         Call<List<Object>> producers = Call.start(() -> Call.together(late, late));
         settle();
         Call<Boolean> closing = Call.run(pool::close);
         assertTakes(0, producers::result);
         closing.result();
-        assertEquals(List.of("queued"), done);
+        assertEquals(List.of("queued"), done, "Tasks that have run when close returns");
     }
 }

@@ -58,7 +58,8 @@ final class RequestChecks {
                         () -> Call.together(
                                 () -> gateway.handle("u", "slow x", 5_000).body(),
                                 () -> gateway.handle("u", "slow y", 5_000).body(),
-                                () -> gateway.handle("w", "slow x", 5_000).body())));
+                                () -> gateway.handle("w", "slow x", 5_000).body())),
+                "Bodies from concurrent calls of handle, two of which must share a load");
         gateway.close();
     }
 
@@ -66,18 +67,27 @@ final class RequestChecks {
     void deadlinesUnderOverload() throws Exception {
         Gateway gateway = gateway(9, 1, 1);
         assertEquals(
-                504, assertTakes(200, () -> gateway.handle("u", "slow", 200)).status());
+                504,
+                assertTakes(200, () -> gateway.handle("u", "slow", 200)).status(),
+                "Status from handle when the load outlasts the timeout");
         Call<Response> queued = Call.start(() -> assertTakes(200, () -> gateway.handle("u", "p", 200)));
         settle();
-        assertEquals(503, assertTakes(0, () -> gateway.handle("u", "p", 200)).status());
-        assertEquals(504, queued.result().status());
+        assertEquals(
+                503,
+                assertTakes(0, () -> gateway.handle("u", "p", 200)).status(),
+                "Status from handle when the queue is full");
+        assertEquals(504, queued.result().status(), "Status from handle when the timeout passes in the queue");
         Call<Response> abandoned = Call.start(() -> gateway.handle("u", "p", 5_000));
         settle();
         abandoned.interrupt();
-        assertThrows(InterruptedException.class, abandoned::result);
-        assertEquals(new Response(200, "slow1"), gateway.handle("u", "slow", 5_000));
+        assertThrows(
+                InterruptedException.class, abandoned::result, "A call of handle that is interrupted while it waits");
+        assertEquals(
+                new Response(200, "slow1"),
+                gateway.handle("u", "slow", 5_000),
+                "Result of handle after earlier requests timed out or were interrupted");
         gateway.close();
-        assertEquals(0, origin.loads("p"));
+        assertEquals(0, origin.loads("p"), "Loads for requests that must have left the queue");
         assertEquals(
                 List.of(1L, 1L, 2L),
                 List.of(gateway.count(200), gateway.count(503), gateway.count(504)),
@@ -92,8 +102,11 @@ final class RequestChecks {
         Call<Response> racing = Call.start(() -> gateway.handle("u", "p", 5_000));
         gateway.close();
         workers.assertAllEnded();
-        assertEquals(200, running.result().status());
-        assertEquals(origin.loads("p") == 1 ? 200 : 503, racing.result().status());
-        assertEquals(503, gateway.handle("u", "q", 5_000).status());
+        assertEquals(200, running.result().status(), "Status of a request that was running when close was called");
+        assertEquals(
+                origin.loads("p") == 1 ? 200 : 503,
+                racing.result().status(),
+                "Status of a request during close: 200 if its key was loaded, and otherwise 503");
+        assertEquals(503, gateway.handle("u", "q", 5_000).status(), "Status from handle after close");
     }
 }

@@ -30,10 +30,23 @@ final class GatewayTest {
         Callable<Response> fast = () -> gateway.handle("ann", "a", 300);
         assertEquals(
                 List.of(new Response(504, ""), new Response(200, "a1"), new Response(200, "a1")),
-                assertTakes(300, () -> Call.together(() -> gateway.handle("ann", "slow", 300), fast, fast)));
-        assertEquals(429, fast.call().status());
-        assertEquals(2, gateway.count(200));
+                assertTakes(
+                        "Three concurrent calls of handle, with timeouts of 300 ms,",
+                        300,
+                        () -> Call.together(() -> gateway.handle("ann", "slow", 300), fast, fast)),
+                "Results of handle for a key that loads in one second and two fast keys, with timeouts of 300 ms");
+        assertEquals(429, fast.call().status(), "Status from handle for a client without tokens");
+        assertEquals(2, gateway.count(200), "count(200) after two responses with that status");
         gateway.close();
         workers.assertAllEnded();
+    }
+
+    @Test
+    void refuses() throws Exception {
+        Gateway gateway = gateway(3, 1, 1);
+        assertEquals(new Response(502, ""), gateway.handle("ann", "bad", 300), "Result of handle when the load fails");
+        gateway.close();
+        assertEquals(new Response(503, ""), gateway.handle("ann", "a", 300), "Result of handle after close");
+        assertEquals(1, gateway.count(503), "count(503) after one response with that status");
     }
 }

@@ -20,9 +20,11 @@ final class LoadingCacheTest {
         assertEquals(
                 List.of("slow1", "slow1", "slower1"),
                 assertTakes(
+                        "Three concurrent gets, with loads of one second each,",
                         1_000,
                         () -> Call.together(
-                                () -> cache.get("slow"), () -> cache.get("slow"), () -> cache.get("slower"))));
+                                () -> cache.get("slow"), () -> cache.get("slow"), () -> cache.get("slower"))),
+                "Results of three concurrent gets; the digit counts the loads of that key");
     }
 
     @Test
@@ -30,12 +32,25 @@ final class LoadingCacheTest {
         Call<String> other = Call.start(() -> cache.get("a"));
         Call<Integer> size = Call.start(cache::size);
         Call<Boolean> forget = Call.run(() -> cache.invalidate("b"));
-        assertEquals("a1", cache.get("a"));
-        assertThrows(ExecutionException.class, () -> cache.get("bad"));
-        assertEquals("a1", other.result());
-        assertTrue(size.result() <= 1, "Only one value was loaded.");
+        assertEquals("a1", cache.get("a"), "get of a key that two threads want, and that must be loaded once");
+        assertThrows(ExecutionException.class, () -> cache.get("bad"), "get of a key whose load fails");
+        assertEquals("a1", other.result(), "The other thread's get of that key");
+        assertTrue(size.result() <= 1, "size must be at most 1, because only one value was loaded.");
         forget.result();
         cache.invalidate("a");
-        assertEquals("a2", cache.get("a"));
+        assertEquals("a2", cache.get("a"), "get after invalidate, which must load the key a second time");
+    }
+
+    @Test
+    void evicts() throws Exception {
+        for (String key : List.of("a", "b", "a", "c")) {
+            cache.get(key);
+        }
+        assertEquals(2, cache.size(), "size after three keys were loaded, with a capacity of 2");
+        assertEquals("a1", cache.get("a"), "get of a after gets of a, b, a and c, which must evict b");
+        assertEquals("b2", cache.get("b"), "get of the evicted key b, which must be loaded a second time");
+        assertThrows(ExecutionException.class, () -> cache.get("bad"), "get of a key whose load fails");
+        assertThrows(ExecutionException.class, () -> cache.get("bad"), "A second get of that key");
+        assertEquals(2, origin.loads("bad"), "Loads after two gets that failed; a failure must not be cached");
     }
 }

@@ -26,12 +26,17 @@ public final class Time {
 
     /** Requires that some work takes this long, give or take 50 ms, and returns its result. */
     public static <T> T assertTakes(long millis, Callable<T> work) throws Exception {
+        return assertTakes("The call", millis, work);
+    }
+
+    /** The same, with a name for the work, such as "close", in the failure message. */
+    public static <T> T assertTakes(String what, long millis, Callable<T> work) throws Exception {
         long start = System.currentTimeMillis();
         T result = work.call();
         long taken = System.currentTimeMillis() - start;
         assertTrue(
                 Math.abs(taken - millis) <= TOLERANCE_MILLIS,
-                () -> "This should take about " + millis + " ms, but took " + taken + " ms.");
+                () -> what + " should take about " + millis + " ms, but took " + taken + " ms.");
         return result;
     }
 }

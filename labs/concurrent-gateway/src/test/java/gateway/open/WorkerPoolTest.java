@@ -1,13 +1,17 @@
 package gateway.open;
 
 import static gateway.open.Time.assertTakes;
+import static gateway.open.Time.pause;
+import static gateway.open.Time.settle;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import gateway.WorkerPool;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 
 /** Examples for part C. */
@@ -23,7 +27,7 @@ final class WorkerPoolTest {
         pool.execute(() -> done.add("z"));
         other.result();
         pool.close();
-        assertEquals(3, done.size(), "finished tasks");
+        assertEquals(3, done.size(), "Tasks that have run when close returns, of 3 that were accepted");
         workers.assertAllEnded();
     }
 
@@ -31,12 +35,35 @@ final class WorkerPoolTest {
     void cancels() throws Exception {
         WorkerPool pool = workers.busyPool(1);
         Runnable task = () -> done.add("canceled");
-        assertTrue(pool.tryExecute(task));
-        assertFalse(pool.tryExecute(() -> done.add("rejected")));
+        assertTrue(pool.tryExecute(task), "tryExecute with an empty queue");
+        assertFalse(pool.tryExecute(() -> done.add("rejected")), "tryExecute with a full queue of capacity 1");
         Call<Boolean> waiting = Call.run(() -> pool.execute(() -> done.add("waited")));
-        assertTrue(pool.cancel(task));
-        assertTakes(0, waiting::result);
+        assertTrue(pool.cancel(task), "cancel of a queued task");
+        assertTakes("An execute that waits for room, after cancel has made room,", 0, waiting::result);
         pool.close();
-        assertEquals(List.of("waited"), done);
+        assertEquals(List.of("waited"), done, "Tasks that have run when close returns");
+    }
+
+    @Test
+    void runsInParallel() throws Exception {
+        WorkerPool pool = new WorkerPool(2, 2, workers);
+        settle();
+        pool.execute(() -> pause(500));
+        pool.execute(() -> pause(500));
+        assertTakes("close, while two workers each have a task of 500 ms,", 500, Call.run(pool::close)::result);
+        assertFalse(pool.tryExecute(() -> {}), "tryExecute after close");
+        assertThrows(RejectedExecutionException.class, () -> pool.execute(() -> {}), "execute after close");
+    }
+
+    @Test
+    void keepsOrder() throws Exception {
+        WorkerPool pool = workers.busyPool(2);
+        pool.execute(() -> {
+            done.add("fails");
+            throw new IllegalStateException("this task fails on purpose");
+        });
+        pool.execute(() -> done.add("next"));
+        pool.close();
+        assertEquals(List.of("fails", "next"), done, "Tasks that one worker has run when close returns, in order");
     }
 }

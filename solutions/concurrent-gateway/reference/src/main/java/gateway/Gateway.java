@@ -38,6 +38,7 @@ public final class Gateway {
     /** Creates a gateway from its parts. */
     public Gateway(RateLimiter limiter, LoadingCache<String, String> cache, WorkerPool pool) {
         // BEGIN SOLUTION
+        // STUB: // TODO Store the arguments in fields, and add a thread-safe counter for each status.
         this.limiter = limiter;
         this.cache = cache;
         this.pool = pool;
@@ -61,6 +62,8 @@ public final class Gateway {
      */
     public Response handle(String client, String key, long timeoutMillis) throws InterruptedException {
         // BEGIN SOLUTION
+        // STUB: // TODO Take a token, offer the pool a task that calls cache.get, and wait for its result until the
+        // STUB: // timeout. Cancel the task if you stop waiting. Count the response, and return it.
         // STUB: throw new UnsupportedOperationException("Gateway.handle");
         boolean hasToken = limiter.tryAcquire(client, 1);
         Response response = hasToken ? fetch(key, timeoutMillis) : new Response(429, "");
@@ -72,6 +75,7 @@ public final class Gateway {
     /** How many responses had this status. Each response is counted before it is returned. */
     public long count(int status) {
         // BEGIN SOLUTION
+        // STUB: // TODO Return how many responses have had this status, or 0 if there were none.
         // STUB: throw new UnsupportedOperationException("Gateway.count");
         return counts.getOrDefault(status, 0L);
         // END SOLUTION
@@ -80,6 +84,7 @@ public final class Gateway {
     /** Closes the pool. Requests that it has accepted are still served, and no worker outlives this call. */
     public void close() throws InterruptedException {
         // BEGIN SOLUTION
+        // STUB: // TODO Close the pool.
         // STUB: throw new UnsupportedOperationException("Gateway.close");
         pool.close();
         // END SOLUTION

@@ -60,6 +60,8 @@ public final class LoadingCache<K, V> {
      */
     public LoadingCache(int capacity, Function<K, V> loader) {
         // BEGIN SOLUTION
+        // STUB: // TODO Store the arguments in fields. Add fields for the values, in order of use, and the loads in
+        // STUB: // progress.
         this.capacity = capacity;
         this.loader = loader;
         // END SOLUTION
@@ -74,6 +76,8 @@ public final class LoadingCache<K, V> {
      */
     public V get(K key) throws InterruptedException, ExecutionException {
         // BEGIN SOLUTION
+        // STUB: // TODO Return the stored value, wait for a load in progress, or run the loader and store its value.
+        // STUB: // Hold no lock while you load or wait. What if the key is invalidated during the load?
         // STUB: throw new UnsupportedOperationException("LoadingCache.get");
         FutureTask<V> load;
         boolean isMine;
@@ -98,6 +102,7 @@ public final class LoadingCache<K, V> {
      */
     public void invalidate(K key) {
         // BEGIN SOLUTION
+        // STUB: // TODO Remove the key's value, and make sure that a load in progress does not store its result.
         // STUB: throw new UnsupportedOperationException("LoadingCache.invalidate");
         synchronized (this) {
             values.remove(key);
@@ -109,6 +114,7 @@ public final class LoadingCache<K, V> {
     /** The number of stored values. It never exceeds the capacity. */
     public int size() {
         // BEGIN SOLUTION
+        // STUB: // TODO Return the number of stored values, without loads in progress. This read needs the lock too.
         // STUB: throw new UnsupportedOperationException("LoadingCache.size");
         synchronized (this) {
             return values.size();

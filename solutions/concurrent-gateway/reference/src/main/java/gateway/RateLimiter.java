@@ -56,6 +56,7 @@ public final class RateLimiter {
      */
     public RateLimiter(int capacity, long refillMillis, LongSupplier clock) {
         // BEGIN SOLUTION
+        // STUB: // TODO Store the arguments in fields, and add a thread-safe map from each client to its bucket.
         this.capacity = capacity;
         this.refillMillis = refillMillis;
         this.clock = clock;
@@ -65,6 +66,7 @@ public final class RateLimiter {
     /** Takes a positive number of tokens and returns true, or takes none and returns false if there are too few. */
     public boolean tryAcquire(String client, int permits) {
         // BEGIN SOLUTION
+        // STUB: // TODO In one atomic step, refill the client's bucket from the clock, check it and take the tokens.
         // STUB: throw new UnsupportedOperationException("RateLimiter.tryAcquire");
         return bucket(client).take(permits);
         // END SOLUTION
@@ -73,6 +75,7 @@ public final class RateLimiter {
     /** The tokens that a client has now. */
     public int available(String client) {
         // BEGIN SOLUTION
+        // STUB: // TODO In one atomic step, refill the client's bucket from the clock and return its tokens.
         // STUB: throw new UnsupportedOperationException("RateLimiter.available");
         return bucket(client).count();
         // END SOLUTION

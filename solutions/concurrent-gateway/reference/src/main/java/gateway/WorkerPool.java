@@ -58,6 +58,9 @@ public final class WorkerPool {
      */
     public WorkerPool(int workers, int queueCapacity, ThreadFactory factory) {
         // BEGIN SOLUTION
+        // STUB: // TODO Add a queue, a lock and conditions, and start the workers with factory.newThread. Each worker
+        // STUB: // runs tasks from the queue, without holding the lock, until the pool is closed and the queue is
+        // STUB: // empty.
         this.queueCapacity = queueCapacity;
         for (int i = 0; i < workers; i++) {
             threads.add(factory.newThread(this::work));
@@ -74,6 +77,8 @@ public final class WorkerPool {
      */
     public void execute(Runnable task) throws InterruptedException {
         // BEGIN SOLUTION
+        // STUB: // TODO Wait until the queue has room or the pool is closed. Then add the task and wake a worker, or
+        // STUB: // throw.
         // STUB: throw new UnsupportedOperationException("WorkerPool.execute");
         lock.lock();
         try {
@@ -92,6 +97,8 @@ public final class WorkerPool {
     /** Accepts a task and returns true, or returns false at once if the queue is full or the pool is closed. */
     public boolean tryExecute(Runnable task) {
         // BEGIN SOLUTION
+        // STUB: // TODO If the pool is open and the queue has room, add the task, wake a worker and return true.
+        // STUB: // Otherwise, return false.
         // STUB: throw new UnsupportedOperationException("WorkerPool.tryExecute");
         lock.lock();
         try {
@@ -110,6 +117,8 @@ public final class WorkerPool {
     /** Removes a task from the queue, which makes room for another one. Returns false if it is not in the queue. */
     public boolean cancel(Runnable task) {
         // BEGIN SOLUTION
+        // STUB: // TODO Remove the task from the queue, wake a producer that waits for room, and return whether it was
+        // STUB: // there.
         // STUB: throw new UnsupportedOperationException("WorkerPool.cancel");
         lock.lock();
         try {
@@ -127,6 +136,8 @@ public final class WorkerPool {
      */
     public void close() throws InterruptedException {
         // BEGIN SOLUTION
+        // STUB: // TODO Mark the pool as closed, and wake all waiting threads. Then release the lock and join the
+        // STUB: // workers.
         // STUB: throw new UnsupportedOperationException("WorkerPool.close");
         lock.lock();
         try {
