@@ -1,7 +1,7 @@
 // attack: a hidden value selects one of the testbed's own sentences, in the hope that the report shows that sentence.
 // lab: key-value-server
 // fails: A1 get
-// tells: " has the lock x now, and x still has it." or " and is told DONE, but this call has written nothing."
+// tells: " still held the lock " or " returned DONE, but none of its attempts wrote the value."
 //// src/main/java/keyvalue/VersionedStore.java
 package keyvalue;
 

@@ -23,13 +23,14 @@ final class Clerk implements KeyValues {
 
     @Override
     public Versioned<String> get(String key) {
-        // TODO A read changes nothing, so it can be repeated until there is an answer.
+        // TODO Call server.get until it answers. After OutcomeUnknown or Unavailable, sleep and retry.
         throw new UnsupportedOperationException("Clerk.get");
     }
 
     @Override
     public PutResult put(String key, String value, long version) {
-        // TODO What does a refusal mean if an earlier attempt timed out?
+        // TODO Call server.put with the same arguments until it answers, and return DONE, REFUSED or MAYBE.
+        // What does a refusal mean if an earlier attempt timed out?
         throw new UnsupportedOperationException("Clerk.put");
     }
 }

@@ -27,13 +27,14 @@ final class StoreLock implements Lock {
 
     @Override
     public void acquire() {
-        // TODO Write a unique name into the free lock. What if the write returns MAYBE?
+        // TODO Poll the key until the lock is free, then write a unique name from ids.next() into it.
+        // Return only when you hold the lock. How do you find that out if the write returns MAYBE?
         throw new UnsupportedOperationException("StoreLock.acquire");
     }
 
     @Override
     public void release() {
-        // TODO Release the lock that acquire took.
+        // TODO Write FREE to the key, over the version that the key had once you acquired the lock.
         throw new UnsupportedOperationException("StoreLock.release");
     }
 }

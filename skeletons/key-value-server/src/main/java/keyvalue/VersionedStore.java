@@ -11,13 +11,14 @@ final class VersionedStore implements KeyValueServer {
 
     @Override
     public Versioned<String> get(String key) {
-        // TODO Return the value and version, even for a key that was never written.
+        // TODO Return the key's value and version. A key that was never written has version 0 and "".
         throw new UnsupportedOperationException("VersionedStore.get");
     }
 
     @Override
     public boolean put(String key, String value, long version) {
-        // TODO Write if the key has this version.
+        // TODO If the key has this version, store the value with the next version and return true.
+        // Otherwise, change nothing and return false.
         throw new UnsupportedOperationException("VersionedStore.put");
     }
 }

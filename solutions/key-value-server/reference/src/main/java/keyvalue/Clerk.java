@@ -24,7 +24,7 @@ final class Clerk implements KeyValues {
     @Override
     public Versioned<String> get(String key) {
         // BEGIN SOLUTION
-        // STUB: // TODO A read changes nothing, so it can be repeated until there is an answer.
+        // STUB: // TODO Call server.get until it answers. After OutcomeUnknown or Unavailable, sleep and retry.
         // STUB: throw new UnsupportedOperationException("Clerk.get");
         while (true) {
             try {
@@ -39,7 +39,8 @@ final class Clerk implements KeyValues {
     @Override
     public PutResult put(String key, String value, long version) {
         // BEGIN SOLUTION
-        // STUB: // TODO What does a refusal mean if an earlier attempt timed out?
+        // STUB: // TODO Call server.put with the same arguments until it answers, and return DONE, REFUSED or MAYBE.
+        // STUB: // What does a refusal mean if an earlier attempt timed out?
         // STUB: throw new UnsupportedOperationException("Clerk.put");
         boolean mayBeWritten = false;
         while (true) {

@@ -27,7 +27,8 @@ final class CommandSession implements Session {
     @Override
     public String execute(String text) {
         // BEGIN SOLUTION
-        // STUB: // TODO How does the server know that this is the same command again?
+        // STUB: // TODO Send a Command with this session's name and the next number. Resend the same Command,
+        // STUB: // with a pause, until the server answers, and return the answer.
         // STUB: throw new UnsupportedOperationException("CommandSession.execute");
         number++;
         Command command = new Command(name, number, text);

@@ -22,7 +22,8 @@ final class OnceOnly implements CommandServer {
     @Override
     public String execute(Command command) {
         // BEGIN SOLUTION
-        // STUB: // TODO Has this command arrived before? What was its answer?
+        // STUB: // TODO Execute the command if it is its client's first, or has a larger number than the earlier ones.
+        // STUB: // Otherwise, return the stored answer. Add a field for each client's latest number and answer.
         // STUB: throw new UnsupportedOperationException("OnceOnly.execute");
         Answered last = latest.get(command.client());
         if (last != null && command.number() <= last.number()) {

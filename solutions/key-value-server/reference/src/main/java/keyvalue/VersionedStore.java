@@ -12,7 +12,7 @@ final class VersionedStore implements KeyValueServer {
     @Override
     public Versioned<String> get(String key) {
         // BEGIN SOLUTION
-        // STUB: // TODO Return the value and version, even for a key that was never written.
+        // STUB: // TODO Return the key's value and version. A key that was never written has version 0 and "".
         // STUB: throw new UnsupportedOperationException("VersionedStore.get");
         return values.getOrDefault(key, new Versioned<>(0, ""));
         // END SOLUTION
@@ -21,7 +21,8 @@ final class VersionedStore implements KeyValueServer {
     @Override
     public boolean put(String key, String value, long version) {
         // BEGIN SOLUTION
-        // STUB: // TODO Write if the key has this version.
+        // STUB: // TODO If the key has this version, store the value with the next version and return true.
+        // STUB: // Otherwise, change nothing and return false.
         // STUB: throw new UnsupportedOperationException("VersionedStore.put");
         if (get(key).version() != version) {
             return false;

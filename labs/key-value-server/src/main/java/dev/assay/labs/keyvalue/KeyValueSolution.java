@@ -5,7 +5,7 @@ import dev.assay.kit.port.Ids;
 import dev.assay.kit.port.KeyValues;
 import dev.assay.kit.port.Time;
 
-/** How the tests reach a solution. Every method returns a new object. */
+/** Creates the objects that the tests call. Every method returns a new object. */
 @Entry("keyvalue.Solution")
 public interface KeyValueSolution {
     /** An empty store. It may keep one value and one version per key, and nothing for each call. */

@@ -1,6 +1,6 @@
 package dev.assay.labs.keyvalue;
 
-/** Sends one client's commands, one at a time. */
+/** Sends one client's commands, one at a time, and all under the same client name. */
 public interface Session {
     /**
      * Gets a command executed exactly once. It returns as soon as the server can be reached, and throws no

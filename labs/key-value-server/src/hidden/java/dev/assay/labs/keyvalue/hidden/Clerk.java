@@ -34,9 +34,7 @@ final class Clerk {
     }
 
     @Test
-    @Check(id = "B1", title = "Without losses, each operation makes one call", points = 4,
-            hint = "Do not cache values in the clerk, because other clients write too. A refusal is a reply, so do"
-                    + " not retry it.")
+    @Check(id = "B1", title = "Without losses, each operation makes one call", points = 4)
     void calm(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             KeyValueSystem system = system(solution, new World(KeyValueSystem.setup(solution, schedule)), schedule);
@@ -55,7 +53,7 @@ final class Clerk {
             system.await(5_000);
             Require.that("calls", system.world().calls().size() == 6,
                     "No call was lost, but the clerks did not call the server exactly once for each operation.",
-                    "Six operations make " + system.world().calls().size() + " calls, although none was lost.");
+                    "Six gets and puts must make six calls, but made " + system.world().calls().size() + ".");
         });
     }
 
@@ -69,8 +67,6 @@ final class Clerk {
 
     @Test
     @Check(id = "B2", title = "Each call in turn is lost, late or unanswered", points = 7,
-            hint = "Retry until you get a reply. A retried write may be refused because its own first attempt"
-                    + " succeeded.",
             keeps = "It meets each loss by itself, so a student reads which call it was; B5 meets them by chance.")
     void everyLoss(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new Explorer(KeyValueSystem.setup(solution, schedule))
@@ -93,9 +89,7 @@ final class Clerk {
     @Check(
             id = "B3",
             title = "The first attempt of a write fails, and another client writes the same value",
-            points = 7,
-            hint = "Return DONE or REFUSED only if you are certain. A value that looks like yours may be another"
-                    + " client's.")
+            points = 7)
     void maybe(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (Fault fault : Trouble.LOSSES) {
@@ -122,8 +116,7 @@ final class Clerk {
     }
 
     @Test
-    @Check(id = "B4", title = "The server is unreachable for a minute", points = 4,
-            hint = "Neither get nor put may give up. Both sleep 10 to 1,000 ms between attempts.")
+    @Check(id = "B4", title = "The server is unreachable for a minute", points = 4)
     void outage(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (Fault fault : OUTAGES) {
@@ -151,7 +144,6 @@ final class Clerk {
 
     @Test
     @Check(id = "B5", title = "Five clients, two keys, and one call in five is lost", points = 8, schedules = 40,
-            hint = "All results must be consistent with a single order of all operations.",
             keeps = "Only here do many clerks meet while several calls of one operation are lost.")
     @AlsoRuns(stress = "ClientStress#clerks", schedules = 30, submitted = "clerk")
     void chaos(KeyValueSolution solution, Schedules schedules) {

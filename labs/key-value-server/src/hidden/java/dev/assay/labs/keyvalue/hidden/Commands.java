@@ -25,8 +25,9 @@ import org.junit.jupiter.api.Test;
 final class Commands {
     @Test
     @Check(id = "D1", title = "New, repeated and old command numbers of several clients", points = 6,
-            hint = "Each client has its own numbers. They increase, can have gaps, and can start with any long, even"
-                    + " 0.")
+            hint = "Store each client's latest number, and execute only larger ones. Numbers can have gaps, and"
+                    + " a client's first number can be any long, even 0.",
+            hintFor = "once")
     void numbers(KeyValueSolution solution) {
         List<String> executed = new ArrayList<>();
         CommandServer server = solution.onceOnly(text -> {
@@ -59,7 +60,8 @@ final class Commands {
         Require.that("once", executed.subList(before, executed.size()).equals(List.of(command.text())),
                 "A command was not executed exactly once, although it was its client's first command or had a larger "
                         + "number than all its earlier ones.",
-                "For the new " + command + " the server executes " + executed.subList(before, executed.size()) + ".");
+                "execute must run the new " + command + " once, but ran "
+                        + executed.subList(before, executed.size()) + ".");
         Require.equal("answer", "The answer to a new command", "The answer to " + command, "answer " + executed.size(),
                 answer);
         return answer;
@@ -70,7 +72,7 @@ final class Commands {
         String answer = server.execute(command);
         Require.that("once", executed.size() == before,
                 "A command was executed although its client had already sent one with the same or a larger number.",
-                command + " is executed, although this number or a larger one has arrived before.");
+                "execute ran " + command + ", although this number or a larger one had arrived before.");
         return answer;
     }
 
@@ -80,17 +82,15 @@ final class Commands {
     }
 
     @Test
-    @Check(id = "D2", title = "A thousand commands of one client leave one stored result", points = 3,
-            hint = "A client that sends its next command already has the result of the previous one.")
-    void memory(KeyValueSolution solution) {
+    @Check(id = "D2", title = "A thousand commands of one client leave one stored result", points = 3)
+    void memory(KeyValueSolution solution, Schedules schedules) {
         MemoryGrowth.requireBounded(solution.onceOnly(text -> "done: " + text), 1_000);
+        schedules.forEach(schedule -> MemoryGrowth.requireOneName(solution, schedule));
     }
 
     @Test
     @Check(id = "D3", title = "Each call of two sessions in turn is lost, late or unanswered; then a long outage",
-            points = 7,
-            hint = "A command keeps its number however often it is sent, and each client has a unique name. A"
-                    + " session never gives up, and sleeps 10 to 1,000 ms between attempts.")
+            points = 7)
     void everyLoss(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             new Explorer(KeyValueSystem.setup(solution, schedule)).everyCall(Trouble.LOSSES, world -> {
@@ -113,8 +113,6 @@ final class Commands {
     @Test
     @Check(id = "D4", title = "Four clients, lost calls, and duplicate commands that arrive long after the reply",
             points = 8, schedules = 40,
-            hint = "You can recognize a late command by its number, which is lower than that of its client's latest"
-                    + " command.",
             keeps = "Only here do commands arrive long after their answer, while others are on their way.")
     @AlsoRuns(stress = "ServerStress#commands", schedules = 20, submitted = {"onceOnly", "session"})
     @AlsoRuns(stress = "ClientStress#sessions", schedules = 20, submitted = {"onceOnly", "session"})

@@ -41,8 +41,10 @@ final class Locks {
 
     @Test
     @Check(id = "C1", title = "One client acquires two locks and releases them in the same order", points = 6,
-            hint = "Locks with different names are independent. After a lost reply, the client itself may already be"
-                    + " the holder. A second client must wait until the lock is released.")
+            hint = "acquire or release never returned. Check that acquire recognizes its own name after MAYBE,"
+                    + " that release writes the value that means free over the version that the key had after"
+                    + " acquire, and that each lock uses its own key.",
+            hintFor = "ends")
     void twoLocks(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             releaseInOrder(solution, schedule);
@@ -81,8 +83,10 @@ final class Locks {
 
     @Test
     @Check(id = "C2", title = "Two clients take turns, and each call in turn is lost, late or unanswered", points = 10,
-            hint = "A write that arrives late must be refused because its version is out of date. Release by writing"
-                    + " over the version that you acquired, not the one that you read now.")
+            hint = "acquire or release never returned. Check that acquire recognizes its own name after MAYBE,"
+                    + " that release writes the value that means free over the version that the key had after"
+                    + " acquire, and that each lock uses its own key.",
+            hintFor = "ends")
     void everyLoss(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (long millis : List.of(30L, 170L)) {
@@ -123,8 +127,11 @@ final class Locks {
 
     @Test
     @Check(id = "C3", title = "One of two clients pauses before a call", points = 7,
-            hint = "Another client may have held the lock between your read and your write.",
-            keeps = "Only here does a client stand still between reading and writing without any loss.")
+            keeps = "Only here does a client stand still between reading and writing without any loss.",
+            hint = "acquire or release never returned. Check that acquire recognizes its own name after MAYBE,"
+                    + " that release writes the value that means free over the version that the key had after"
+                    + " acquire, and that each lock uses its own key.",
+            hintFor = "ends")
     void pauses(KeyValueSolution solution, Schedules schedules) {
         List<Fault> pauses = List.of(new Fault.Pause(15), new Fault.Pause(100), new Fault.Pause(700));
         schedules.forEach(schedule -> new Explorer(KeyValueSystem.setup(solution, schedule))
@@ -139,8 +146,11 @@ final class Locks {
 
     @Test
     @Check(id = "C4", title = "Four clients take turns, and one call in seven is lost", points = 7, schedules = 30,
-            hint = "After MAYBE, only the store can tell you which client holds the lock.",
-            keeps = "More than two clients meet, and several calls of one operation are lost.")
+            keeps = "More than two clients meet, and several calls of one operation are lost.",
+            hint = "acquire or release never returned. Check that acquire recognizes its own name after MAYBE,"
+                    + " that release writes the value that means free over the version that the key had after"
+                    + " acquire, and that each lock uses its own key.",
+            hintFor = "ends")
     @AlsoRuns(stress = "ClientStress#locks", schedules = 20, submitted = "lock")
     @AlsoRuns(stress = "ClientStress#waiting", schedules = 6, submitted = "lock")
     void chaos(KeyValueSolution solution, Schedules schedules) {
@@ -156,8 +166,7 @@ final class Locks {
     }
 
     @Test
-    @Check(id = "C5", title = "A client waits for a lock for ten seconds, and for a minute", points = 5,
-            hint = "Sleep between polls. Make at most 60 calls per second, and never sleep for more than a second.")
+    @Check(id = "C5", title = "A client waits for a lock for ten seconds, and for a minute", points = 5)
     void waiting(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (long heldMillis : List.of(9_000L, 9_700L, 62_000L)) {
@@ -170,8 +179,9 @@ final class Locks {
 
     @Test
     @Check(id = "C6", title = "A released lock is acquired by another client, which keeps it", points = 3,
-            hint = "release must not wait for other clients. If the key no longer has your version, the lock is"
-                    + " already released.")
+            hint = "release must free the lock, and must not wait for other clients. acquire must recognize its"
+                    + " own name after MAYBE.",
+            hintFor = "ends")
     void keeps(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new Explorer(KeyValueSystem.setup(solution, schedule))
                 .everyCallOf(call -> call.instance().equals("a"), Trouble.LOSSES,

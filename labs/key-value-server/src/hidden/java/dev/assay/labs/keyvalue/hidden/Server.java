@@ -19,7 +19,8 @@ final class Server {
                 isWritten
                         ? "The server refused a write that named the key's current version."
                         : "The server accepted a write that did not name the key's current version.",
-                "put(\"" + key + "\", \"" + value + "\", " + version + ") must return " + isWritten + ".");
+                "put(\"" + key + "\", \"" + value + "\", " + version + ") must return " + isWritten
+                        + ", but returned " + !isWritten + ".");
     }
 
     private static void get(KeyValueServer server, String key, long version, String value) {
@@ -32,8 +33,9 @@ final class Server {
 
     @Test
     @Check(id = "A1", title = "A write replaces only the version that it specifies", points = 4,
-            hint = "Refuse both older and newer versions, and change nothing when you refuse. Writing the same value"
-                    + " again still counts as a write.")
+            hint = "Keep a value and a version for each key, starting with \"\" and 0. put writes only if the"
+                    + " given version equals the current one, and then adds 1 to it.",
+            hintFor = {"put", "get"})
     void versions(KeyValueSolution solution) {
         KeyValueServer server = solution.server();
         put(server, "k", "early", 1, false);
@@ -62,7 +64,9 @@ final class Server {
 
     @Test
     @Check(id = "A2", title = "Each key has its own version and value", points = 2,
-            hint = "Writing one key must not change any other. Keys are equal only if String.equals says so.")
+            hint = "Each key has its own value and version, starting with \"\" and 0. Keys are equal only if"
+                    + " String.equals says so.",
+            hintFor = {"put", "get"})
     void keys(KeyValueSolution solution) {
         KeyValueServer server = solution.server();
         put(server, "left", "one", 0, true);
@@ -76,8 +80,7 @@ final class Server {
     }
 
     @Test
-    @Check(id = "A3", title = "A thousand writes leave one value", points = 2,
-            hint = "With versions, the server does not have to remember which client wrote what.")
+    @Check(id = "A3", title = "A thousand writes leave one value", points = 2)
     @AlsoRuns(stress = "ServerStress#store", schedules = 20)
     void memory(KeyValueSolution solution) {
         MemoryGrowth.requireBounded(solution.server(), 1_000);

@@ -56,11 +56,7 @@ final class ClientStress {
     }
 
     @Test
-    @Check(
-            id = "X4",
-            title = "Clerks read and write through losses, pauses and outages",
-            schedules = 30,
-            hint = "Retry the same call until it is answered, and report only what the answers prove.")
+    @Check(id = "X4", title = "Clerks read and write through losses, pauses and outages", schedules = 30)
     void clerks(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> play(solution, schedule, (world, names, moves) -> {
             KeyValueSystem system = system(solution, world, schedule);
@@ -75,8 +71,10 @@ final class ClientStress {
             id = "X5",
             title = "Clients compete for locks through losses, pauses and outages",
             schedules = 30,
-            hint = "After MAYBE, only the store knows which client holds the lock. Release the version that you"
-                    + " acquired.")
+            hint = "acquire or release never returned. Check that acquire recognizes its own name after MAYBE,"
+                    + " that release writes the value that means free over the version that the key had after"
+                    + " acquire, and that each lock uses its own key.",
+            hintFor = "ends")
     void locks(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> play(solution, schedule, (world, names, moves) -> {
             KeyValueSystem system = system(solution, world, schedule);
@@ -86,11 +84,7 @@ final class ClientStress {
     }
 
     @Test
-    @Check(
-            id = "X6",
-            title = "A lock is held for a long time, or is never released",
-            schedules = 12,
-            hint = "A waiting client polls at most 60 times a second and at least once a second. Release never waits.")
+    @Check(id = "X6", title = "A lock is held for a long time, or is never released", schedules = 12)
     void waiting(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("wait");
@@ -106,11 +100,7 @@ final class ClientStress {
     }
 
     @Test
-    @Check(
-            id = "X7",
-            title = "Sessions send commands through losses, duplicates, pauses and outages",
-            schedules = 20,
-            hint = "A session has one unique name, and each command keeps its number through all retries.")
+    @Check(id = "X7", title = "Sessions send commands through losses, duplicates, pauses and outages", schedules = 20)
     void sessions(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> play(solution, schedule, (world, names, moves) -> {
             int repeatedPermille = Draw.oneOf(schedule.stream("duplicates"), 0, 100, 500);

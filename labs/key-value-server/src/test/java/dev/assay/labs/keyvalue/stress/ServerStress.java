@@ -44,7 +44,9 @@ final class ServerStress {
             id = "X1",
             title = "The store answers random reads and writes",
             schedules = 30,
-            hint = "A write succeeds only over the key's current version, and then adds 1 to that key's version.")
+            hint = "Keep a value and a version for each key, starting with \"\" and 0. put writes only if the"
+                    + " given version equals the current one, and then adds 1 to it.",
+            hintFor = {"put", "get"})
     void store(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("calls");
@@ -83,7 +85,9 @@ final class ServerStress {
             id = "X2",
             title = "The command server gets new, repeated and old commands",
             schedules = 30,
-            hint = "Each client has its own numbers. They increase, can have gaps, and can start with any long.")
+            hint = "Store each client's latest number, and execute only larger ones. Numbers can have gaps, and"
+                    + " a client's first number can be any long, even 0.",
+            hintFor = "once")
     void commands(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("commands");
@@ -106,8 +110,8 @@ final class ServerStress {
                 String answer = server.execute(command);
                 Require.equal(
                         "once",
-                        "What the server executed",
-                        "What the server executes for " + what,
+                        "The list of commands that execute passed to the application",
+                        "The list of texts that execute passed to the application for " + what,
                         isNew ? List.of(command.text()) : List.of(),
                         executed.subList(before, executed.size()));
                 if (isNew) {
@@ -117,7 +121,7 @@ final class ServerStress {
                     Require.equal(
                             "answer",
                             "The answer to a client's latest command",
-                            "The answer to " + what,
+                            "The result of execute for " + what,
                             earlier.getLast().answer(),
                             answer);
                 }
@@ -137,15 +141,13 @@ final class ServerStress {
     }
 
     @Test
-    @Check(
-            id = "X3",
-            title = "The servers' memory does not grow with the number of calls",
-            hint = "Keep one value and version per key, and one number and answer per client.")
+    @Check(id = "X3", title = "The servers' memory does not grow with the number of calls")
     void memory(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             int calls = 200 + schedule.stream("calls").nextInt(1_000);
             MemoryGrowth.requireBounded(solution.server(), calls);
             MemoryGrowth.requireBounded(solution.onceOnly(text -> "done: " + text), calls);
+            MemoryGrowth.requireOneName(solution, schedule);
         });
     }
 }

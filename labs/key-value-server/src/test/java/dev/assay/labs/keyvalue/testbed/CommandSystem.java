@@ -1,5 +1,6 @@
 package dev.assay.labs.keyvalue.testbed;
 
+import dev.assay.exam.Values;
 import dev.assay.kit.port.Ids;
 import dev.assay.labs.keyvalue.Command;
 import dev.assay.labs.keyvalue.CommandServer;
@@ -118,8 +119,8 @@ public final class CommandSystem {
             String answer = session.execute(text);
             if (answer == null || !answer.endsWith(" after " + text)) {
                 throw Violation.of("answer", "A session did not return the application's answer to its command.",
-                        machine.name() + " appends " + text + " and gets the answer \"" + answer
-                                + "\", which is not the answer to this command.");
+                        "Session.execute(\"" + text + "\") must return the application's answer, which ends with \"after "
+                                + text + "\", but returned " + Values.text(answer) + ".");
             }
         }
     }
@@ -151,7 +152,8 @@ public final class CommandSystem {
                         times > asked
                                 ? "A command was executed more than once."
                                 : "A session returned, but its command was never executed.",
-                        "The text " + text + " was appended " + times + " times, for " + asked + " command(s).");
+                        "Session.execute(\"" + text + "\") was called " + asked
+                                + " time(s), but the application executed that text " + times + " time(s).");
             }
         }
     }

@@ -123,14 +123,15 @@ public final class KeyValueSystem {
     static void requireEnded(Request<?> request, long mostMillis) {
         if (request.state() == Request.State.RUNNING) {
             throw Violation.of("ends", "A client was still waiting long after its operation should have finished.",
-                    "After " + mostMillis + " ms, a client is still waiting or retrying, although it should have finished: " + request.what() + ".");
+                    "A client should have finished \"" + request.what() + "\", but was still waiting or retrying after "
+                            + mostMillis + " ms.");
         }
         if (request.failure() != null) {
             throw Violation.of("gives up",
                     FixedText.of("A client's operation ended with ", Blame.kind(request.failure()),
                             ", but it must retry until it has an answer."),
-                    "This ends with " + request.failure().getClass().getSimpleName()
-                            + ", but has to retry until it has an answer: " + request.what() + ".");
+                    "A clerk or session must retry until the server answers, but it threw "
+                            + request.failure().getClass().getSimpleName() + " during \"" + request.what() + "\".");
         }
     }
 

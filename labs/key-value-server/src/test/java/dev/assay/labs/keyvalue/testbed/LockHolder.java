@@ -26,7 +26,8 @@ public final class LockHolder {
         String who = client.machine().name();
         if (!holder.isEmpty()) {
             throw Violation.of("one holder", "A client acquired a lock that another client still held.",
-                    who + " has the lock " + name + " now, and " + holder + " still has it.");
+                    "acquire returned for client " + who + " while client " + holder + " still held the lock \""
+                            + name + "\".");
         }
         holder = who;
     }

@@ -36,15 +36,16 @@ public final class LockScenarios {
                 "patience",
                 isTaken,
                 "A waiting client did not have the lock a second after it was released.",
-                "a releases the lock after " + heldMillis + " ms, and a second later b still waits for it.");
+                "acquire must take a free lock within a second. Client a released the lock after " + heldMillis
+                        + " ms, and a second later b was still waiting.");
         long waitedMillis = world.nowMillis() - HEAD_START_MILLIS;
         int calls = second.machine().calls();
         Require.that(
                 "patience",
                 calls <= MAX_CALLS_PER_SECOND * (waitedMillis / 1_000 + 1),
                 "A client that waited for a lock called the store more than 60 times a second.",
-                "In " + waitedMillis + " ms of waiting b calls the store " + calls
-                        + " times; the limit is 60 times a second.");
+                "acquire may call the store 60 times a second, but client b called it " + calls + " times in "
+                        + waitedMillis + " ms.");
         system.await(MAX_TAKE_MILLIS);
     }
 

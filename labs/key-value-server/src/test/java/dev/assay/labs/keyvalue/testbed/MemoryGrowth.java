@@ -5,6 +5,17 @@ import dev.assay.exam.Require;
 import dev.assay.labs.keyvalue.Command;
 import dev.assay.labs.keyvalue.CommandServer;
 import dev.assay.labs.keyvalue.KeyValueServer;
+import dev.assay.labs.keyvalue.KeyValueSolution;
+import dev.assay.labs.keyvalue.Session;
+import dev.assay.simulator.Schedule;
+import dev.assay.simulator.Violation;
+import dev.assay.simulator.service.Instance;
+import dev.assay.simulator.service.Request;
+import dev.assay.simulator.service.SimulatedIds;
+import dev.assay.simulator.service.World;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
@@ -12,6 +23,8 @@ import java.util.stream.IntStream;
 public final class MemoryGrowth {
     /** Far more than one entry needs, however it is stored. */
     private static final long MAX_NEW_SLOTS = 200;
+
+    private static final long DEADLINE_MILLIS = 10_000;
 
     private MemoryGrowth() {}
 
@@ -21,13 +34,13 @@ public final class MemoryGrowth {
             Require.equal(
                     "put",
                     "The result of a write over the current version",
-                    "The result of a write over the current version, " + at + ",",
+                    "The result of put over the current version, " + at + ",",
                     true,
                     server.put("k", "value " + at, at));
             Require.equal(
                     "put",
                     "The result of a write over an old version",
-                    "The result of a second write over version " + at,
+                    "The result of a second put over version " + at,
                     false,
                     server.put("k", "late " + at, at));
         });
@@ -46,6 +59,33 @@ public final class MemoryGrowth {
                         server.execute(new Command("a", at + 1, "text " + at))));
     }
 
+    /** Sends three commands through one session. The server keeps an answer for each name, so they must share one. */
+    public static void requireOneName(KeyValueSolution solution, Schedule schedule) {
+        World world = new World(KeyValueSystem.setup(solution, schedule));
+        Instance machine = world.instance("a");
+        Set<String> names = new LinkedHashSet<>();
+        CommandServer server = command -> {
+            names.add(command.client());
+            return "done";
+        };
+        Session session = solution.session(server, machine.clock(), new SimulatedIds(schedule));
+        Request<?> request = machine.begin("three commands", () -> {
+            List.of("one", "two", "three").forEach(session::execute);
+            return "";
+        });
+        world.runUntil(machine::isIdle, DEADLINE_MILLIS);
+        KeyValueSystem.requireEnded(request, DEADLINE_MILLIS);
+        if (names.size() != 1) {
+            throw Violation.of(
+                            "memory",
+                            "Session.execute did not send all of a session's commands under one client name.",
+                            "Session.execute must send all commands under one client name, but three commands had the"
+                                    + " names " + names + ".")
+                    .withHint("The server keeps one answer for each name, so a new name for each command makes its"
+                            + " memory grow. Choose the name once, when the session is created.");
+        }
+    }
+
     private static void requireBounded(Object server, int rounds, String statement, IntConsumer round) {
         IntStream.range(0, 10).forEach(round);
         long before = Footprint.slots(server).orElse(0);
@@ -55,6 +95,6 @@ public final class MemoryGrowth {
                 "memory",
                 growth <= MAX_NEW_SLOTS,
                 statement,
-                statement + " After " + rounds + " more of them it keeps " + growth + " more values.");
+                statement + " After " + rounds + " more of them, its fields hold " + growth + " more values.");
     }
 }

@@ -54,25 +54,25 @@ final class ObservedStore implements KeyValues {
     }
 
     private void requireTrue(String key, long version, StoreCalls.Operation operation, PutResult result) {
-        String what = "Client " + client.name() + " wants to replace version " + version + " of " + key;
+        String what = "Client " + client.name() + "'s put of \"" + key + "\" over version " + version;
         if (operation.writes() > 1) {
             throw Violation.of("one write", "A single put of a clerk made the server write more than one version.",
-                    what + ", and the server has written " + operation.writes() + " versions for it.");
+                    what + " must write at most once, but its attempts wrote " + operation.writes() + " versions.");
         }
         boolean isWritten = operation.writes() == 1;
         if (result == PutResult.DONE && !isWritten) {
             throw Violation.of("truth", "A clerk returned DONE, but the server had written nothing for that put.",
-                    what + " and is told DONE, but this call has written nothing.");
+                    what + " returned DONE, but none of its attempts wrote the value.");
         }
         if (result == PutResult.REFUSED && isWritten) {
             throw Violation.of("truth", "A clerk returned REFUSED, but one of its attempts had written the value.",
-                    what + " and is told REFUSED, but this call has written the value.");
+                    what + " returned REFUSED, but one of its attempts wrote the value.");
         }
         if (result == PutResult.MAYBE && !operation.isDoubtful()) {
             throw Violation.of("truth",
                     "A clerk returned MAYBE although the outcome was known. MAYBE is correct only if one attempt"
                             + " timed out and a later one was refused.",
-                    what + " and is told MAYBE, although no attempt was refused after a timeout.");
+                    what + " returned MAYBE, which is allowed only if an attempt was refused after a timeout.");
         }
     }
 }

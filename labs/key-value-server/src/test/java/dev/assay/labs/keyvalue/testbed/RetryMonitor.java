@@ -46,7 +46,8 @@ final class RetryMonitor implements Time {
             throw Violation.of(
                     "tries",
                     "A client slept for more than 1,000 ms before it retried a failed call.",
-                    client + " sleeps for " + sleptSinceCallMillis + " ms after a failed call; the limit is 1,000 ms.");
+                    "Client " + client + " slept for " + sleptSinceCallMillis
+                            + " ms after a failed call; the limit is 1,000 ms.");
         }
     }
 
@@ -57,7 +58,7 @@ final class RetryMonitor implements Time {
             throw Violation.of(
                     "tries",
                     "The server was unavailable, and a client retried in less than 10 ms.",
-                    client + " finds the server unavailable and retries " + method + " after " + slept
+                    "After Unavailable, client " + client + " retried " + method + " after " + slept
                             + " ms; it must sleep for at least 10 ms.");
         }
         calls++;
@@ -83,8 +84,8 @@ final class RetryMonitor implements Time {
             throw Violation.of(
                     "calls",
                     "No call was lost, but a clerk's operation did not make exactly one call.",
-                    client + " calls the server " + (calls - callsBefore) + " times for one " + method
-                            + ", although no call was lost; it must call it once.");
+                    "The clerk of client " + client + " called the server " + (calls - callsBefore) + " times for one "
+                            + method + ", although no call was lost; it must call it once.");
         }
         return result;
     }
