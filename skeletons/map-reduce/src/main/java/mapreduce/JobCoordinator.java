@@ -17,24 +17,27 @@ final class JobCoordinator implements Coordinator {
     private final List<String> inputs;
     private final List<String> outputs;
     private final Time time;
-    // TODO What do you need to record about each task, and about each attempt?
+    // TODO Add fields for the state of each task, and for the task that each attempt id belongs to.
 
     JobCoordinator(List<String> inputs, List<String> outputs, Time time) {
         this.inputs = inputs;
         this.outputs = outputs;
         this.time = time;
-        // TODO One map for each input, one reduce for each output.
+        // TODO Initialize your fields with one map task for each input, and one reduce task for each output.
     }
 
     @Override
     public Task next() {
-        // TODO Which phase is the job in, and is one of its tasks due?
+        // TODO Step 1: Return a task of the current phase with a new attempt id. If there is none to hand
+        // out, return Wait, or Exit once all reduces are done.
+        // Step 2: Also hand out an unreported task whose latest attempt is older than TIMEOUT_MILLIS.
         throw new UnsupportedOperationException("JobCoordinator.next");
     }
 
     @Override
     public void finished(long id, List<String> files) {
-        // TODO Which task does this attempt belong to? What if that task is already done?
+        // TODO Mark this attempt's task as done, and remember the files of a map. What must happen if the
+        // task is already done?
         throw new UnsupportedOperationException("JobCoordinator.finished");
     }
 

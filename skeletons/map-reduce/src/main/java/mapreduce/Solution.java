@@ -8,7 +8,7 @@ import dev.assay.labs.mapreduce.SharedFiles;
 import dev.assay.labs.mapreduce.Worker;
 import java.util.List;
 
-/** How the tests reach your classes. Complete as it is. */
+/** Creates your classes for the tests. This file is finished. You do not need to change it. */
 public final class Solution implements MapReduceSolution {
     @Override
     public Coordinator coordinator(List<String> inputs, List<String> outputs, Time time) {

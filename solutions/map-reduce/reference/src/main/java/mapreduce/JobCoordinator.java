@@ -22,7 +22,7 @@ final class JobCoordinator implements Coordinator {
     private final List<String> outputs;
     private final Time time;
     // BEGIN SOLUTION
-    // STUB: // TODO What do you need to record about each task, and about each attempt?
+    // STUB: // TODO Add fields for the state of each task, and for the task that each attempt id belongs to.
     private final List<TaskState> maps;
     private final List<TaskState> reduces;
     private final Map<Long, TaskState> attempts = new HashMap<>();
@@ -46,7 +46,7 @@ final class JobCoordinator implements Coordinator {
         this.outputs = outputs;
         this.time = time;
         // BEGIN SOLUTION
-        // STUB: // TODO One map for each input, one reduce for each output.
+        // STUB: // TODO Initialize your fields with one map task for each input, and one reduce task for each output.
         maps = IntStream.range(0, inputs.size()).mapToObj(TaskState::new).toList();
         reduces = IntStream.range(0, outputs.size()).mapToObj(TaskState::new).toList();
         // END SOLUTION
@@ -55,7 +55,9 @@ final class JobCoordinator implements Coordinator {
     @Override
     public Task next() {
         // BEGIN SOLUTION
-        // STUB: // TODO Which phase is the job in, and is one of its tasks due?
+        // STUB: // TODO Step 1: Return a task of the current phase with a new attempt id. If there is none to hand
+        // STUB: // out, return Wait, or Exit once all reduces are done.
+        // STUB: // Step 2: Also hand out an unreported task whose latest attempt is older than TIMEOUT_MILLIS.
         // STUB: throw new UnsupportedOperationException("JobCoordinator.next");
         if (!allDone(maps)) {
             return due(maps).map(this::mapTask).orElse(new Wait());
@@ -70,7 +72,8 @@ final class JobCoordinator implements Coordinator {
     @Override
     public void finished(long id, List<String> files) {
         // BEGIN SOLUTION
-        // STUB: // TODO Which task does this attempt belong to? What if that task is already done?
+        // STUB: // TODO Mark this attempt's task as done, and remember the files of a map. What must happen if the
+        // STUB: // task is already done?
         // STUB: throw new UnsupportedOperationException("JobCoordinator.finished");
         TaskState task = attempts.get(id);
         // The first report stands: a reduce may have read its files already.

@@ -39,7 +39,9 @@ final class TaskWorker implements Worker {
     @Override
     public void run() {
         // BEGIN SOLUTION
-        // STUB: // TODO Ask, work, report. Another attempt of your task may have died halfway, or may still be running.
+        // STUB: // TODO Step 3: In a loop, ask for a task, run it and report it. Sleep after Wait, and return on Exit.
+        // STUB: // Step 4: Retry calls to the coordinator that throw OutcomeUnknown or Unavailable.
+        // STUB: // Step 5: Name your files so that a crashed or paused attempt of the same task does no harm.
         // STUB: throw new UnsupportedOperationException("TaskWorker.run");
         while (true) {
             switch (ask()) {

@@ -5,7 +5,7 @@ import dev.assay.kit.port.Time;
 import java.util.List;
 
 /**
- * How the tests reach a solution. Every method returns a new object, and must not call the coordinator, the files or
+ * Creates the objects that the tests call. Every method returns a new object, and must not call the coordinator, the files or
  * the job.
  */
 @Entry("mapreduce.Solution")

@@ -29,7 +29,7 @@ public sealed interface Task {
      *
      * @param id of this attempt; any number
      * @param files this partition's file of each map task, in any order; none if the job has no inputs
-     * @param output the file to make
+     * @param output the file to create
      */
     record ReduceTask(long id, List<String> files, String output) implements Task {
         /** Copies the list into one that cannot be changed. */

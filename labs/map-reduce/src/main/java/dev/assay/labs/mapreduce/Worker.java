@@ -1,6 +1,6 @@
 package dev.assay.labs.mapreduce;
 
-/** A process that does tasks. It shares nothing with other workers but the coordinator and the files. */
+/** A process that runs tasks. It shares nothing with other workers except the coordinator and the files. */
 public interface Worker {
     /**
      * Asks for a task, does it, reports it, and so on. It returns when it is told {@link Task.Exit}, and only then.

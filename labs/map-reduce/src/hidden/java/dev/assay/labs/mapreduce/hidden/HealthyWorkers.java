@@ -31,8 +31,11 @@ final class HealthyWorkers {
 
     @Test
     @Check(id = "A1", title = "One worker counts the words of three inputs", points = 4,
-            hint = "Call reduce once per key, with the values from all files. Sort outputs by key.",
-            keeps = "It is the plainest job: a worker that is right in the main earns these points.")
+            keeps = "It is the plainest job: a worker that is right in the main earns these points.",
+            hint = "Map every pair of the input, choose the partition by the produced key alone, and report the"
+                    + " files in partition order. Write every pair, under names with the attempt's id and the"
+                    + " partition. Call reduce once for each key of this task, with the values from all its files.",
+            hintFor = "result")
     void counts(MapReduceSolution solution, Schedules schedules) {
         Workload workload = Workload.wordCount(3,
                 "the tide comes in and the tide goes out\n\nthe boats go out with the tide",
@@ -43,9 +46,10 @@ final class HealthyWorkers {
 
     @Test
     @Check(id = "A2", title = "Two workers make an index of the lines in which each word occurs", points = 3,
-            hint = "The partition depends only on the key. Workers that run at the same time need different file"
-                    + " names. An attempt's id can be any long.",
-            keeps = "It is the plainest job with two workers, and with different values for one key.")
+            keeps = "It is the plainest job with two workers, and with different values for one key.",
+            hint = "If jobs with one worker work, check that workers that run at the same time use different"
+                    + " file names, and put a key into the same partition. An attempt's id can be any long.",
+            hintFor = "result")
     void index(MapReduceSolution solution, Schedules schedules) {
         // Two inputs of equal size keep the workers in step, so that they write at the same moments in both phases.
         Workload workload = Workload.wordCount(3, "oak ash elm fir\nyew oak pine", "pine yew fir\nelm ash oak oak")
@@ -58,7 +62,9 @@ final class HealthyWorkers {
 
     @Test
     @Check(id = "A3", title = "400 keys are spread over ten partitions", points = 4,
-            hint = "Hash the whole key. A hash code can be any int, and Math.abs does not make every int positive.")
+            hint = "If other jobs work, check negative hash codes. In Java, % of a negative number can be"
+                    + " negative, and so is Math.abs(Integer.MIN_VALUE). Use Math.floorMod.",
+            hintFor = "result")
     void spread(MapReduceSolution solution, Schedules schedules) {
         Workload workload =
                 Workload.wordCount(10, String.join(" ", Workload.numbered("p/", 399, ".htm")), Workload.LEAST_HASH);
@@ -67,8 +73,9 @@ final class HealthyWorkers {
 
     @Test
     @Check(id = "A4", title = "Keys and values can be any strings, and duplicate pairs all count", points = 3,
-            hint = "Empty strings, spaces, capital letters and equal hash codes must all work. Sort by"
-                    + " String.compareTo.")
+            hint = "If simpler jobs work, check that you do not trim, skip or merge any key or value. Empty"
+                    + " strings and equal pairs count, and the partition depends on the key alone.",
+            hintFor = "result")
     void texts(MapReduceSolution solution, Schedules schedules) {
         List<Pair> pairs = new ArrayList<>();
         for (String key : Workload.AWKWARD_TEXTS) {
@@ -88,7 +95,6 @@ final class HealthyWorkers {
 
     @Test
     @Check(id = "A5", title = "One worker waits while the other one needs nine seconds for a map", points = 2,
-            hint = "After each Wait, sleep 100 to 1,000 ms and ask again, however many times you get Wait.",
             keeps = "It shows mistakes in waiting where nothing else goes wrong.")
     void waits(MapReduceSolution solution, Schedules schedules) {
         Workload workload = Workload.wordCount(1, Workload.words(3)).withMillis(_ -> 9_000, _ -> 0);
@@ -96,8 +102,7 @@ final class HealthyWorkers {
     }
 
     @Test
-    @Check(id = "A6", title = "Files of 0, 1, 19, 20, 21, 40 and 41 pairs, and a job without inputs", points = 2,
-            hint = "A file without pairs has to exist too. What happens to the last pairs of a long list?")
+    @Check(id = "A6", title = "Files of 0, 1, 19, 20, 21, 40 and 41 pairs, and a job without inputs", points = 2)
     void sizes(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int size : List.of(0, 1, 19, 20, 21, 40, 41)) {
@@ -109,8 +114,9 @@ final class HealthyWorkers {
 
     @Test
     @Check(id = "A7", title = "Thirteen maps write twelve partitions each", points = 2,
-            hint = "Attempt 1 with partition 11 needs a different file name from attempt 11 with partition 1. Report"
-                    + " the files in partition order.")
+            hint = "If smaller jobs work, check your file names. Attempt 1 with partition 11 needs a different"
+                    + " name from attempt 11 with partition 1.",
+            hintFor = "result")
     @AlsoRuns(stress = "JobStress#healthy", schedules = 8, submitted = "worker")
     void many(MapReduceSolution solution, Schedules schedules) {
         String[] texts = Collections.nCopies(13, Workload.words(30)).toArray(String[]::new);

@@ -25,9 +25,7 @@ final class ScriptedCoordinator {
     private static final long EPOCH_MILLIS = 1_800_000_000_000L;
 
     @Test
-    @Check(id = "B1", title = "Three maps and twelve reduces, reported out of order", points = 5,
-            hint = "A phase ends with its last report. Reduce number p gets file number p of each map's report. In a"
-                    + " report, empty partitions may share a file.")
+    @Check(id = "B1", title = "Three maps and twelve reduces, reported out of order", points = 5)
     void order(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             CoordinatorScript.play(solution, schedule, 3, 12, script -> {
@@ -49,9 +47,7 @@ final class ScriptedCoordinator {
     }
 
     @Test
-    @Check(id = "B2", title = "Maps and reduces without a report are handed out again and again", points = 6,
-            hint = "Never hand a task out again before 5 s, and always after 10 s, measured from that task's latest"
-                    + " attempt. Each attempt has a new id. A task that is done stays done.")
+    @Check(id = "B2", title = "Maps and reduces without a report are handed out again and again", points = 6)
     void timeouts(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (long beginMillis : List.of(0L, EPOCH_MILLIS)) {
@@ -86,8 +82,7 @@ final class ScriptedCoordinator {
 
     @Test
     @Check(id = "B3", title = "Two attempts of one map are reported, the second one before or between the reduces",
-            points = 5, hint = "Once one reduce has been given a file of an attempt, all other reduces must get that"
-                    + " attempt's files.",
+            points = 5,
             keeps = "It tries each order of the two reports and the reduces; B7 meets them by chance.")
     void rivals(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -112,8 +107,10 @@ final class ScriptedCoordinator {
 
     @Test
     @Check(id = "B4", title = "Every report arrives again: at once, in the next phase, and after the end", points = 4,
-            hint = "Count tasks, not reports. A late report of a map does not finish a reduce, and is not an error.",
-            keeps = "It repeats every report at every stage; B7 does so by chance.")
+            keeps = "It repeats every report at every stage; B7 does so by chance.",
+            hint = "Any attempt can be reported at any time and any number of times, even after the job has"
+                    + " ended. next() must return a task, Wait or Exit.",
+            hintFor = "API")
     void repetitions(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> CoordinatorScript.play(solution, schedule, 3, 3, script -> {
             List<Task> reported = new ArrayList<>();
@@ -131,16 +128,13 @@ final class ScriptedCoordinator {
     }
 
     @Test
-    @Check(id = "B5", title = "A job without inputs still has its reduces", points = 2,
-            hint = "With no inputs, the map phase is complete before any report arrives.")
+    @Check(id = "B5", title = "A job without inputs still has its reduces", points = 2)
     void empty(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> CoordinatorScript.play(solution, schedule, 0, 2, CoordinatorScript::doAllDue));
     }
 
     @Test
     @Check(id = "B6", title = "The report of an old attempt counts, and a task counts once", points = 2,
-            hint = "If only reports within the timeout counted, a task that takes a minute would never finish. Two"
-                    + " attempts of one task count as one task.",
             keeps = "Only here is each task reported by its oldest attempt alone, for certain.")
     void slow(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -193,7 +187,6 @@ final class ScriptedCoordinator {
 
     @Test
     @Check(id = "B7", title = "Requests, reports and idle periods in random order", points = 3, schedules = 40,
-            hint = "A report can arrive at any moment, even for a task that you have just found to be overdue.",
             keeps = "It finds orders that no script has, for coordinators that are built unlike the reference.")
     @AlsoRuns(stress = "JobStress#coordinator", schedules = 15, submitted = "coordinator")
     void random(MapReduceSolution solution, Schedules schedules) {

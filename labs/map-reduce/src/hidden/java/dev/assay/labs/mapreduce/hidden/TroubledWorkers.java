@@ -42,9 +42,11 @@ final class TroubledWorkers {
     @Test
     @Check(id = "C1", title = "A worker crashes at each call in turn, and another one takes over or replaces it",
             points = 8,
-            hint = "A crashed worker can leave half a file, or an output that it never reported. Its replacement"
-                    + " remembers nothing. How can you make a file name unique to one attempt?",
-            keeps = "It tries a death at every call, with files of several appends; D4 meets deaths by chance.")
+            keeps = "It tries a death at every call, with files of several appends; D4 meets deaths by chance.",
+            hint = "If the tests without faults pass, check your file names. The files of a crashed or paused"
+                    + " attempt remain, so every name must contain the attempt's id. An output must get its name"
+                    + " through rename, when it is complete.",
+            hintFor = "result")
     void deaths(MapReduceSolution solution, Schedules schedules) {
         // The replacement begins with the task that the dead worker began with, so names from a counter collide.
         Workload oneTaskAPhase = Workload.wordCount(1, Workload.words(4));
@@ -60,9 +62,11 @@ final class TroubledWorkers {
     @Test
     @Check(id = "C2", title = "A worker pauses at each call in turn, and resumes after its task was taken over",
             points = 7,
-            hint = "Two attempts of one task can both run to completion. Neither may touch the other's files, and"
-                    + " both must be reported.",
-            keeps = "It tries a pause at every call, with files of several appends; D4 meets pauses by chance.")
+            keeps = "It tries a pause at every call, with files of several appends; D4 meets pauses by chance.",
+            hint = "If the tests without faults pass, check your file names. The files of a crashed or paused"
+                    + " attempt remain, so every name must contain the attempt's id. An output must get its name"
+                    + " through rename, when it is complete.",
+            hintFor = "result")
     void pauses(MapReduceSolution solution, Schedules schedules) {
         Workload workload = LONG_FILES.withMillis(_ -> 700, _ -> 0);
         schedules.forEach(schedule -> explorer(solution, schedule)
@@ -71,7 +75,6 @@ final class TroubledWorkers {
 
     @Test
     @Check(id = "C3", title = "Each call of the coordinator in turn is lost, late, refused or unanswered", points = 5,
-            hint = "Both next and finished can throw OutcomeUnknown and Unavailable. Repeat the call, not the work.",
             keeps = "It tries each loss at every call, and asks that no work is repeated.")
     void losses(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> explorer(solution, schedule).everyCallOf(
@@ -84,8 +87,9 @@ final class TroubledWorkers {
             id = "C4",
             title = "Map returns a different result each time, and a worker crashes or pauses at each call in turn",
             points = 6,
-            hint = "Renaming makes one file appear at once, but a map writes several. Can the files in your report "
-                    + "come from two attempts?")
+            hint = "Renaming makes one file appear at once, but a map writes several. Can the files in your"
+                    + " report come from two attempts?",
+            hintFor = "mixed")
     void varying(MapReduceSolution solution, Schedules schedules) {
         List<Fault> faults = List.of(new Fault.CrashAfter(), PAUSES.getLast());
         schedules.forEach(schedule -> explorer(solution, schedule).everyCallOf(TRIED, faults, world -> {
@@ -95,9 +99,7 @@ final class TroubledWorkers {
     }
 
     @Test
-    @Check(id = "C5", title = "A request or a report fails 120 times in a row", points = 3,
-            hint = "A coordinator that does not reply may still be running. Never give up, and never sleep for more"
-                    + " than 1,000 ms between attempts.")
+    @Check(id = "C5", title = "A request or a report fails 120 times in a row", points = 3)
     @AlsoRuns(stress = "JobStress#losses", schedules = 8, submitted = "worker")
     void outage(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

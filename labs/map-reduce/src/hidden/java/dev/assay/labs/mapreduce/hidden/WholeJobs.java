@@ -44,8 +44,6 @@ final class WholeJobs {
 
     @Test
     @Check(id = "D1", title = "Maps run in parallel, and so do reduces", points = 4,
-            hint = "While any task is due, every worker that asks must get a task. Reduces share the work only if"
-                    + " the keys are spread evenly.",
             keeps = "It observes what the whole design is for: work on several machines at the same time.")
     void parallel(MapReduceSolution solution, Schedules schedules) {
         // Workers that sleep as much as they may begin at most 2 s apart; tasks take longer than that.
@@ -53,10 +51,10 @@ final class WholeJobs {
         schedules.forEach(schedule -> {
             MapReduceSystem system = computed(solution, new World(MapReduceSystem.setup(solution, schedule)), workload);
             if (!overlap(system.callsOf("map"))) {
-                throw Violation.of("parallel", "Four workers never map two different inputs at the same time.");
+                throw Violation.of("parallel", "Four workers must map inputs in parallel, but no two calls overlapped.");
             }
             if (!overlap(system.callsOf("reduce"))) {
-                throw Violation.of("parallel", "Four workers never reduce two different keys at the same time.");
+                throw Violation.of("parallel", "Four workers must reduce keys in parallel, but no two calls overlapped.");
             }
         });
     }
@@ -78,7 +76,6 @@ final class WholeJobs {
 
     @Test
     @Check(id = "D2", title = "Eight maps of a few seconds are each computed once", points = 5, schedules = 5,
-            hint = "A worker that has been busy for less than five seconds is not late.",
             keeps = "It counts the work of both of the student's halves together, where nothing goes wrong.")
     void once(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -92,8 +89,6 @@ final class WholeJobs {
     @Test
     @Check(id = "D3", title = "Some tasks take longer than the timeout; the job still ends, and no worker exits early",
             points = 5, schedules = 5,
-            hint = "Every attempt of a slow task is late, so a late report has to count. Return Exit only after the"
-                    + " last reduce is reported.",
             keeps = "Only here is a task slow on every worker, so that several attempts of it always run together.")
     void stragglers(MapReduceSolution solution, Schedules schedules) {
         Workload workload = growingLines(5, 3, 3)
@@ -104,7 +99,6 @@ final class WholeJobs {
     @Test
     @Check(id = "D4", title = "Workers crash and pause repeatedly, and calls are lost", points = 10,
             schedules = 25,
-            hint = "Parts B and C test each kind of fault separately. Fix their failures first.",
             keeps = "Only here do several faults meet, in both of the student's halves.")
     @AlsoRuns(stress = "JobStress#faults", schedules = 20)
     void chaos(MapReduceSolution solution, Schedules schedules) {

@@ -37,11 +37,7 @@ final class JobStress {
     }
 
     @Test
-    @Check(
-            id = "X1",
-            title = "The coordinator gets requests, reports and idle periods in random order",
-            schedules = 20,
-            hint = "Any attempt can be reported at any time, any number of times. Timeouts count per task.")
+    @Check(id = "X1", title = "The coordinator gets requests, reports and idle periods in random order", schedules = 20)
     void coordinator(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("script");
@@ -58,11 +54,7 @@ final class JobStress {
     }
 
     @Test
-    @Check(
-            id = "X2",
-            title = "Random jobs without faults",
-            schedules = 15,
-            hint = "Keys and values can be any strings, files can be empty or long, and equal pairs all count.")
+    @Check(id = "X2", title = "Random jobs without faults", schedules = 15)
     void healthy(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("size");
@@ -74,10 +66,7 @@ final class JobStress {
     }
 
     @Test
-    @Check(
-            id = "X3",
-            title = "Numbered keys are spread over the partitions",
-            hint = "Hash the whole key, and make sure that every partition can come up.")
+    @Check(id = "X3", title = "Numbered keys are spread over the partitions")
     void spread(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("keys");
@@ -90,11 +79,7 @@ final class JobStress {
     }
 
     @Test
-    @Check(
-            id = "X4",
-            title = "One worker loses calls, or cannot reach the coordinator for a long time",
-            schedules = 10,
-            hint = "Retry both next and finished without a limit. Repeat the call, not the work.")
+    @Check(id = "X4", title = "One worker loses calls, or cannot reach the coordinator for a long time", schedules = 10)
     void losses(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("outage");
@@ -119,7 +104,10 @@ final class JobStress {
             id = "X5",
             title = "Workers crash, pause or are slow, and calls are lost",
             schedules = 40,
-            hint = "The files of a crashed worker remain, and two attempts of one task can both run to completion.")
+            hint = "If the tests without faults pass, check your file names. The files of a crashed or paused"
+                    + " attempt remain, so every name must contain the attempt's id. An output must get its name"
+                    + " through rename, when it is complete.",
+            hintFor = "result")
     void faults(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("size");

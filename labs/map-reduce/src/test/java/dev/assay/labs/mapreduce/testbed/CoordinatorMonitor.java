@@ -46,7 +46,7 @@ final class CoordinatorMonitor {
 
     void answered(Task answer) {
         switch (answer) {
-            case null -> throw limits.broken("API", "The coordinator answers next() with null.");
+            case null -> throw limits.broken("API", "next() returned null. It must return a task, Wait or Exit.");
             case MapTask map -> checkMap(map);
             case ReduceTask reduce -> checkReduce(reduce);
             case Wait _ -> checkWait();
@@ -57,13 +57,13 @@ final class CoordinatorMonitor {
     private void checkMap(MapTask map) {
         if (map.input() == null || !inputs.contains(map.input())) {
             throw limits.broken("task", "The coordinator handed out a map whose input is not one of the job's inputs.",
-                    "A map is to read " + map.input() + ", which is not an input of the job.");
+                    "next() returned a map for " + map.input() + ", which is not an input of the job.");
         }
         if (map.partitions() != outputs.size()) {
             throw limits.broken("task",
                     "The coordinator handed out a map whose number of partitions is not the number of outputs.",
-                    "A map is to write " + map.partitions() + " partitions, but the job has " + outputs.size()
-                            + " outputs.");
+                    "next() returned a map with " + map.partitions() + " partitions, but it needs one for each of the "
+                            + outputs.size() + " outputs.");
         }
         checkAttempt(map.id(), map.input());
     }
@@ -72,12 +72,12 @@ final class CoordinatorMonitor {
         if (reduce.output() == null || !outputs.contains(reduce.output())) {
             throw limits.broken("task",
                     "The coordinator handed out a reduce whose output is not one of the job's outputs.",
-                    "A reduce is to make " + reduce.output() + ", which is not an output of the job.");
+                    "next() returned a reduce for " + reduce.output() + ", which is not an output of the job.");
         }
         List<String> open = unreported(inputs);
         if (!open.isEmpty()) {
             throw limits.broken("phase", "The coordinator handed out a reduce before all maps had been reported.",
-                    "A reduce is handed out although no worker has reported the map of " + open.getFirst() + ".");
+                    "next() returned a reduce before any worker had reported the map of " + open.getFirst() + ".");
         }
         checkAttempt(reduce.id(), reduce.output());
         checkFiles(reduce.output(), Returned.list("The list of files for a reduce", String.class, reduce.files()));
@@ -87,7 +87,7 @@ final class CoordinatorMonitor {
         if (files.size() != inputs.size()) {
             throw limits.broken("task",
                     "The coordinator handed out a reduce that did not have exactly one file for each map.",
-                    "The reduce for " + output + " gets " + files.size() + " files, but needs one from each of "
+                    "next() gave the reduce for " + output + " " + files.size() + " files, but it needs one from each of "
                             + inputs.size() + " maps.");
         }
         int partition = outputs.indexOf(output);
@@ -97,15 +97,16 @@ final class CoordinatorMonitor {
                 throw limits.broken("task",
                         "The coordinator handed out a reduce without the file that one of the maps had reported for "
                                 + "its partition.",
-                        "The reduce for " + output + " does not get the file that the map of " + input
-                                + " has reported for its partition.");
+                        "next() gave the reduce for " + output + " the files " + files + ", but it needs "
+                                + reports.get(input).getFirst().get(partition) + ", which the map of " + input
+                                + " reported for its partition.");
             }
             List<List<String>> agreeing =
                     reportsInUse.getOrDefault(input, reports.get(input)).stream().filter(isRead).toList();
             if (agreeing.isEmpty()) {
                 throw limits.broken("mixed",
                         "The coordinator gave reduces files from two different attempts of the same map.",
-                        "The reduce for " + output + " gets a file from one attempt of the map of " + input
+                        "next() gave the reduce for " + output + " a file from one attempt of the map of " + input
                                 + ", but an earlier reduce got a file from another attempt.");
             }
             reportsInUse.put(input, agreeing);
@@ -116,18 +117,18 @@ final class CoordinatorMonitor {
         if (isReported(task)) {
             throw limits.broken("again",
                     "The coordinator handed out a task again although one of its attempts had been reported.",
-                    "The task for " + task + " is handed out again although it was reported.");
+                    "next() handed out the task for " + task + " again, although it had been reported as finished.");
         }
         if (handedOutMillis.containsKey(task) && ageMillis(task) < EARLIEST_MILLIS) {
             throw limits.broken("again",
                     "The coordinator handed out a task again less than 5,000 ms after its latest attempt.",
-                    "The task for " + task + " is handed out again " + ageMillis(task)
-                            + " ms after its latest attempt, which has at least 5,000 ms.");
+                    "next() handed out the task for " + task + " again " + ageMillis(task)
+                            + " ms after its latest attempt. It must wait at least 5,000 ms.");
         }
         if (taskOfId.putIfAbsent(id, task) != null) {
             throw limits.broken("id", "The coordinator gave two attempts the same id.",
-                    "An attempt of the task for " + task + " has the id " + id + ", which an earlier attempt, for "
-                            + taskOfId.get(id) + ", has too.");
+                    "next() must give each attempt a new id, but used " + id + " for " + taskOfId.get(id)
+                            + " and then again for " + task + ".");
         }
         handedOutMillis.put(task, world.nowMillis());
     }
@@ -135,21 +136,21 @@ final class CoordinatorMonitor {
     private void checkWait() {
         List<String> open = openInThisPhase();
         if (open.isEmpty()) {
-            throw limits.broken("exit", "The coordinator says Wait although every task was reported.");
+            throw limits.broken("exit", "next() must return Exit once every task is reported, but returned Wait.");
         }
         for (String task : open) {
             if (!handedOutMillis.containsKey(task)) {
                 throw limits.broken("due",
                         "The coordinator answered Wait although a task could begin that had never been handed out.",
-                        "The coordinator says Wait although the task for " + task
-                                + " could begin and was never handed out.");
+                        "next() returned Wait, although the task for " + task
+                                + " could start and had never been handed out.");
             }
             if (ageMillis(task) > LATEST_MILLIS) {
                 throw limits.broken("due",
                         "The coordinator answered Wait although the latest attempt of an unreported task was more "
                                 + "than 10,000 ms old.",
-                        "The coordinator says Wait although the task for " + task + " has had no report for "
-                                + ageMillis(task) + " ms; after 10,000 ms it is due again.");
+                        "next() returned Wait, although the latest attempt for " + task + " had been unreported for "
+                                + ageMillis(task) + " ms. After 10,000 ms, the task must be handed out again.");
             }
         }
     }
@@ -158,7 +159,7 @@ final class CoordinatorMonitor {
         List<String> open = openInThisPhase();
         if (!open.isEmpty()) {
             throw limits.broken("exit", "The coordinator answered Exit before all tasks had been reported.",
-                    "The coordinator says Exit although no worker has reported the task for " + open.getFirst() + ".");
+                    "next() returned Exit before any worker had reported the task for " + open.getFirst() + ".");
         }
     }
 

@@ -41,7 +41,7 @@ final class CoordinatorService implements Coordinator {
     @Override
     public Task next() {
         return call("next", () -> {
-            Task answer = blamed(() -> coordinator.next());
+            Task answer = blamed("next()", () -> coordinator.next());
             monitor.answered(answer);
             return answer;
         });
@@ -51,7 +51,7 @@ final class CoordinatorService implements Coordinator {
     public void finished(long id, List<String> files) {
         call("finished " + id + " " + files, () -> {
             monitor.reported(id, files);
-            return blamed(() -> {
+            return blamed("finished()", () -> {
                 coordinator.finished(id, files);
                 return null;
             });
@@ -64,12 +64,12 @@ final class CoordinatorService implements Coordinator {
     }
 
     /** What a coordinator throws must not pass for trouble with the network, nor get lost with a late call. */
-    private <R> R blamed(Supplier<R> method) {
+    private <R> R blamed(String name, Supplier<R> method) {
         try {
             return method.get();
         } catch (RuntimeException thrown) {
             throw limits.broken("API", FixedText.of("The coordinator threw ", Blame.kind(thrown), " on a legal call."),
-                    "The coordinator threw " + Blame.describe(thrown, studentPackage) + ".");
+                    "The coordinator's " + name + " threw " + Blame.describe(thrown, studentPackage) + ".");
         }
     }
 
@@ -85,7 +85,7 @@ final class CoordinatorService implements Coordinator {
             @Override
             public void sleep(long millis) {
                 machine.lease().require();
-                throw limits.broken("sleep", "The coordinator sleeps. It answers at once; it is workers that wait.");
+                throw limits.broken("sleep", "The coordinator called Time.sleep. It must answer at once, with Wait if no task is due.");
             }
         };
     }

@@ -27,7 +27,7 @@ public final class MapReduceSystem {
     /** A call that is late has arrived after so long. */
     private static final long LATEST_CALL_MILLIS = 1_000;
 
-    private static final String MAPPED_TWICE = "Map was called twice for a pair, or with a key that is in no input.";
+    private static final String MAPPED_TWICE = "Job.map was called twice for a pair, although no work had to be repeated.";
     private static final String REDUCED_TWICE = "A key was reduced twice, although no work had to be repeated.";
 
     private final World world;
@@ -123,18 +123,18 @@ public final class MapReduceSystem {
             String value = actual.remove(key);
             if (value == null) {
                 throw Violation.of("result", "A key that map produced is missing from the outputs.",
-                        "The key \"" + key + "\", which map gives, is in no output.");
+                        "Job.map produced the key \"" + key + "\", but no output contains it.");
             }
             if (!value.equals(expected)) {
                 throw Violation.of("result",
                         "A key has a different value in the outputs than a sequential run of the job computes.",
                         "The key \"" + key + "\" has the value \"" + value
-                                + "\" in its output, but one process by itself computes \"" + expected + "\".");
+                                + "\" in its output, but a sequential run computes \"" + expected + "\".");
             }
         });
         if (!actual.isEmpty()) {
             throw Violation.of("result", "An output contains a key that no map produced.",
-                    "An output has the key \"" + actual.firstKey() + "\", which no map gives.");
+                    "An output has the key \"" + actual.firstKey() + "\", which Job.map never produced.");
         }
         return this;
     }
@@ -146,20 +146,20 @@ public final class MapReduceSystem {
      */
     public SortedMap<String, String> awaitOutputs() {
         if (!world.runUntil(() -> active == 0, DEADLINE_MILLIS)) {
-            throw Violation.of("ends", "After five minutes of simulated time a worker still runs.");
+            throw Violation.of("ends", "Worker.run had not returned after five minutes of simulated time.");
         }
         world.runFor(LATEST_CALL_MILLIS);
         SortedMap<String, String> all = new TreeMap<>();
         for (String output : outputNames) {
             if (!files.exists(output)) {
                 throw Violation.of("result", "All workers have ended, but an output does not exist.",
-                        "All workers have ended, and the output " + output + " does not exist.");
+                        "All workers have ended, but the output " + output + " does not exist.");
             }
             String previous = "";
             for (Pair pair : files.existing(output)) {
                 if (all.put(pair.key(), pair.value()) != null) {
                     throw Violation.of("result", "A key occurs twice in the outputs.",
-                            "The key \"" + pair.key() + "\" is in the outputs twice, the second time in " + output
+                            "The key \"" + pair.key() + "\" must be in the outputs once, but occurs again in " + output
                                     + ".");
                 }
                 if (previous.compareTo(pair.key()) > 0) {
@@ -179,7 +179,7 @@ public final class MapReduceSystem {
             int size = files.existing(output).size();
             Require.that("spread", size >= 10 && size <= 120,
                     "Of 400 keys that differ in a number, one of ten partitions got fewer than 10 or more than 120.",
-                    "One of ten partitions gets " + size + " of 400 keys; each has to get 10 to 120.");
+                    "Each of ten partitions must get 10 to 120 of the 400 keys, but " + output + " got " + size + ".");
         }
     }
 
@@ -200,10 +200,15 @@ public final class MapReduceSystem {
         Set<String> reduced = new HashSet<>();
         for (JobCall call : jobCalls) {
             boolean isMap = call.function().equals("map");
+            if (isMap && !unmapped.containsKey(call.key())) {
+                throw Violation.of("once", "Job.map was called with a key that is in no input.",
+                                "Job.map was called with the key \"" + call.key() + "\", which is in no input.")
+                        .withHint("Read the input file, and pass the key and the value of each of its pairs to map.");
+            }
             if (isMap ? unmapped.merge(call.key(), -1, Integer::sum) < 0 : !reduced.add(call.key())) {
                 throw Violation.of("once", isMap ? MAPPED_TWICE : REDUCED_TWICE,
-                        "The job's function " + call.function() + " is called twice for the key \"" + call.key()
-                                + "\", although no worker has died or been slow.");
+                        "Job." + call.function() + " was called twice for the key \"" + call.key()
+                                + "\", although no worker had crashed or been slow.");
             }
         }
     }

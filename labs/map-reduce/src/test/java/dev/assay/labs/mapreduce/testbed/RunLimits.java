@@ -32,7 +32,7 @@ final class RunLimits {
     /** One more call of the coordinator or the files. */
     void countCall() {
         if (++calls > MOST_CALLS) {
-            throw broken("ends", "The workers have made 20,000 calls, and go on. Which loop does not end?");
+            throw broken("ends", "The workers made more than 20,000 calls. Look for a loop that never ends.");
         }
     }
 }

@@ -60,8 +60,8 @@ final class SimulatedFiles implements SharedFiles {
                 throw limits.broken("files",
                         "A worker appended to an input, a reported file or an existing output. These must never "
                                 + "change.",
-                        "A worker appends to " + file + ", which others may have read: inputs, "
-                                + "reported files and outputs that exist never change.");
+                        "A worker called append on " + file + ", but inputs, reported files and existing outputs "
+                                + "must never change.");
             }
             List<Pair> content = contents.computeIfAbsent(file, _ -> new ArrayList<>());
             Integer before = existed ? content.size() : null;
@@ -82,8 +82,8 @@ final class SimulatedFiles implements SharedFiles {
                 throw limits.broken("files",
                         "A worker renamed an input, a reported file or an existing output. These must keep their "
                                 + "names.",
-                        "A worker renames " + file + ", which others may need: inputs, "
-                                + "reported files and outputs keep their names.");
+                        "A worker called rename on " + file + ", but inputs, reported files and outputs must keep "
+                                + "their names.");
             }
             contents.put(name, contents.remove(file));
             world.writes("pairs", file, content.size(), null);

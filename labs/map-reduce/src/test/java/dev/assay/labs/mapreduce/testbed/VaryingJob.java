@@ -37,12 +37,12 @@ public final class VaryingJob {
                 "result",
                 values.size() == keys,
                 "The outputs do not hold exactly the keys that map produced.",
-                "The outputs hold " + values.size() + " keys; map gives " + keys + ".");
+                "The outputs hold " + values.size() + " keys, but Job.map produced " + keys + ".");
         Set<String> different = new TreeSet<>(values);
         Require.that(
                 "mixed",
                 different.size() == 1 && answers.containsAll(different),
                 "The outputs do not come from a single attempt of a map whose results vary from call to call.",
-                "The outputs must hold what one call of map has given for a line, but hold " + different + ".");
+                "All values in the outputs must come from one call of Job.map, but they come from " + different + ".");
     }
 }

@@ -65,17 +65,17 @@ final class WorkerMonitor implements Coordinator, Time {
         if (pending instanceof MapTask || pending instanceof ReduceTask) {
             throw limits.broken("report",
                     "A worker asked for a new task before the report of its previous task had been answered.",
-                    "Worker " + name + " asks for a task, but no report of its last one was answered.");
+                    "Worker " + name + " called next() before a call of finished() for its last task had returned.");
         }
         if (pending instanceof Wait && sleptMillis < LEAST_WAIT_MILLIS) {
             throw limits.broken("sleep",
                     "A worker that was told to wait asked again without sleeping for at least 100 ms.",
-                    "Worker " + name + " was told to wait and asks again after a sleep of " + sleptMillis
-                            + " ms; the least is 100 ms.");
+                    "Worker " + name + " must sleep at least 100 ms after Wait, but called next() after "
+                            + sleptMillis + " ms.");
         }
         if (pending instanceof Exit) {
             throw limits.broken("exit", "A worker that was told to exit asked for a task again.",
-                    "Worker " + name + " was told to exit and asks again.");
+                    "Worker " + name + " must return from run() after Exit, but called next() again.");
         }
     }
 
@@ -89,7 +89,7 @@ final class WorkerMonitor implements Coordinator, Time {
             case ReduceTask reduce -> checkReport(reduce, names);
             case null, default -> throw limits.broken("report",
                     "A worker reported an attempt id that it had never been given.",
-                    "Worker " + name + " reports the id " + id + ", which it was never given.");
+                    "Worker " + name + " called finished() with the id " + id + ", which it was never given.");
         }
         files.freeze(names);
         sleptMillis = 0;
@@ -104,14 +104,15 @@ final class WorkerMonitor implements Coordinator, Time {
             throw limits.broken("report",
                     "A worker reported a map without exactly one file for each partition. An empty partition needs a "
                             + "file too.",
-                    "Worker " + name + " reports " + names.size() + " files for a map with " + map.partitions()
-                            + " partitions. Each partition has one file, an empty one too.");
+                    "Worker " + name + " called finished() with " + names.size() + " files for a map with "
+                            + map.partitions() + " partitions. Each partition needs one file, even if it is empty.");
         }
         for (String file : names) {
             if (!files.exists(file)) {
                 throw limits.broken("report",
                         "A worker reported a map with a file that did not exist. An empty partition needs a file too.",
-                        "Worker " + name + " reports a map with the file " + file + ", which does not exist.");
+                        "Worker " + name + " called finished() with the file " + file
+                                + ", which does not exist. Even an empty file must be created with append.");
             }
         }
     }
@@ -120,11 +121,12 @@ final class WorkerMonitor implements Coordinator, Time {
         if (!names.isEmpty()) {
             throw limits.broken("report",
                     "A worker named files in the report of a reduce, where the list must be empty.",
-                    "Worker " + name + " names files in the report of a reduce, which has none.");
+                    "Worker " + name + " must pass an empty list to finished() for a reduce, but passed " + names + ".");
         }
         if (!files.exists(reduce.output())) {
             throw limits.broken("report", "A worker reported a reduce whose output did not exist.",
-                    "Worker " + name + " reports a reduce whose output " + reduce.output() + " does not exist.");
+                    "Worker " + name + " called finished() for a reduce before its output " + reduce.output()
+                            + " existed.");
         }
     }
 
@@ -138,7 +140,8 @@ final class WorkerMonitor implements Coordinator, Time {
         if (millis > MOST_SLEEP_MILLIS - sleptMillis) {
             throw limits.broken("sleep",
                     "A worker slept for more than 1,000 ms in total between two calls of the coordinator.",
-                    "Worker " + name + " sleeps for more than 1,000 ms without calling the coordinator.");
+                    "Worker " + name + " may sleep 1,000 ms in total between two calls of the coordinator, but slept "
+                            + sleptMillis + " ms and then called sleep(" + millis + ").");
         }
         clock.sleep(millis);
         sleptMillis += millis;
@@ -151,18 +154,18 @@ final class WorkerMonitor implements Coordinator, Time {
         } catch (OutcomeUnknown | Unavailable escaped) {
             throw limits.broken("retry",
                     FixedText.of("A worker ended with ", Blame.kind(escaped), ", but it must retry the call."),
-                    "Worker " + name + " ends with " + escaped.getClass().getSimpleName()
-                            + ", but has to repeat a call of the coordinator until it is answered.");
+                    "Worker " + name + " must retry a call of the coordinator until it is answered, but run() threw "
+                            + escaped.getClass().getSimpleName() + ".");
         } catch (SimulatedFiles.MissingFile missing) {
             throw limits.broken("files",
                     "A worker read or renamed a file that did not exist: nothing had been appended to it, or an "
                             + "attempt had renamed it.",
-                    "Worker " + name + " reads or renames " + missing.file
+                    "Worker " + name + " called read or rename on " + missing.file
                             + ", which does not exist: nothing was appended to it, or an attempt has renamed it.");
         }
         if (!(pending instanceof Exit)) {
             throw limits.broken("exit", "A worker returned from run() although it had not been told to exit.",
-                    "Worker " + name + " returns from run() although it was not told to exit.");
+                    "Worker " + name + " returned from run(), although next() had not returned Exit.");
         }
     }
 }
