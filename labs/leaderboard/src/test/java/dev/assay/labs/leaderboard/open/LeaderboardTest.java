@@ -142,7 +142,7 @@ final class LeaderboardTest {
             arena.win("e7", "bob", 1);
             arena.world().runFor(3_000);
             List<Ranked> expected = List.of(new Ranked("ann", 50, 1), new Ranked("bob", 40, 2));
-            Require.equal("board", "3 s after 50 events and a copy of one of them, top()",
+            Require.equal("board", "3 s after 50 events and a copy of 'e7', top()",
                     expected, ask(arena, server, service -> service.top(JANUARY, 10)));
             Require.equal("rows", "The number of rows in USER_SCORE", 50, arena.store().rows(Schema.USER_SCORE).size());
             server.crash();
