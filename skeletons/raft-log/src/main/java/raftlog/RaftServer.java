@@ -36,6 +36,7 @@ public final class RaftServer implements RaftNode {
     private int votedFor = NONE;
     private final Set<Integer> votes = new HashSet<>();
     private long commitIndex;
+    // Add your own fields here.
 
     @Override
     public void start(RaftContext context) {
@@ -44,8 +45,9 @@ public final class RaftServer implements RaftNode {
         HardState kept = disk.hardState();
         term = kept.term();
         votedFor = kept.votedFor();
-        // TODO The state machine is empty after a restart. What does it need first?
         armElectionTimer();
+        // TODO Step 3: create the state that a leader keeps for each follower. Step 5: if the disk has a
+        // snapshot, restore it and treat its index as committed.
     }
 
     @Override
@@ -55,10 +57,10 @@ public final class RaftServer implements RaftNode {
             case RequestVote request -> answerVoteRequest(from, request);
             case RequestVoteReply reply -> countVote(from, reply);
             case AppendEntries request -> answerLeader(from, request);
-            case AppendEntriesReply reply -> {} // TODO What does the follower have, and what does it lack?
-            case InstallSnapshot request -> {} // TODO When is a snapshot news?
-            case InstallSnapshotReply reply -> {} // TODO What does the follower have now?
-            case Extension ignored -> {} // optional, see the handout's last chapter
+            case AppendEntriesReply reply -> onAppendReply(from, reply);
+            case InstallSnapshot request -> answerSnapshot(from, request);
+            case InstallSnapshotReply reply -> onSnapshotReply(from, reply);
+            case Extension ignored -> {} // optional; see "Going further" in the handout
         }
     }
 
@@ -118,12 +120,12 @@ public final class RaftServer implements RaftNode {
         if (votes.size() > ctx.clusterSize() / 2) {
             role = Role.LEADER;
             ctx.cancelTimer(ELECTION);
-            // TODO What does a new leader know about its followers' logs?
+            initializeLeaderState();
             sendHeartbeats();
         }
     }
 
-    /** A higher term ends whatever role this server had. Only a leader has no election timer running. */
+    /** A higher term makes this server a follower. A leader has no election timer running, so it must arm one. */
     private void adopt(RaftMessage message) {
         if (message.term() > term && !(message instanceof Extension)) {
             remember(message.term(), NONE);
@@ -149,9 +151,18 @@ public final class RaftServer implements RaftNode {
 
     // ------------------------------------------------------------------------------------------------ leading
 
+    /** Called after each election that this server wins, before its first heartbeats. */
+    private void initializeLeaderState() {
+        // TODO Step 3: reset, for each follower, the index of the next entry to send and the index of the last
+        // entry that it has acknowledged.
+    }
+
     @Override
     public Submitted submit(String command) {
-        return Submitted.refused(term); // TODO A leader puts the command into its log, and sends it.
+        // TODO Step 3: refuse the command unless this server is the leader. Otherwise append it to the log,
+        // send it to the followers, and return its index. Step 4: in a cluster of one, commit it without
+        // waiting for a reply.
+        throw new UnsupportedOperationException("RaftServer.submit");
     }
 
     private void sendHeartbeats() {
@@ -165,7 +176,21 @@ public final class RaftServer implements RaftNode {
 
     /** Sends a follower the entries that it lacks, as far as this leader knows. There may be none. */
     private void sendLog(int to) {
-        ctx.send(to, new AppendEntries(term, 0, 0, List.of(), 0)); // TODO What does it lack?
+        ctx.send(to, new AppendEntries(term, 0, 0, List.of(), 0));
+        // TODO Step 3: replace the line above. Send the entries from this follower's next index on, with the
+        // index and term of the preceding entry and your commitIndex. Step 6: if your log no longer has that
+        // next entry, send the snapshot instead.
+    }
+
+    private void onAppendReply(int from, AppendEntriesReply reply) {
+        // TODO Step 3: ignore the reply unless you lead its term. After a success, record how much of your log
+        // the follower has. After a rejection, go back in the log and send again. Step 4: commit and apply the
+        // entries that a majority has.
+    }
+
+    private void onSnapshotReply(int from, InstallSnapshotReply reply) {
+        // TODO Step 6: ignore the reply unless you lead its term. Record that the follower has all entries up
+        // to the snapshot's index, and continue with the entry after it.
     }
 
     // ------------------------------------------------------------------------------------------------ following
@@ -175,16 +200,23 @@ public final class RaftServer implements RaftNode {
             role = Role.FOLLOWER;
             armElectionTimer();
         }
-        // TODO Does the log have the entry before the new ones? Which of them does it lack?
         ctx.send(from, new AppendEntriesReply(term, request.term() == term, request.prevLogIndex(), 0, 0, 0));
+        // TODO Step 1: replace the line above. Reject the request if its term is old or if your log lacks the
+        // preceding entry. Otherwise store the entries that you lack, and then reply. Step 2: advance
+        // commitIndex, and pass the newly committed entries to ctx.apply.
     }
 
-    // TODO Your own methods go here.
+    private void answerSnapshot(int from, InstallSnapshot request) {
+        ctx.send(from, new InstallSnapshotReply(term, 0, 0));
+        // TODO Step 5: replace the line above. If the request has your term, follow its sender as answerLeader
+        // does. Save and restore the snapshot if it goes beyond commitIndex. Reply in every case.
+    }
 
     // ------------------------------------------------------------------------------------------------ state machine
 
     @Override
     public void compact(long index, String state) {
-        // TODO The log may discard the entries that this state includes.
+        // TODO Step 5: save the state with disk.saveSnapshot, unless the snapshot on the disk already covers
+        // this index. Which term belongs to the snapshot?
     }
 }

@@ -38,6 +38,7 @@ public final class RaftServer implements RaftNode {
     private final Set<Integer> votes = new HashSet<>();
     private long commitIndex;
     // BEGIN SOLUTION
+    // STUB: // Add your own fields here.
     private long lastApplied;
     private long[] nextIndex; // for each follower the next entry to send
     private long[] matchIndex; // and the last one that is known to be on its disk
@@ -51,14 +52,16 @@ public final class RaftServer implements RaftNode {
         term = kept.term();
         votedFor = kept.votedFor();
         // BEGIN SOLUTION
-        // STUB: // TODO The state machine is empty after a restart. What does it need first?
+        // STUB: armElectionTimer();
+        // STUB: // TODO Step 3: create the state that a leader keeps for each follower. Step 5: if the disk has a
+        // STUB: // snapshot, restore it and treat its index as committed.
         nextIndex = new long[ctx.clusterSize()];
         matchIndex = new long[ctx.clusterSize()];
         if (disk.snapshot().index() > 0) {
             restore(disk.snapshot());
         }
-        // END SOLUTION
         armElectionTimer();
+        // END SOLUTION
     }
 
     @Override
@@ -68,15 +71,10 @@ public final class RaftServer implements RaftNode {
             case RequestVote request -> answerVoteRequest(from, request);
             case RequestVoteReply reply -> countVote(from, reply);
             case AppendEntries request -> answerLeader(from, request);
-            // BEGIN SOLUTION
-            // STUB: case AppendEntriesReply reply -> {} // TODO What does the follower have, and what does it lack?
-            // STUB: case InstallSnapshot request -> {} // TODO When is a snapshot news?
-            // STUB: case InstallSnapshotReply reply -> {} // TODO What does the follower have now?
-            case AppendEntriesReply reply -> hearFollower(from, reply);
+            case AppendEntriesReply reply -> onAppendReply(from, reply);
             case InstallSnapshot request -> answerSnapshot(from, request);
-            case InstallSnapshotReply reply -> hearInstalled(from, reply);
-            // END SOLUTION
-            case Extension ignored -> {} // optional, see the handout's last chapter
+            case InstallSnapshotReply reply -> onSnapshotReply(from, reply);
+            case Extension ignored -> {} // optional; see "Going further" in the handout
         }
     }
 
@@ -136,16 +134,12 @@ public final class RaftServer implements RaftNode {
         if (votes.size() > ctx.clusterSize() / 2) {
             role = Role.LEADER;
             ctx.cancelTimer(ELECTION);
-            // BEGIN SOLUTION
-            // STUB: // TODO What does a new leader know about its followers' logs?
-            Arrays.fill(nextIndex, disk.lastLogIndex() + 1);
-            Arrays.fill(matchIndex, 0);
-            // END SOLUTION
+            initializeLeaderState();
             sendHeartbeats();
         }
     }
 
-    /** A higher term ends whatever role this server had. Only a leader has no election timer running. */
+    /** A higher term makes this server a follower. A leader has no election timer running, so it must arm one. */
     private void adopt(RaftMessage message) {
         if (message.term() > term && !(message instanceof Extension)) {
             remember(message.term(), NONE);
@@ -171,10 +165,23 @@ public final class RaftServer implements RaftNode {
 
     // ------------------------------------------------------------------------------------------------ leading
 
+    /** Called after each election that this server wins, before its first heartbeats. */
+    private void initializeLeaderState() {
+        // BEGIN SOLUTION
+        // STUB: // TODO Step 3: reset, for each follower, the index of the next entry to send and the index of the last
+        // STUB: // entry that it has acknowledged.
+        Arrays.fill(nextIndex, disk.lastLogIndex() + 1);
+        Arrays.fill(matchIndex, 0);
+        // END SOLUTION
+    }
+
     @Override
     public Submitted submit(String command) {
         // BEGIN SOLUTION
-        // STUB: return Submitted.refused(term); // TODO A leader puts the command into its log, and sends it.
+        // STUB: // TODO Step 3: refuse the command unless this server is the leader. Otherwise append it to the log,
+        // STUB: // send it to the followers, and return its index. Step 4: in a cluster of one, commit it without
+        // STUB: // waiting for a reply.
+        // STUB: throw new UnsupportedOperationException("RaftServer.submit");
         if (role != Role.LEADER) {
             return Submitted.refused(term);
         }
@@ -202,7 +209,10 @@ public final class RaftServer implements RaftNode {
     /** Sends a follower the entries that it lacks, as far as this leader knows. There may be none. */
     private void sendLog(int to) {
         // BEGIN SOLUTION
-        // STUB: ctx.send(to, new AppendEntries(term, 0, 0, List.of(), 0)); // TODO What does it lack?
+        // STUB: ctx.send(to, new AppendEntries(term, 0, 0, List.of(), 0));
+        // STUB: // TODO Step 3: replace the line above. Send the entries from this follower's next index on, with the
+        // STUB: // index and term of the preceding entry and your commitIndex. Step 6: if your log no longer has that
+        // STUB: // next entry, send the snapshot instead.
         long previous = nextIndex[to] - 1;
         Snapshot snapshot = disk.snapshot();
         if (previous >= snapshot.index()) {
@@ -213,9 +223,12 @@ public final class RaftServer implements RaftNode {
         }
         // END SOLUTION
     }
-    // BEGIN SOLUTION
 
-    private void hearFollower(int from, AppendEntriesReply reply) {
+    private void onAppendReply(int from, AppendEntriesReply reply) {
+        // BEGIN SOLUTION
+        // STUB: // TODO Step 3: ignore the reply unless you lead its term. After a success, record how much of your log
+        // STUB: // the follower has. After a rejection, go back in the log and send again. Step 4: commit and apply the
+        // STUB: // entries that a majority has.
         if (role != Role.LEADER || reply.term() != term) {
             return;
         }
@@ -225,13 +238,19 @@ public final class RaftServer implements RaftNode {
             nextIndex[from] = Math.max(matchIndex[from] + 1, Math.min(reply.conflictIndex(), reply.prevLogIndex()));
             sendLog(from);
         }
+        // END SOLUTION
     }
 
-    private void hearInstalled(int from, InstallSnapshotReply reply) {
+    private void onSnapshotReply(int from, InstallSnapshotReply reply) {
+        // BEGIN SOLUTION
+        // STUB: // TODO Step 6: ignore the reply unless you lead its term. Record that the follower has all entries up
+        // STUB: // to the snapshot's index, and continue with the entry after it.
         if (role == Role.LEADER && reply.term() == term) {
             matched(from, reply.lastIncludedIndex());
         }
+        // END SOLUTION
     }
+    // BEGIN SOLUTION
 
     /** Answers overtake each other, so what a follower is known to have never becomes less. */
     private void matched(int from, long index) {
@@ -267,8 +286,10 @@ public final class RaftServer implements RaftNode {
             armElectionTimer();
         }
         // BEGIN SOLUTION
-        // STUB: // TODO Does the log have the entry before the new ones? Which of them does it lack?
         // STUB: ctx.send(from, new AppendEntriesReply(term, request.term() == term, request.prevLogIndex(), 0, 0, 0));
+        // STUB: // TODO Step 1: replace the line above. Reject the request if its term is old or if your log lacks the
+        // STUB: // preceding entry. Otherwise store the entries that you lack, and then reply. Step 2: advance
+        // STUB: // commitIndex, and pass the newly committed entries to ctx.apply.
         long previous = request.prevLogIndex();
         if (request.term() < term || previous > disk.lastLogIndex()) {
             ctx.send(from, new AppendEntriesReply(term, false, previous, 0, 0, disk.lastLogIndex() + 1));
@@ -287,9 +308,8 @@ public final class RaftServer implements RaftNode {
         }
         // END SOLUTION
     }
-
     // BEGIN SOLUTION
-    // STUB: // TODO Your own methods go here.
+
     /** Skips what the log has already: the request may be an old one, and the log longer than it knows. */
     private void store(long begin, List<LogEntry> entries) {
         for (int i = 0; i < entries.size(); i++) {
@@ -305,8 +325,13 @@ public final class RaftServer implements RaftNode {
             return;
         }
     }
+    // END SOLUTION
 
     private void answerSnapshot(int from, InstallSnapshot request) {
+        // BEGIN SOLUTION
+        // STUB: ctx.send(from, new InstallSnapshotReply(term, 0, 0));
+        // STUB: // TODO Step 5: replace the line above. If the request has your term, follow its sender as answerLeader
+        // STUB: // does. Save and restore the snapshot if it goes beyond commitIndex. Reply in every case.
         if (request.term() == term) {
             role = Role.FOLLOWER;
             armElectionTimer();
@@ -319,15 +344,16 @@ public final class RaftServer implements RaftNode {
         // The sender of an old request may lead this term by now, and must not take the answer for a success.
         long installed = request.term() < term ? 0 : request.lastIncludedIndex();
         ctx.send(from, new InstallSnapshotReply(term, installed, request.data().length()));
+        // END SOLUTION
     }
-    // END SOLUTION
 
     // ------------------------------------------------------------------------------------------------ state machine
 
     @Override
     public void compact(long index, String state) {
         // BEGIN SOLUTION
-        // STUB: // TODO The log may discard the entries that this state includes.
+        // STUB: // TODO Step 5: save the state with disk.saveSnapshot, unless the snapshot on the disk already covers
+        // STUB: // this index. Which term belongs to the snapshot?
         if (index > disk.snapshot().index()) {
             disk.saveSnapshot(new Snapshot(index, disk.termAt(index), state));
         }

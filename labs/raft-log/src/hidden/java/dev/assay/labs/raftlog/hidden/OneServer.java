@@ -42,8 +42,10 @@ final class OneServer {
             title = "Entries of older terms are not committed by counting",
             points = 4,
             schedules = 2,
-            hint = "Figure 8 of the Raft paper: an entry of an older term can be on a majority of disks and still be"
-                    + " replaced. Committing a later entry of your own term commits both.",
+            hint = "Commit the highest entry of your own term that more than half of all servers have, counting"
+                    + " yourself. Take a follower's progress from the matchIndex of its replies in this term, and"
+                    + " reset it after each election.",
+            hintFor = {"commit"},
             keeps = "names the mistake that Figure 8 is about")
     void olderTerms(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -139,7 +141,7 @@ final class OneServer {
                             ": ",
                             because,
                             "."),
-                    "S0 takes " + bench.status().commitIndex() + " entries for committed; it should be " + index
+                    "S0's commitIndex is " + bench.status().commitIndex() + "; it should be " + index
                             + ", because " + because + ".");
         }
     }
@@ -167,7 +169,10 @@ final class OneServer {
             title = "A follower commits only as far as the same request has shown the logs to match",
             points = 3,
             schedules = 1,
-            hint = "After the last entry of a request, your log may have entries that the leader does not have.")
+            hint = "After you accept a request, commitIndex becomes the smaller of leaderCommit and the index of the"
+                    + " request's last entry, unless it is already higher. A rejected request changes nothing."
+                    + " status() must report commitIndex.",
+            hintFor = {"commit"})
     void unprovenTail(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Bench bench = new Bench(solution, 3, schedule, new HardState(3, NONE), 1, 1, 2, 2).boot();
@@ -240,8 +245,9 @@ final class OneServer {
             title = "Late requests do not shorten a log, but conflicting ones do",
             points = 4,
             schedules = 1,
-            hint = "Delete entries only if the terms differ at an index. A request that contains only entries that"
-                    + " you already have is just a late one.",
+            hint = "Skip the entries that you already have. Delete from the first index at which the terms differ, if"
+                    + " there is one, and then append all remaining entries. A rejected request changes nothing.",
+            hintFor = {"log"},
             keeps = "names what is wrong with a follower's log; others show it as a late symptom")
     @AlsoRuns(stress = "ReplicationStress#follower", schedules = 15)
     void lateRequests(RaftSolution solution, Schedules schedules) {
@@ -260,9 +266,9 @@ final class OneServer {
             requireCommitted(bench, 0, "the leaderCommit of an older term does not count");
             refused(bench, 2, Bench.append(4, 5, 4, 0, 4), "its entry at prevLogIndex has another term");
             accepted(bench, 2, Bench.append(4, 3, 2, 0, 4));
-            requireLog(bench, "an entry of another term replaces all from there on", 1, 1, 2, 4);
+            requireLog(bench, "a conflict deletes that entry and all later ones", 1, 1, 2, 4);
             accepted(bench, 2, new AppendEntries(5, 3, 2, List.of(new LogEntry(5, "t4i4")), 0));
-            requireLog(bench, "an entry of another term is another one, whatever its command", 1, 1, 2, 5);
+            requireLog(bench, "entries of different terms conflict, even with equal commands", 1, 1, 2, 5);
             accepted(bench, 2, Bench.append(5, 4, 5, 4));
             bench.runFor(SOON_MILLIS);
             requireApplied(bench, List.of("t1i1", "t1i2", "t2i3", "t4i4"));
@@ -275,8 +281,10 @@ final class OneServer {
             title = "Replies count only in their own term, and late replies undo no progress",
             points = 3,
             schedules = 2,
-            hint = "Count a reply only in the term that it carries. Within a term a follower's matchIndex never"
-                    + " decreases, but every new leader starts again with a matchIndex of 0.")
+            hint = "Commit the highest entry of your own term that more than half of all servers have, counting"
+                    + " yourself. Take a follower's progress from the matchIndex of its replies in this term, and"
+                    + " reset it after each election.",
+            hintFor = {"commit"})
     @AlsoRuns(stress = "ReplicationStress#leader", schedules = 12)
     void lateAnswers(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -338,7 +346,7 @@ final class OneServer {
             throw Violation.of(
                     "send",
                     "A leader sent a follower many requests, but never the entries that its log lacks.",
-                    "S0 has sent S" + follower + " " + MOST_REQUESTS + " requests, and never what its log lacks.");
+                    "S0 has sent S" + follower + " " + MOST_REQUESTS + " requests, but not the entries it lacks.");
         }
     }
 
@@ -347,15 +355,13 @@ final class OneServer {
             id = "U6",
             title = "Every request from the leader delays campaigns, even a rejected one",
             points = 3,
-            schedules = 2,
-            hint = "Every request from your term's leader arms the election timer, even one that you reject. A"
-                    + " request of an older term does not. A timeout lasts 150 to 1,000 ms.")
+            schedules = 2)
     void refusalIsContact(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Bench bench = new Bench(solution, 3, schedule, new HardState(3, NONE), 1, 2).boot();
             for (int beat = 0; beat < 40; beat++) {
                 AppendEntries request = beat % 2 == 0 ? Bench.append(3, 9, 3, 0) : Bench.append(3, 2, 3, 0, 3);
-                refused(bench, 1, request, "the logs do not meet there");
+                refused(bench, 1, request, "its log does not match at prevLogIndex");
                 requireQuiet(bench, "each request had to be refused");
             }
             Bench busy = new Bench(solution, 3, schedule, new HardState(3, NONE)).boot();
@@ -411,7 +417,7 @@ final class OneServer {
                             "A follower campaigned although its leader sent a request every 100 ms and ",
                             how,
                             "."),
-                    "S0 campaigns, although its leader speaks every 100 ms and " + how + ".");
+                    "S0 campaigned, although its leader sent a request every 100 ms and " + how + ".");
         }
     }
 
@@ -421,7 +427,9 @@ final class OneServer {
             title = "Finds where two logs diverge with few rejections",
             points = 4,
             schedules = 2,
-            hint = "Go back one term at a time, not one entry at a time.")
+            hint = "Do not go back one entry at a time. Let the rejection name the index at which the conflicting"
+                    + " term starts, or the end of the follower's log, and continue from there.",
+            hintFor = {"M10"})
     void fewRefusals(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             long[] common = terms(1, 5);
@@ -461,7 +469,10 @@ final class OneServer {
             title = "Committed entries stay committed",
             points = 2,
             schedules = 1,
-            hint = "A new leader may not know yet how many entries are committed.",
+            hint = "After you accept a request, commitIndex becomes the smaller of leaderCommit and the index of the"
+                    + " request's last entry, unless it is already higher. A rejected request changes nothing."
+                    + " status() must report commitIndex.",
+            hintFor = {"commit"},
             keeps = "names the mistake")
     void commitNeverFalls(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

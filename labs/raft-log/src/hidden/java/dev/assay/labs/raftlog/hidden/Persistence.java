@@ -40,7 +40,6 @@ final class Persistence {
             points = 6,
             schedules = 1,
             feedback = Feedback.TRACE,
-            hint = "The leader counts your reply as a copy on disk. Imagine a crash right after the reply is sent.",
             keeps = "deterministic; storms find a crash after an answer only by luck")
     void acknowledged(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -91,7 +90,6 @@ final class Persistence {
             title = "Three servers that all restart continue where they left off",
             points = 2,
             schedules = 6,
-            hint = "After a boot, the log is read from the disk and the state machine is empty.",
             keeps = "MIT's TestPersist1")
     void everybodyRestarts(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -126,8 +124,6 @@ final class Persistence {
             points = 2,
             schedules = 6,
             feedback = Feedback.TRACE,
-            hint = "A server that comes back may have missed some entries, and may be the only running server that"
-                    + " has others.",
             keeps = "MIT's TestPersist2")
     void shifts(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -158,7 +154,6 @@ final class Persistence {
             title = "A leader that was cut off, crashed and came back follows the new leader",
             points = 2,
             schedules = 8,
-            hint = "Entries that were only on its disk may be replaced. Entries that a majority had may not.",
             keeps = "MIT's TestPersist3")
     void cutAndCrashed(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -185,7 +180,6 @@ final class Persistence {
             points = 4,
             schedules = 12,
             feedback = Feedback.TRACE,
-            hint = "This test repeatedly produces the situation in figure 8 of the Raft paper.",
             keeps = "crashes inside handlers of leaders, for mistakes that nobody thought of")
     void figureEight(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -241,7 +235,6 @@ final class Persistence {
             title = "Servers agree on a network that loses and duplicates messages",
             points = 2,
             schedules = 6,
-            hint = "Resend entries that were not acknowledged, and expect any message to arrive twice.",
             keeps = "MIT's TestUnreliableAgree")
     void unreliable(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -264,7 +257,6 @@ final class Persistence {
             points = 3,
             schedules = 8,
             feedback = Feedback.TRACE,
-            hint = "A reply may belong to an earlier term, or to a request that you have since repeated.",
             keeps = "MIT's TestFigure8Unreliable")
     void lateAndCut(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -297,8 +289,6 @@ final class Persistence {
             points = 2,
             schedules = 8,
             feedback = Feedback.TRACE,
-            hint = "A failure here is usually caused by a bug that an earlier test also shows. Fix those failures"
-                    + " first.",
             keeps = "MIT's TestReliableChurn")
     void churn(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> churn(new RaftCluster(solution, 5, schedule), schedule));
@@ -311,8 +301,6 @@ final class Persistence {
             points = 2,
             schedules = 12,
             feedback = Feedback.TRACE,
-            hint = "A failure here is usually caused by a bug that an earlier test also shows. Fix those failures"
-                    + " first.",
             keeps = "MIT's TestUnreliableChurn")
     @AlsoRuns(stress = "ReplicationStress#follower", schedules = 15)
     @AlsoRuns(stress = "ReplicationStress#leader", schedules = 12)

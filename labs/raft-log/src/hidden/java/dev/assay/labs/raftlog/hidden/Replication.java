@@ -23,8 +23,6 @@ final class Replication {
             title = "Three servers agree on a sequence of commands",
             points = 3,
             schedules = 8,
-            hint = "A leader appends the command, sends it to its followers, counts their acknowledgements, and"
-                    + " tells them what is committed.",
             keeps = "MIT's TestBasicAgree, the first thing that a student sees work")
     void basicAgree(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -38,7 +36,7 @@ final class Replication {
                         throw Violation.of(
                                 "submit",
                                 "A follower accepted a command.",
-                                "S" + follower + " accepts a command, and S" + leader + " leads.");
+                                "S" + follower + " accepted a command, but S" + leader + " is the leader.");
                     }
                 }
                 long next = cluster.disk(leader).lastLogIndex() + 1;
@@ -64,7 +62,7 @@ final class Replication {
             throw Violation.of(
                     "submit",
                     "A leader did not answer a new command with accepted, the index of its new entry, and its term.",
-                    "S" + leader + " leads and answers a new command with " + place + "; right is " + right + ".");
+                    "S" + leader + " is the leader, and its submit() returned " + place + " instead of " + right + ".");
         }
     }
 
@@ -74,7 +72,9 @@ final class Replication {
             title = "A command is sent to each follower once",
             points = 2,
             schedules = 2,
-            hint = "Do not resend entries that a follower has acknowledged.",
+            hint = "Send a follower only the entries that it has not acknowledged. An idle leader sends only"
+                    + " heartbeats, does not answer their replies, and writes nothing to its disk.",
+            hintFor = {"M10"},
             keeps = "the only bound on how much is sent")
     void bytes(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -84,7 +84,7 @@ final class Replication {
             Traffic traffic = new Traffic(cluster);
             String padding = "x".repeat(5_000);
             for (int i = 0; i < 10; i++) {
-                cluster.agreeOn(cluster.command() + padding, "a long command came");
+                cluster.agreeOn(cluster.command() + padding, "a long command was submitted");
             }
             traffic.requireSentOnce(10 * 5_000);
         });
@@ -96,8 +96,6 @@ final class Replication {
             title = "Two of three servers commit without a follower, but one alone never does",
             points = 3,
             schedules = 8,
-            hint = "You need a majority of the cluster, not of the servers that reply. In a cluster of one, there"
-                    + " are no replies at all.",
             keeps = "MIT's TestFollowerFailure")
     void followerFailure(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -111,7 +109,7 @@ final class Replication {
             cluster.network().isolate(followers[1]);
             requireNoCommit(cluster, leader, "two of three servers are cut off");
             cluster.network().heal();
-            cluster.agree("three servers met again");
+            cluster.agree("three servers were reconnected");
             RaftCluster single = new RaftCluster(solution, 1, schedule).boot();
             single.world().runUntil(() -> single.leads(0), RaftCluster.PROGRESS_WITHIN_MILLIS);
             Submitted place = single.submit(0, single.command());
@@ -141,7 +139,6 @@ final class Replication {
             title = "Two of three servers commit without their old leader, but one alone never does",
             points = 3,
             schedules = 8,
-            hint = "A new leader starts from its own log, and has to find out which entries the others have.",
             keeps = "MIT's TestLeaderFailure")
     void leaderFailure(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -164,7 +161,7 @@ final class Replication {
                         "quorum", "A command was committed, although no two of three servers are connected.");
             }
             cluster.network().heal();
-            cluster.agree("three servers met again");
+            cluster.agree("three servers were reconnected");
         });
     }
 
@@ -174,8 +171,6 @@ final class Replication {
             title = "A follower that was away catches up",
             points = 3,
             schedules = 8,
-            hint = "A rejection means that the follower lacks more entries than you assumed. Go back until the logs"
-                    + " match.",
             keeps = "MIT's TestFailAgree, the plainest test of a follower that catches up")
     void catchUp(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -200,7 +195,6 @@ final class Replication {
             title = "Two of five servers commit nothing, and continue when the others are back",
             points = 3,
             schedules = 8,
-            hint = "Entries that a leader appended without a majority may later be either committed or replaced.",
             keeps = "MIT's TestFailNoAgree")
     void noQuorum(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -212,8 +206,8 @@ final class Replication {
             }
             requireNoCommit(cluster, leader, "three of five servers are cut off");
             cluster.network().heal();
-            cluster.agree("five servers met again");
-            cluster.agree("five servers met again");
+            cluster.agree("five servers were reconnected");
+            cluster.agree("five servers were reconnected");
         });
     }
 
@@ -223,8 +217,6 @@ final class Replication {
             title = "Commands that arrive at the same moment are all committed",
             points = 2,
             schedules = 8,
-            hint = "Each command gets its own index, even a repeated one. Do not wait for one command to commit"
-                    + " before you accept the next.",
             keeps = "the only test of commands that come together")
     void concurrent(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -243,7 +235,7 @@ final class Replication {
                         "progress",
                         "Commands that were submitted at the same moment had not all reached every state machine"
                                 + " after one second.",
-                        "Eight commands that came at the same moment are not with every state machine after "
+                        "Eight commands that were submitted together were not applied by every server after "
                                 + IN_PEACE_MILLIS + " ms.");
             }
         });
@@ -256,7 +248,6 @@ final class Replication {
             points = 3,
             schedules = 12,
             feedback = Feedback.TRACE,
-            hint = "If the terms differ at an index, the follower deletes that entry and all entries after it.",
             keeps = "MIT's TestRejoin, the plainest conflict of two logs")
     void rejoin(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -274,7 +265,7 @@ final class Replication {
             cluster.network().reconnect(first);
             cluster.agree("the old leader came back, and its successor was cut off", cluster.allBut(second));
             cluster.network().heal();
-            cluster.agree("all three servers met again");
+            cluster.agree("all three servers were reconnected");
         });
     }
 
@@ -285,8 +276,9 @@ final class Replication {
             points = 3,
             schedules = 4,
             feedback = Feedback.TRACE,
-            hint = "Do not go back one entry at a time. A rejection can tell the leader where the conflicting term"
-                    + " starts.",
+            hint = "Do not go back one entry at a time. Let the rejection name the index at which the conflicting"
+                    + " term starts, or the end of the follower's log, and continue from there.",
+            hintFor = {"M10"},
             keeps = "MIT's TestBackup, with real leaders in place of preset logs")
     void backUp(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -314,11 +306,11 @@ final class Replication {
             }
             int[] last = {first, companion, third};
             Traffic traffic = new Traffic(cluster);
-            cluster.agree("the first two met one of the others", last);
+            cluster.agree("two cut-off servers were reconnected to a third", last);
             traffic.requireMessages(400, "the repair of two logs with fifty wrong entries");
             cluster.network().heal();
             traffic.reset();
-            cluster.agree("all five servers met again");
+            cluster.agree("all five servers were reconnected");
             traffic.requireMessages(400, "the repair of the last two logs");
         });
     }
@@ -335,8 +327,9 @@ final class Replication {
             title = "An election, twelve commands and an idle period need few messages",
             points = 2,
             schedules = 4,
-            hint = "Batch the commands that have arrived in the meantime into one message. An idle leader sends only"
-                    + " heartbeats.")
+            hint = "Send a follower only the entries that it has not acknowledged. An idle leader sends only"
+                    + " heartbeats, does not answer their replies, and writes nothing to its disk.",
+            hintFor = {"M10"})
     void economy(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RaftCluster cluster = new RaftCluster(solution, 3, schedule);
@@ -348,7 +341,7 @@ final class Replication {
             int leader = cluster.awaitLeader("a command was applied");
             traffic.reset();
             submit(cluster, leader, 12);
-            cluster.awaitApplied(cluster.disk(leader).lastLogIndex(), "twelve commands came");
+            cluster.awaitApplied(cluster.disk(leader).lastLogIndex(), "twelve commands were submitted");
             // To each of two followers at most three requests for each command, with their answers.
             traffic.requireMessages(12 * 2 * 3 * 2, "twelve commands");
             cluster.runFor(1_000);

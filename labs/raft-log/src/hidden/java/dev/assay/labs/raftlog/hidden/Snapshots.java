@@ -56,9 +56,7 @@ final class Snapshots {
             id = "U8",
             title = "Old snapshots change nothing, and new ones replace the entries that they cover",
             points = 4,
-            schedules = 1,
-            hint = "Install a snapshot only if it goes beyond your commitIndex. The entries after it in your log may"
-                    + " still be valid.")
+            schedules = 1)
     void oldSnapshots(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Snapshot kept = new Snapshot(5, 2, "five");
@@ -157,7 +155,8 @@ final class Snapshots {
             title = "A snapshot replaces the log, even after a crash",
             points = 4,
             schedules = 1,
-            hint = "If the log is empty, the index and term of the last entry are those of the snapshot.")
+            hint = "If the log is empty, the index and term of the last entry are those of the snapshot.",
+            hintFor = {"vote", "request"})
     void emptyLog(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int effects = 0; effects <= 5; effects++) {
@@ -238,7 +237,7 @@ final class Snapshots {
                     "answer",
                     "A follower did not answer a snapshot with its term, the snapshot's index and the length of its"
                             + " data.",
-                    "S0 answers a snapshot of entry " + index + " with " + reply + "; right is " + right + ".");
+                    "S0 answers a snapshot of entry " + index + " with " + reply + " instead of " + right + ".");
         }
     }
 
@@ -258,7 +257,9 @@ final class Snapshots {
             title = "Logs stay short when snapshots are taken",
             points = 2,
             schedules = 4,
-            hint = "A snapshot replaces the entries that it covers. Saving it deletes them from the log.",
+            hint = "In compact(), save the state with saveSnapshot, in every role. That deletes the entries that the"
+                    + " snapshot covers.",
+            hintFor = {"log"},
             keeps = "the only test of snapshots when nothing is broken")
     void basic(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> rounds(solution, schedule, LinkOptions.LAN, Absence.NONE));
@@ -271,8 +272,6 @@ final class Snapshots {
             points = 3,
             schedules = 4,
             feedback = Feedback.TRACE,
-            hint = "If you have discarded the entry that precedes a follower's next one, you cannot send it an"
-                    + " AppendEntries.",
             keeps = "MIT's TestSnapshotInstall")
     void cut(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> rounds(solution, schedule, LinkOptions.LAN, Absence.CUT));
@@ -285,7 +284,6 @@ final class Snapshots {
             points = 2,
             schedules = 4,
             feedback = Feedback.TRACE,
-            hint = "A snapshot may arrive twice, and late.",
             keeps = "MIT's TestSnapshotInstallUnreliable")
     void cutUnreliable(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> rounds(solution, schedule, LOSSY, Absence.CUT));
@@ -298,7 +296,6 @@ final class Snapshots {
             points = 3,
             schedules = 4,
             feedback = Feedback.TRACE,
-            hint = "After a boot, the state machine starts from the snapshot on the disk.",
             keeps = "MIT's TestSnapshotInstallCrash")
     void crash(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> rounds(solution, schedule, LinkOptions.LAN, Absence.DOWN));
@@ -311,8 +308,6 @@ final class Snapshots {
             points = 3,
             schedules = 10,
             feedback = Feedback.TRACE,
-            hint = "Saving a snapshot and restoring the state machine are two separate steps. What happens if the"
-                    + " server crashes between them?",
             keeps = "crashes between saving a snapshot and telling of it, for mistakes that nobody thought of")
     @AlsoRuns(stress = "ReplicationStress#follower", schedules = 15)
     @AlsoRuns(stress = "ReplicationStress#leader", schedules = 12)
@@ -344,7 +339,6 @@ final class Snapshots {
             title = "All servers restart, and their state machines recover their state",
             points = 2,
             schedules = 4,
-            hint = "After a boot, commitIndex and the last applied index start at the snapshot's index, not at 0.",
             keeps = "MIT's TestSnapshotAllCrash")
     void everybodyRestarts(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -379,7 +373,6 @@ final class Snapshots {
             title = "A server that restarts twice still has its snapshot",
             points = 2,
             schedules = 4,
-            hint = "Saving after a boot must not lose anything that was saved before the boot.",
             keeps = "MIT's TestSnapshotInit")
     void restartsTwice(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -424,7 +417,7 @@ final class Snapshots {
         for (int i = 0; i < commands; i++) {
             cluster.submit(leader, cluster.command());
         }
-        cluster.agree("commands came", group);
+        cluster.agree("several commands were submitted", group);
     }
 
     private static void requireShortLogs(RaftCluster cluster) {
@@ -434,8 +427,8 @@ final class Snapshots {
                 throw Violation.of(
                         "log",
                         "A server's log grew beyond 60 entries although compact() was called every ten entries.",
-                        "S" + id + "'s log has " + length + " entries, although its state machine brings its state"
-                                + " every " + EVERY + " entries; " + LONGEST_LOG + " is the limit.");
+                        "S" + id + "'s log has " + length + " entries, although compact() was called every "
+                                + EVERY + " entries. The limit is " + LONGEST_LOG + ".");
             }
         }
     }

@@ -22,6 +22,7 @@ final class Stretch {
             title = "Leadership transfer: another server with a complete log leads within half a second",
             schedules = 10,
             hint = "Bring its log up to date first, then tell it to campaign immediately (Raft thesis, section 3.10).",
+            hintFor = {"transfer"},
             keeps = "a stretch goal")
     void transfer(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -51,6 +52,7 @@ final class Stretch {
             schedules = 10,
             hint = "Confirm with a majority that you are still the leader, then read from the applied state (Raft"
                     + " thesis, section 6.4).",
+            hintFor = {"read", "M17"},
             keeps = "a stretch goal")
     void read(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -99,6 +101,7 @@ final class Stretch {
             schedules = 10,
             hint = "A membership change is a log entry, and takes effect as soon as it is in the log (Raft thesis,"
                     + " chapter 4).",
+            hintFor = {"members"},
             keeps = "a stretch goal")
     void members(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -126,8 +129,8 @@ final class Stretch {
                 || !cluster.world().runUntil(() -> cluster.isApplied(place.index(), leader), 1_000)) {
             throw Violation.of(
                     "members",
-                    FixedText.of("A cluster ", how, " did not commit what its leader was given."),
-                    "A cluster " + how + " has not committed what its leader was given.");
+                    FixedText.of("A cluster ", how, " did not commit a new entry within a second."),
+                    "A cluster " + how + " did not commit a new entry within a second.");
         }
     }
 }

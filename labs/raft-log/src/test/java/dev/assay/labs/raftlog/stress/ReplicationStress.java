@@ -32,8 +32,7 @@ final class ReplicationStress {
     @Check(
             id = "X1",
             title = "A follower receives random requests and snapshots, and crashes at random points",
-            schedules = 20,
-            hint = "Replay the steps, and compare the last one with the rules in RaftNode.")
+            schedules = 20)
     @GradedIn(part = "F")
     @GradedIn(part = "G")
     @GradedIn(part = "H", others = true)
@@ -46,7 +45,10 @@ final class ReplicationStress {
             id = "X2",
             title = "A leader receives late and repeated answers, is deposed, and is elected again",
             schedules = 15,
-            hint = "Count an answer only in its own term, and reset what you know about followers at each election.")
+            hint = "Commit the highest entry of your own term that more than half of all servers have, counting"
+                    + " yourself. Take a follower's progress from the matchIndex of its replies in this term, and"
+                    + " reset it after each election.",
+            hintFor = {"commit"})
     @GradedIn(part = "F", others = true)
     @GradedIn(part = "G", rules = "disk")
     @GradedIn(part = "H")
@@ -58,8 +60,7 @@ final class ReplicationStress {
     @Check(
             id = "X3",
             title = "A cluster of any size survives random faults while clients submit commands",
-            schedules = 6,
-            hint = "Messages can be lost, late or duplicated, and a crash can follow any write or send.")
+            schedules = 6)
     @GradedIn(part = "G")
     @GradedIn(part = "H", others = true)
     void faults(RaftSolution solution, Schedules schedules) {
@@ -135,7 +136,9 @@ final class ReplicationStress {
     @Check(
             id = "X4",
             title = "A healthy cluster commits quickly and stays within the limits on messages",
-            hint = "See the paragraph on limits in RaftNode. Do not send again what a follower has acknowledged.")
+            hint = "Send a follower only the entries that it has not acknowledged. An idle leader sends only"
+                    + " heartbeats, does not answer their replies, and writes nothing to its disk.",
+            hintFor = {"M10"})
     void limits(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("commands");
@@ -174,7 +177,9 @@ final class ReplicationStress {
             id = "X5",
             title = "A leader repairs a follower's log with few refusals",
             schedules = 3,
-            hint = "Go back one term for each refusal, not one entry.")
+            hint = "Do not go back one entry at a time. Let the rejection name the index at which the conflicting"
+                    + " term starts, or the end of the follower's log, and continue from there.",
+            hintFor = {"M10"})
     void repair(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("logs");

@@ -131,7 +131,7 @@ public final class Bench {
     public long submit(String command) {
         Submitted place = cluster.submit(0, command);
         if (!place.accepted()) {
-            throw Violation.of("submit", "A leader refused a command.");
+            throw Violation.of("submit", "submit() refused a command, although the server is the leader.");
         }
         return place.index();
     }

@@ -66,7 +66,7 @@ public final class CheckedFollower {
         List<String> applied = bench.applied();
         Require.equal(
                 "apply",
-                "What a follower's state machine was given",
+                "The list of commands that a follower passed to apply()",
                 commands,
                 applied.subList(Math.max(0, applied.size() - commands.size()), applied.size()));
     }
@@ -134,8 +134,9 @@ public final class CheckedFollower {
             throw Violation.of(
                     "apply",
                     "A follower's state machine did not have exactly the committed entries after 20 ms.",
-                    "After " + event + ", S0's state machine knows "
-                            + bench.cluster().applied(0) + " entries, and " + committed + " are committed.");
+                    "After " + event + ", S0 has applied or restored "
+                            + bench.cluster().applied(0) + " entries; it should be the " + committed
+                            + " committed ones.");
         }
     }
 }

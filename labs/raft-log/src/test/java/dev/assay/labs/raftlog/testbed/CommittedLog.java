@@ -80,8 +80,8 @@ final class CommittedLog implements Monitor<RaftMessage> {
                     throw Violation.of(
                             "M11",
                             "A server applied another command than the one that is committed at that index.",
-                            "S" + id + " applied \"" + apply.command() + "\" as entry " + apply.index() + ", where \""
-                                    + entry(apply.index()).command() + "\" is committed.");
+                            "S" + id + " applied \"" + apply.command() + "\" as entry " + apply.index() + ", but \""
+                                    + entry(apply.index()).command() + "\" is committed at that index.");
                 }
             }
             case Delivery.Restore restore -> requireState(id, restore.snapshot());
@@ -100,8 +100,8 @@ final class CommittedLog implements Monitor<RaftMessage> {
             throw Violation.of(
                     "M15",
                     "The commitIndex of a running server decreased.",
-                    "S" + id + " took " + commitIndex[id] + " entries for committed, and now only "
-                            + status.commitIndex() + ".");
+                    "S" + id + "'s commitIndex decreased from " + commitIndex[id] + " to " + status.commitIndex()
+                            + ". It must never decrease while the server runs.");
         }
         if (status.commitIndex() > commitIndex[id]) {
             requireCommitted(id, status.commitIndex());
@@ -133,7 +133,8 @@ final class CommittedLog implements Monitor<RaftMessage> {
             throw Violation.of(
                     "M14",
                     "A server saved or restored a snapshot of an entry that is not committed.",
-                    "S" + id + " has a snapshot of entry " + index + "; " + size() + " entries are committed.")
+                    "S" + id + " has a snapshot of entry " + index + ", but only " + size()
+                                    + " entries are committed.")
                     .withHint("A snapshot's index is that of the last entry that was applied to its state.");
         }
         if (snapshot.term() != entry(index).term()) {
@@ -147,7 +148,8 @@ final class CommittedLog implements Monitor<RaftMessage> {
             throw Violation.of(
                     "M11",
                     "A server saved or restored a snapshot whose state is not the state after its last entry.",
-                    "S" + id + " has a snapshot of entry " + index + " that is not the state after that entry.");
+                    "S" + id + " has a snapshot of entry " + index + " with the state \"" + snapshot.state()
+                            + "\", but the state after that entry is \"" + stateAfter(index) + "\".");
         }
     }
 
@@ -160,8 +162,9 @@ final class CommittedLog implements Monitor<RaftMessage> {
                         "M14",
                         "A server considered an entry committed, although its own log has no entry or a different"
                                 + " entry at that index.",
-                        "S" + id + " takes entry " + index + " for committed, and has "
-                                + (index > disk.lastLogIndex() ? "none" : "another one") + " there.");
+                        "S" + id + " treats entry " + index + " as committed, but its log has "
+                                + (index > disk.lastLogIndex() ? "no entry" : "a different entry")
+                                + " at that index.");
             }
             return;
         }
@@ -169,7 +172,7 @@ final class CommittedLog implements Monitor<RaftMessage> {
             throw Violation.of(
                     "M14",
                     "A server considered an entry committed that is beyond the end of its log.",
-                    "S" + id + " takes entry " + index + " for committed, and its log ends with entry "
+                    "S" + id + " treats entry " + index + " as committed, but its log ends with entry "
                             + disk.lastLogIndex() + ".");
         }
         long term = disk.hardState().term();
@@ -187,8 +190,8 @@ final class CommittedLog implements Monitor<RaftMessage> {
                             "M14",
                             "A server considered an entry of an older term committed because a majority has it. No"
                                     + " later entry of the current term was on a majority, which Raft requires.",
-                            "S" + id + " takes entry " + index + " of term " + disk.termAt(index)
-                                    + " for committed in term " + term + ". A majority has it, but no entry of term "
+                            "S" + id + " treats entry " + index + " of term " + disk.termAt(index)
+                                    + " as committed in term " + term + ". A majority has it, but no entry of term "
                                     + term + " after it. Raft commits an older entry only through a newer one.")
                     .withHint("Count copies only for entries of the leader's own term (figure 8 of the Raft paper),"
                             + " even if you append an empty entry after each election.");
@@ -196,8 +199,8 @@ final class CommittedLog implements Monitor<RaftMessage> {
             throw Violation.of(
                     "M14",
                     "A server considered an entry committed that is not on the disks of a majority.",
-                    "S" + id + " takes entry " + index + " for committed, which is on " + most + " of "
-                            + cluster.size() + " disks.");
+                    "S" + id + " treats entry " + index + " as committed, but it is on only " + most + " of "
+                            + cluster.size() + " disks. It must be on a majority.");
         }
     }
 

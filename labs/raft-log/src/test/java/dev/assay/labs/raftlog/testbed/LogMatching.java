@@ -70,14 +70,14 @@ final class LogMatching implements Monitor<RaftMessage> {
                     "M6",
                     "Two servers had different commands in entries with the same index and term.",
                     "S" + id + " has \"" + entry.command() + "\" as entry " + index + " of term " + entry.term()
-                            + ", another server has \"" + first.command() + "\" there.");
+                            + ", but another server has \"" + first.command() + "\" there.");
         }
         if (first.previousTerm() != previousTerm) {
             throw Violation.of(
                     "M6",
                     "A server appended an entry after a different entry than the one that precedes it in the"
                             + " leader's log.",
-                    "S" + id + " put entry " + index + " of term " + entry.term() + " behind one of term "
+                    "S" + id + " put entry " + index + " of term " + entry.term() + " after an entry of term "
                             + previousTerm + "; in the leader's log it follows one of term " + first.previousTerm()
                             + ".");
         }

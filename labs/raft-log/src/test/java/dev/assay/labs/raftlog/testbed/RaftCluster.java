@@ -35,6 +35,7 @@ import dev.assay.simulator.raft.ServerRules;
 import dev.assay.simulator.raft.ServerView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -267,7 +268,7 @@ public final class RaftCluster {
             throw Violation.of(
                     "M9",
                     FixedText.of("The servers that can reach each other had no common leader 30 s after ", since, "."),
-                    "No leader 30 s after " + since + ".");
+                    "The connected servers had no common leader 30 s after " + since + ".");
         }
         return leaderAmong(some);
     }
@@ -300,9 +301,9 @@ public final class RaftCluster {
         }
         if (answer != null && checksEachServer) {
             if (expected.accepted()) {
-                Require.equal("submit", "A leader's answer to a command", expected, answer);
+                Require.equal("submit", "The result of a leader's submit()", expected, answer);
             } else {
-                Require.that("submit", !answer.accepted(), "A server that does not lead accepted a command.");
+                Require.that("submit", !answer.accepted(), "A follower's or candidate's submit() accepted a command.");
             }
         }
         return answer == null ? Submitted.refused(0) : answer;
@@ -342,7 +343,8 @@ public final class RaftCluster {
         throw Violation.of(
                 "progress",
                 FixedText.of("A command had not reached all reachable state machines 30 s after ", since, "."),
-                "A command is not with every state machine that could have it 30 s after " + since + ".");
+                "A submitted command was not applied by all connected servers within 30 s after " + since + ". "
+                        + progressOf(some));
     }
 
     /** A read begins now: whoever answers it has to know everything that is committed at this moment. */
@@ -365,8 +367,17 @@ public final class RaftCluster {
                             "A committed entry had not reached all reachable state machines 30 s after ",
                             since,
                             "."),
-                    "Entry " + index + " is not with every state machine that could have it 30 s after " + since + ".");
+                    "Entry " + index + " was not applied by all connected servers within 30 s after " + since + ". "
+                            + progressOf(some));
         }
+    }
+
+    private String progressOf(int... group) {
+        return IntStream.of(group)
+                .filter(id -> statuses[id] != null)
+                .mapToObj(id -> "S" + id + " has " + disks[id].lastLogIndex() + " entries, "
+                        + statuses[id].commitIndex() + " committed and " + applied(id) + " applied.")
+                .collect(Collectors.joining(" "));
     }
 
     /** Whether the state machines of a group know an entry. */
@@ -402,8 +413,8 @@ public final class RaftCluster {
             throw Violation.of(
                     "log",
                     "A server's snapshot was more than one call of compact() behind.",
-                    "S" + id + " was given the states after entries " + previous + " and " + index
-                            + ", but its snapshot ends with entry " + saved + ".");
+                    "S" + id + " got compact(" + previous + ") and compact(" + index + "), but the snapshot on its"
+                            + " disk has the index " + saved + ". It may lag at most one call behind.");
         }
     }
 

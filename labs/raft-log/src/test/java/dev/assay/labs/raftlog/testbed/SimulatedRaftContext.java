@@ -90,26 +90,26 @@ final class SimulatedRaftContext extends NodeContext<RaftMessage> implements Raf
 
         @Override
         public long termAt(long index) {
-            require("asked for the term of entry", index, disk.snapshot().index(), disk.lastLogIndex());
+            require("called termAt() with index", index, disk.snapshot().index(), disk.lastLogIndex());
             return disk.termAt(index);
         }
 
         @Override
         public LogEntry entry(long index) {
-            require("read entry", index, disk.firstLogIndex(), disk.lastLogIndex());
+            require("called entry() with index", index, disk.firstLogIndex(), disk.lastLogIndex());
             return disk.entry(index);
         }
 
         @Override
         public List<LogEntry> entriesFrom(long index) {
-            require("read its log from entry", index, disk.firstLogIndex(), disk.lastLogIndex() + 1);
+            require("called entriesFrom() with index", index, disk.firstLogIndex(), disk.lastLogIndex() + 1);
             return disk.entriesFrom(index);
         }
 
         @Override
         public void append(List<LogEntry> entries) {
             if (entries == null || entries.isEmpty()) {
-                throw misuse("appended nothing to its log; append at least one entry.");
+                throw misuse("called append() without entries; pass at least one.");
             }
             for (LogEntry entry : entries) {
                 if (entry == null || entry.command() == null) {
@@ -122,7 +122,7 @@ final class SimulatedRaftContext extends NodeContext<RaftMessage> implements Raf
 
         @Override
         public void truncateFrom(long index) {
-            require("deleted its log from entry", index, disk.firstLogIndex(), disk.lastLogIndex());
+            require("called truncateFrom() with index", index, disk.firstLogIndex(), disk.lastLogIndex());
             effect(new DiskWrite.Truncate(index), () -> disk.truncateFrom(index));
         }
 
@@ -151,8 +151,10 @@ final class SimulatedRaftContext extends NodeContext<RaftMessage> implements Raf
             if (index < first || index > last) {
                 throw misuse(
                         FixedText.of(what, " N, where N is an index that its log does not have."),
-                        what + " " + index + "; its disk has "
-                                + (last < first ? "none." : "entries " + first + " to " + last + " for that."));
+                        what + " " + index + ", but "
+                                + (last < first
+                                        ? "its log is empty."
+                                        : "only the indexes " + first + " to " + last + " are valid."));
             }
         }
     }

@@ -69,9 +69,9 @@ final class StateMachines implements Monitor<RaftMessage> {
                         "M13",
                         "A server applied an entry out of order. Each entry must directly follow the last entry or"
                                 + " snapshot that the state machine got since the boot.",
-                        "S" + id + " applied entry " + apply.index() + "; its state machine "
-                                + (applied[id] == 0 ? "knows nothing yet" : "knows entry " + applied[id])
-                                + ", so entry " + (applied[id] + 1) + " is next.");
+                        "S" + id + " called apply() with index " + apply.index() + ". The next index must be "
+                                + (applied[id] + 1) + ", because its state machine "
+                                + (applied[id] == 0 ? "is empty" : "has the entries up to " + applied[id]) + ".");
             }
             applied[id]++;
             if (compactEvery > 0 && applied[id] % compactEvery == 0) {
@@ -83,8 +83,8 @@ final class StateMachines implements Monitor<RaftMessage> {
                 throw Violation.of(
                         "M13",
                         "A server restored a snapshot that is older than what its state machine already knew.",
-                        "S" + id + " restored a snapshot of entry " + index + "; its state machine knows entry "
-                                + applied[id] + " already.");
+                        "S" + id + " restored a snapshot of entry " + index + ", but its state machine already has the"
+                                + " entries up to " + applied[id] + ".");
             }
             applied[id] = index;
             snapshots[id]++;
@@ -95,8 +95,8 @@ final class StateMachines implements Monitor<RaftMessage> {
                         "M17",
                         "A server answered a read from a state that lacks entries committed before the read, or"
                                 + " answered a read that no client made.",
-                        "S" + id + " answered a read from entry " + applied[id]
-                                + " on; more was committed before the read came, or there was no such read.");
+                        "S" + id + " called answerRead() with only " + applied[id] + " entries applied. More"
+                                + " entries were committed before the read arrived, or there was no such read.");
             }
         }
     }

@@ -52,7 +52,7 @@ public final class Traffic {
             throw Violation.of(
                     "M10",
                     FixedText.of("The servers sent more messages for ", what, " than the contract allows."),
-                    messages + " messages for " + what + "; " + limit + " is the limit.");
+                    "The servers sent " + messages + " messages for " + what + ". The limit is " + limit + ".");
         }
     }
 
@@ -63,8 +63,8 @@ public final class Traffic {
             throw Violation.of(
                     "M10",
                     "A leader sent its healthy followers more than twice the characters of the submitted commands.",
-                    "Commands of " + commandCharacters + " characters in all made the servers send " + characters
-                            + " characters of commands; " + limit + " is the limit.");
+                    "The leader sent " + characters + " characters of commands to replicate " + commandCharacters
+                            + " characters. The limit is " + limit + ", which is twice for each follower.");
         }
     }
 
@@ -74,8 +74,8 @@ public final class Traffic {
             throw Violation.of(
                     "M10",
                     "A leader needed more than eight refusals to find where a follower's log differs from its own.",
-                    "A follower refused " + refusals + " requests until the leader knew where their logs part; "
-                            + MAX_REFUSALS + " is the limit.");
+                    "A follower refused " + refusals + " requests before the leader found where their logs diverge."
+                            + " The limit is " + MAX_REFUSALS + ".");
         }
     }
 
