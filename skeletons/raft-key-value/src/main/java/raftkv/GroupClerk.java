@@ -25,13 +25,15 @@ final class GroupClerk implements KeyValues {
 
     @Override
     public Versioned<String> get(String key) {
-        // TODO Which server do you ask first, which one next, and when do you pause?
+        // TODO Send a Get to the servers in turn until one replies DONE, and return its answer. Start with the
+        // server that last replied DONE, and pause after each round of failed attempts.
         throw new UnsupportedOperationException("GroupClerk.get");
     }
 
     @Override
     public PutResult put(String key, String value, long version) {
-        // TODO An attempt can fail in four ways. After which of them might the value have been written?
+        // TODO Retry a Put in the same way. Return DONE if the answer says that it was written. Otherwise
+        // return MAYBE if an earlier attempt of this call may have written it, and REFUSED if none can have.
         throw new UnsupportedOperationException("GroupClerk.put");
     }
 }

@@ -7,23 +7,25 @@ import dev.assay.labs.raftkv.KeyCommand;
 
 /** Stores strings by key, each with a version. It knows nothing about Raft. */
 final class KeyValueMachine implements StateMachine<KeyCommand, KeyAnswer> {
-    // TODO The state, and a record for its snapshots.
+    // TODO Add a field for the keys with their values and versions, and declare a record for snapshots.
 
     @Override
     public KeyAnswer apply(KeyCommand command) {
-        // TODO A command is a KeyCommand.Get or a KeyCommand.Put.
+        // TODO Execute the Get or Put, and return the key's version and value afterwards. A Put writes only if
+        // it has exactly the key's version.
         throw new UnsupportedOperationException("KeyValueMachine.apply");
     }
 
     @Override
     public Record snapshot() {
-        // TODO What do later answers depend on?
+        // TODO Return your snapshot record, with the value and version of every key that was written.
         throw new UnsupportedOperationException("KeyValueMachine.snapshot");
     }
 
     @Override
     public void restore(Record snapshot) {
-        // TODO The snapshot's collections cannot be changed.
+        // TODO Replace the whole state with the snapshot's. Copy its collections, because they are
+        // unmodifiable.
         throw new UnsupportedOperationException("KeyValueMachine.restore");
     }
 }

@@ -22,23 +22,30 @@ final class MachineReplica<C, A> implements RaftReplica<C, A> {
 
     @Override
     public void request(int client, long id, C command) {
-        // TODO Submit a Proposal. How will you recognize it when it is committed?
+        // TODO Step 1: submit a Proposal with the command, and remember which request waits for the returned
+        // position. If this server is not the leader, reply ELSEWHERE.
+        throw new UnsupportedOperationException("MachineReplica.request");
     }
 
     @Override
     public void committed(LogPosition position, Record entry) {
-        @SuppressWarnings("unchecked") // the log has only what replicas of this class have submitted
+        @SuppressWarnings("unchecked") // every entry was submitted by a replica of this class
         Proposal<C> proposal = (Proposal<C>) entry;
-        // TODO Execute it. Is a request waiting for it on this server? Is it time for a snapshot?
+        // TODO Step 1: apply the command to the machine, and reply DONE if a request on this server waits for
+        // this entry. Step 3: pass a snapshot to context.compact every 5 to 30 entries.
+        throw new UnsupportedOperationException("MachineReplica.committed");
     }
 
     @Override
     public void restored(long index, Record snapshot) {
-        // TODO The entries up to this index will not be delivered.
+        // TODO Step 3: restore the machine from the snapshot, and count the entries until your next snapshot
+        // from this index.
+        throw new UnsupportedOperationException("MachineReplica.restored");
     }
 
     @Override
     public void leadership(long term, boolean leads) {
-        // TODO What can a server that is no longer the leader reply to the waiting requests?
+        // TODO Step 2: when this server stops leading, reply to all waiting requests and forget them. Which
+        // status is true, given that the next leader may still commit their entries?
     }
 }

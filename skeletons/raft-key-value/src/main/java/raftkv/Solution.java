@@ -10,7 +10,7 @@ import dev.assay.labs.raftkv.RaftKeyValueSolution;
 import dev.assay.labs.raftkv.RaftReplica;
 import java.util.List;
 
-/** How the tests reach your classes. Complete as it is. */
+/** How the tests reach your classes. This file is finished. You do not need to change it. */
 public final class Solution implements RaftKeyValueSolution {
     @Override
     public <C, A> RaftReplica<C, A> replica() {

@@ -34,7 +34,8 @@ final class GroupClerk implements KeyValues {
     @Override
     public Versioned<String> get(String key) {
         // BEGIN SOLUTION
-        // STUB: // TODO Which server do you ask first, which one next, and when do you pause?
+        // STUB: // TODO Send a Get to the servers in turn until one replies DONE, and return its answer. Start with the
+        // STUB: // server that last replied DONE, and pause after each round of failed attempts.
         // STUB: throw new UnsupportedOperationException("GroupClerk.get");
         return execute(new KeyCommand.Get(key)).answer().current();
         // END SOLUTION
@@ -43,7 +44,8 @@ final class GroupClerk implements KeyValues {
     @Override
     public PutResult put(String key, String value, long version) {
         // BEGIN SOLUTION
-        // STUB: // TODO An attempt can fail in four ways. After which of them might the value have been written?
+        // STUB: // TODO Retry a Put in the same way. Return DONE if the answer says that it was written. Otherwise
+        // STUB: // return MAYBE if an earlier attempt of this call may have written it, and REFUSED if none can have.
         // STUB: throw new UnsupportedOperationException("GroupClerk.put");
         Tries tries = execute(new KeyCommand.Put(key, value, version));
         if (tries.answer().written()) {

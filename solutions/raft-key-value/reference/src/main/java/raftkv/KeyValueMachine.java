@@ -10,7 +10,7 @@ import java.util.Map;
 /** Stores strings by key, each with a version. It knows nothing about Raft. */
 final class KeyValueMachine implements StateMachine<KeyCommand, KeyAnswer> {
     // BEGIN SOLUTION
-    // STUB: // TODO The state, and a record for its snapshots.
+    // STUB: // TODO Add a field for the keys with their values and versions, and declare a record for snapshots.
     private record Contents(Map<String, Versioned<String>> values) {}
 
     private final Map<String, Versioned<String>> values = new HashMap<>();
@@ -19,7 +19,8 @@ final class KeyValueMachine implements StateMachine<KeyCommand, KeyAnswer> {
     @Override
     public KeyAnswer apply(KeyCommand command) {
         // BEGIN SOLUTION
-        // STUB: // TODO A command is a KeyCommand.Get or a KeyCommand.Put.
+        // STUB: // TODO Execute the Get or Put, and return the key's version and value afterwards. A Put writes only if
+        // STUB: // it has exactly the key's version.
         // STUB: throw new UnsupportedOperationException("KeyValueMachine.apply");
         Versioned<String> current = values.getOrDefault(command.key(), new Versioned<>(0, ""));
         if (command instanceof KeyCommand.Put put && put.version() == current.version()) {
@@ -34,7 +35,7 @@ final class KeyValueMachine implements StateMachine<KeyCommand, KeyAnswer> {
     @Override
     public Record snapshot() {
         // BEGIN SOLUTION
-        // STUB: // TODO What do later answers depend on?
+        // STUB: // TODO Return your snapshot record, with the value and version of every key that was written.
         // STUB: throw new UnsupportedOperationException("KeyValueMachine.snapshot");
         return new Contents(new HashMap<>(values));
         // END SOLUTION
@@ -43,7 +44,8 @@ final class KeyValueMachine implements StateMachine<KeyCommand, KeyAnswer> {
     @Override
     public void restore(Record snapshot) {
         // BEGIN SOLUTION
-        // STUB: // TODO The snapshot's collections cannot be changed.
+        // STUB: // TODO Replace the whole state with the snapshot's. Copy its collections, because they are
+        // STUB: // unmodifiable.
         // STUB: throw new UnsupportedOperationException("KeyValueMachine.restore");
         values.clear();
         values.putAll(((Contents) snapshot).values());

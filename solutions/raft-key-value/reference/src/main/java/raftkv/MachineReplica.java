@@ -36,7 +36,9 @@ final class MachineReplica<C, A> implements RaftReplica<C, A> {
     @Override
     public void request(int client, long id, C command) {
         // BEGIN SOLUTION
-        // STUB: // TODO Submit a Proposal. How will you recognize it when it is committed?
+        // STUB: // TODO Step 1: submit a Proposal with the command, and remember which request waits for the returned
+        // STUB: // position. If this server is not the leader, reply ELSEWHERE.
+        // STUB: throw new UnsupportedOperationException("MachineReplica.request");
         Optional<LogPosition> position = context.submit(new Proposal<>(command));
         if (position.isPresent()) {
             waiting.put(position.get(), new Waiter(client, id));
@@ -48,10 +50,12 @@ final class MachineReplica<C, A> implements RaftReplica<C, A> {
 
     @Override
     public void committed(LogPosition position, Record entry) {
-        @SuppressWarnings("unchecked") // the log has only what replicas of this class have submitted
+        @SuppressWarnings("unchecked") // every entry was submitted by a replica of this class
         Proposal<C> proposal = (Proposal<C>) entry;
         // BEGIN SOLUTION
-        // STUB: // TODO Execute it. Is a request waiting for it on this server? Is it time for a snapshot?
+        // STUB: // TODO Step 1: apply the command to the machine, and reply DONE if a request on this server waits for
+        // STUB: // this entry. Step 3: pass a snapshot to context.compact every 5 to 30 entries.
+        // STUB: throw new UnsupportedOperationException("MachineReplica.committed");
         A answer = machine.apply(proposal.command());
         Waiter waiter = waiting.remove(position);
         if (waiter != null) {
@@ -67,7 +71,9 @@ final class MachineReplica<C, A> implements RaftReplica<C, A> {
     @Override
     public void restored(long index, Record snapshot) {
         // BEGIN SOLUTION
-        // STUB: // TODO The entries up to this index will not be delivered.
+        // STUB: // TODO Step 3: restore the machine from the snapshot, and count the entries until your next snapshot
+        // STUB: // from this index.
+        // STUB: throw new UnsupportedOperationException("MachineReplica.restored");
         machine.restore(snapshot);
         snapshotIndex = index;
         // END SOLUTION
@@ -76,7 +82,8 @@ final class MachineReplica<C, A> implements RaftReplica<C, A> {
     @Override
     public void leadership(long term, boolean leads) {
         // BEGIN SOLUTION
-        // STUB: // TODO What can a server that is no longer the leader reply to the waiting requests?
+        // STUB: // TODO Step 2: when this server stops leading, reply to all waiting requests and forget them. Which
+        // STUB: // status is true, given that the next leader may still commit their entries?
         if (!leads) {
             // The next leader may have their entries, and commit them.
             for (Waiter left : waiting.values()) {

@@ -12,7 +12,8 @@ public record KeyAnswer(Versioned<String> current, boolean written) {
     /** Throws {@link IllegalArgumentException} if there is no value. */
     public KeyAnswer {
         if (current == null || current.value() == null) {
-            throw new IllegalArgumentException("an answer has a version and a value, of a key never written too");
+            throw new IllegalArgumentException(
+                    "a KeyAnswer needs a value; a key that was never written has version 0 and an empty string");
         }
     }
 }

@@ -11,7 +11,7 @@ public record ServerReply<A>(ReplyStatus status, A answer) {
     /** Throws {@link IllegalArgumentException} if status and answer do not go together. */
     public ServerReply {
         if (status == null || (status == ReplyStatus.DONE) != (answer != null)) {
-            throw new IllegalArgumentException("a reply has a status, and an answer exactly if that is DONE");
+            throw new IllegalArgumentException("a ServerReply needs a status, and has an answer only for DONE");
         }
     }
 

@@ -33,9 +33,14 @@ final class ClerkScenes {
     }
 
     @Test
-    @Check(id = "E1", title = "Each server leads in turn", points = 4,
-            hint = "Remember which server replied DONE, for both reads and writes. After ELSEWHERE, you know that"
-                    + " the command was not executed.")
+    @Check(
+            id = "E1",
+            title = "Each server leads in turn",
+            points = 4,
+            hint = "After UNKNOWN or OutcomeUnknown, the value may have been written or may be written later."
+                    + " ELSEWHERE and Unavailable mean that the attempt had no effect. Remember any doubt until the"
+                    + " end of this operation, and no longer. A value that looks like yours may be another client's.",
+            hintFor = {"truth"})
     void turns(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> List.of(1, 4, 7).forEach(size -> Explorer.tryOne(schedule, () -> {
             ClerkBench bench = new ClerkBench(solution, machine(), size, schedule);
@@ -55,10 +60,14 @@ final class ClerkScenes {
     }
 
     @Test
-    @Check(id = "E2", title = "Two attempts fail in every possible way while another client writes", points = 5,
-            hint = "After UNKNOWN or a timeout, the value may have been written or may be written later. Remember"
-                    + " this until the end of the operation, and no longer. A value that looks like yours may be"
-                    + " another client's.")
+    @Check(
+            id = "E2",
+            title = "Two attempts fail in every possible way while another client writes",
+            points = 5,
+            hint = "After UNKNOWN or OutcomeUnknown, the value may have been written or may be written later."
+                    + " ELSEWHERE and Unavailable mean that the attempt had no effect. Remember any doubt until the"
+                    + " end of this operation, and no longer. A value that looks like yours may be another client's.",
+            hintFor = {"truth"})
     void doubts(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (TryOutcome first : FAILURES) {
@@ -104,9 +113,7 @@ final class ClerkScenes {
     }
 
     @Test
-    @Check(id = "E3", title = "There is no leader for a long time, and then a different server leads", points = 3,
-            hint = "Whichever way an attempt fails, move on to the other servers. Pause 10 to 1,000 ms after a"
-                    + " round. Never give up.")
+    @Check(id = "E3", title = "There is no leader for a long time, and then a different server leads", points = 3)
     void outage(RaftKeyValueSolution solution, Schedules schedules) {
         List<TryOutcome> failures = List.of(
                 TryOutcome.ELSEWHERE, TryOutcome.UNAVAILABLE, TryOutcome.UNKNOWN_DROPPED, TryOutcome.SILENT_DROPPED);
@@ -128,9 +135,15 @@ final class ClerkScenes {
     }
 
     @Test
-    @Check(id = "E4", title = "Four clerks, one key, and leaders that come and go", points = 2, schedules = 10,
-            hint = "Other clients write too. A clerk must not cache values, and must report only what it knows for"
-                    + " certain.",
+    @Check(
+            id = "E4",
+            title = "Four clerks, one key, and leaders that come and go",
+            points = 2,
+            schedules = 10,
+            hint = "After UNKNOWN or OutcomeUnknown, the value may have been written or may be written later."
+                    + " ELSEWHERE and Unavailable mean that the attempt had no effect. Remember any doubt until the"
+                    + " end of this operation, and no longer. A value that looks like yours may be another client's.",
+            hintFor = {"truth"},
             keeps = "It meets longer runs of different failures than the scenes have.")
     @AlsoRuns(stress = "KeyValueStress#clerks", schedules = 15, submitted = "clerk")
     void rivals(RaftKeyValueSolution solution, Schedules schedules) {

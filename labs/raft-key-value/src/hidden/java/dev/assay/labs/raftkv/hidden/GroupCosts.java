@@ -23,8 +23,7 @@ final class GroupCosts {
     private static final int ONE_WAY_MILLIS = 5;
 
     @Test
-    @Check(id = "D1", title = "A server misses a hundred commands, then all restart", points = 5,
-            hint = "Reads fill the log too. After a restart the store has only its snapshot and log.")
+    @Check(id = "D1", title = "A server misses a hundred commands, then all restart", points = 5)
     void absent(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             KeyValueWorkload workload = new KeyValueWorkload(solution, 3, schedule);
@@ -42,8 +41,12 @@ final class GroupCosts {
     }
 
     @Test
-    @Check(id = "D2", title = "A command takes one round trip, and an idle log does not grow", points = 3,
-            hint = "Submit each command as soon as it arrives, as a single entry.")
+    @Check(
+            id = "D2",
+            title = "A command takes one round trip, and an idle log does not grow",
+            points = 3,
+            hint = "Submit each command as soon as it arrives, as a single entry.",
+            hintFor = {"speed"})
     void speed(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Costs.requireSpeed(RunningTotal.group(solution, schedule), ONE_WAY_MILLIS, Plus::new);
@@ -51,9 +54,7 @@ final class GroupCosts {
     }
 
     @Test
-    @Check(id = "D3", title = "A replaced leader that still thinks it leads gets a hundred requests",
-            points = 5, hint = "Its state is stale, so it can neither answer a read nor refuse a write. Every"
-                    + " request must get a reply eventually.")
+    @Check(id = "D3", title = "A replaced leader that still thinks it leads gets a hundred requests", points = 5)
     void stale(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             KeyValueWorkload workload = new KeyValueWorkload(solution, 5, schedule);
@@ -71,8 +72,12 @@ final class GroupCosts {
     }
 
     @Test
-    @Check(id = "D4", title = "Replicas and their snapshots do not grow with the number of requests", points = 3,
-            hint = "Forget a request once you have replied to it, and an entry once you have executed it.")
+    @Check(
+            id = "D4",
+            title = "Replicas and their snapshots do not grow with the number of requests",
+            points = 3,
+            hint = "Forget a request once you have replied to it, and an entry once you have executed it.",
+            hintFor = {"size"})
     @AlsoRuns(stress = "KeyValueStress#replicas", schedules = 8, submitted = "replica")
     @AlsoRuns(stress = "KeyValueStress#store", schedules = 3, submitted = "replica")
     void memory(RaftKeyValueSolution solution, Schedules schedules) {

@@ -18,8 +18,11 @@ final class GroupFaults {
     private static final String UNSCRIPTED = "It meets orders of events that no scene was written for.";
 
     @Test
-    @Check(id = "C1", title = "Five clients, three keys, no faults", points = 5, schedules = 3,
-            hint = "Reads go through the log like writes.",
+    @Check(
+            id = "C1",
+            title = "Five clients, three keys, no faults",
+            points = 5,
+            schedules = 3,
             keeps = "The first points of a replica and a machine that work together.")
     void calm(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -31,8 +34,7 @@ final class GroupFaults {
     }
 
     @Test
-    @Check(id = "C2", title = "Leaders are cut off again and again", points = 7, schedules = 8, keeps = UNSCRIPTED,
-            hint = "A leader that is cut off does not know it. Some of its entries survive, and others are replaced.")
+    @Check(id = "C2", title = "Leaders are cut off again and again", points = 7, schedules = 8, keeps = UNSCRIPTED)
     void partitions(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             KeyValueWorkload workload = new KeyValueWorkload(solution, 5, schedule);
@@ -52,10 +54,12 @@ final class GroupFaults {
     }
 
     @Test
-    @Check(id = "C3", title = "Servers crash, even in the middle of a handler", points = 7, schedules = 8,
-            keeps = UNSCRIPTED,
-            hint = "After a boot, only the snapshot and the log are left. Entries are delivered again, with no"
-                    + " request waiting for them.")
+    @Check(
+            id = "C3",
+            title = "Servers crash, even in the middle of a handler",
+            points = 7,
+            schedules = 8,
+            keeps = UNSCRIPTED)
     void crashes(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             KeyValueWorkload workload = new KeyValueWorkload(solution, 3, schedule);
@@ -77,8 +81,7 @@ final class GroupFaults {
             title = "Crashes, partitions, and a network that loses and duplicates messages",
             points = 9,
             schedules = 24,
-            keeps = UNSCRIPTED, hint = "Every reply must be true, and all answers must be consistent with a single"
-                    + " order of the commands.")
+            keeps = UNSCRIPTED)
     void chaos(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             int servers = 3 + 2 * schedule.stream("size").nextInt(2);

@@ -34,8 +34,14 @@ final class MachineAnswers {
     }
 
     @Test
-    @Check(id = "B1", title = "Reads, writes and refusals", points = 3,
-            hint = "A write needs exactly the key's version. Every answer has the version and value after the command.")
+    @Check(
+            id = "B1",
+            title = "Reads, writes and refusals",
+            points = 3,
+            hint = "A Put writes exactly if it has the key's version, and then adds 1 to it, whatever the value is."
+                    + " Every answer has the version and value after the command. A key that was never written has"
+                    + " version 0 and an empty string.",
+            hintFor = {"store"})
     void table(RaftKeyValueSolution solution) {
         StateMachine<KeyCommand, KeyAnswer> machine = solution.keyValues();
         for (String key : TEXTS) {
@@ -57,9 +63,13 @@ final class MachineAnswers {
     }
 
     @Test
-    @Check(id = "B2", title = "A snapshot replaces the whole state", points = 3,
-            hint = "A snapshot carries values and versions, whatever the strings contain. Nothing of the earlier"
-                    + " state may remain.")
+    @Check(
+            id = "B2",
+            title = "A snapshot replaces the whole state",
+            points = 3,
+            hint = "Check apply() first. Then check that a snapshot has the value and version of every written key,"
+                    + " whatever the strings contain, and that restore() leaves nothing of the earlier state.",
+            hintFor = {"store"})
     void moves(RaftKeyValueSolution solution) {
         StateMachine<KeyCommand, KeyAnswer> source = solution.keyValues();
         StateMachine<KeyCommand, KeyAnswer> target = solution.keyValues();
@@ -93,9 +103,13 @@ final class MachineAnswers {
     }
 
     @Test
-    @Check(id = "B3", title = "Machine and snapshot do not grow with the number of commands", points = 2,
+    @Check(
+            id = "B3",
+            title = "Machine and snapshot do not grow with the number of commands",
+            points = 2,
             hint = "Keep a value and a version for each key that was written. Reads and refused writes must store"
-                    + " nothing.")
+                    + " nothing.",
+            hintFor = {"size"})
     @AlsoRuns(stress = "KeyValueStress#machine", schedules = 6)
     void size(RaftKeyValueSolution solution) {
         Costs.requireBoundedMemory(solution.keyValues());

@@ -18,9 +18,10 @@ import org.junit.jupiter.api.Test;
 @Part(id = "A", title = "The replica by the book")
 final class ReplicaScenes {
     @Test
-    @Check(id = "A1", title = "Commands arrive one at a time, at leaders and at followers", points = 5,
-            hint = "Every server executes every committed entry. Only the server that received the request replies,"
-                    + " and only once.",
+    @Check(
+            id = "A1",
+            title = "Commands arrive one at a time, at leaders and at followers",
+            points = 5,
             keeps = "The first points of a replica that can do nothing else yet.")
     void single(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -35,8 +36,13 @@ final class ReplicaScenes {
     }
 
     @Test
-    @Check(id = "A2", title = "Many requests wait at once, some with equal commands", points = 5,
-            hint = "Only the client and the id together identify a request. Ids can be any numbers, in any order.",
+    @Check(
+            id = "A2",
+            title = "Many requests wait at once, some with equal commands",
+            points = 5,
+            hint = "Each request gets exactly one reply, and many can wait at once. Only the client and the id"
+                    + " together identify a request. Ids can be any numbers, in any order, and commands can be equal.",
+            hintFor = {"reply"},
             keeps = "It shows requests that are confused without any fault around them.")
     @AlsoRuns(stress = "KeyValueStress#replicas", schedules = 8, submitted = "replica")
     @AlsoRuns(stress = "KeyValueStress#store", schedules = 3, submitted = "replica")
@@ -54,8 +60,14 @@ final class ReplicaScenes {
     }
 
     @Test
-    @Check(id = "A3", title = "Other entries are committed at the indexes of waiting requests", points = 7,
-            hint = "Another leader's entry can have the same index, an equal command, and the same client or id.",
+    @Check(
+            id = "A3",
+            title = "Other entries are committed at the indexes of waiting requests",
+            points = 7,
+            hint = "Only the index and the term together identify an entry: another leader's entry can have the same"
+                    + " index, an equal command, and the same client or id. ELSEWHERE guarantees that a command will"
+                    + " never be executed.",
+            hintFor = {"truth"},
             keeps = "Under every seed it replaces an entry by one that looks like it; others do by chance.")
     void replaced(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -75,9 +87,10 @@ final class ReplicaScenes {
     }
 
     @Test
-    @Check(id = "A4", title = "A leader steps down while requests wait, and later leads again", points = 7,
-            hint = "Reply to all waiting requests, claim only what you know for certain, and then forget them. Their"
-                    + " entries may still be committed.",
+    @Check(
+            id = "A4",
+            title = "A leader steps down while requests wait, and later leads again",
+            points = 7,
             keeps = "Under every seed a server leads twice, and inherits entries; others see that by chance.")
     void deposed(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -122,9 +135,10 @@ final class ReplicaScenes {
     }
 
     @Test
-    @Check(id = "A5", title = "A snapshot arrives that covers the indexes of waiting requests", points = 5,
-            hint = "A snapshot also replaces the state of a running machine. It does not say which requests it"
-                    + " includes.",
+    @Check(
+            id = "A5",
+            title = "A snapshot arrives that covers the indexes of waiting requests",
+            points = 5,
             keeps = "Under every seed a snapshot covers a request that waits; others see that by chance.")
     void overtaken(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -140,9 +154,7 @@ final class ReplicaScenes {
     }
 
     @Test
-    @Check(id = "A6", title = "Servers restart at every length of the log", points = 5,
-            hint = "Every server takes snapshots that contain exactly the entries up to their index. It is never"
-                    + " more than 30 entries beyond its latest snapshot.")
+    @Check(id = "A6", title = "Servers restart at every length of the log", points = 5)
     void restarts(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             ReplicaGroup<Plus, Long> group = RunningTotal.group(solution, schedule).judgeSnapshots();

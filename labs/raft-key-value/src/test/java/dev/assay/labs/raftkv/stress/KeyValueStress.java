@@ -31,7 +31,9 @@ final class KeyValueStress {
             id = "X1",
             title = "The machine executes random commands, and takes and restores snapshots",
             schedules = 10,
-            hint = "A write needs exactly the key's version. A snapshot has every key, and restore replaces them all.")
+            hint = "Check apply() first. Then check that a snapshot has the value and version of every written key,"
+                    + " whatever the strings contain, and that restore() leaves nothing of the earlier state.",
+            hintFor = {"store"})
     void machine(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new RandomCommands(solution, schedule.stream("commands")).run());
     }
@@ -40,8 +42,7 @@ final class KeyValueStress {
     @Check(
             id = "X2",
             title = "Replicas get bursts of requests while leaders are cut off, replaced and crashed",
-            schedules = 10,
-            hint = "Only index and term together identify an entry. A deposed leader's entries may still be committed.")
+            schedules = 10)
     @GradedIn(part = "A", others = true)
     @GradedIn(
             part = "D",
@@ -62,8 +63,7 @@ final class KeyValueStress {
     @Check(
             id = "X3",
             title = "Reads and writes are executed in the order of the log while leaders change",
-            schedules = 4,
-            hint = "Reads and refused writes go through the log too: a leader's own state may be out of date.")
+            schedules = 4)
     @GradedIn(part = "A", others = true)
     @GradedIn(
             part = "D",
@@ -82,11 +82,7 @@ final class KeyValueStress {
     }
 
     @Test
-    @Check(
-            id = "X4",
-            title = "Clients use the store on a faulty network while servers crash",
-            schedules = 3,
-            hint = "Every reply must be true, and all answers must be consistent with a single order of the commands.")
+    @Check(id = "X4", title = "Clients use the store on a faulty network while servers crash", schedules = 3)
     void faults(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("clients");
@@ -115,10 +111,7 @@ final class KeyValueStress {
     }
 
     @Test
-    @Check(
-            id = "X5",
-            title = "Replicas and the machine stay within the limits on time and memory",
-            hint = "Submit one entry for each command, and keep nothing of a request once it is answered.")
+    @Check(id = "X5", title = "Replicas and the machine stay within the limits on time and memory")
     void costs(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Costs.requireSpeed(
@@ -133,7 +126,10 @@ final class KeyValueStress {
             id = "X6",
             title = "The attempts of clerks fail in random ways while other clients write",
             schedules = 20,
-            hint = "After UNKNOWN or a timeout, the write may take effect now or later. Retry until a reply is DONE.")
+            hint = "After UNKNOWN or OutcomeUnknown, the value may have been written or may be written later."
+                    + " ELSEWHERE and Unavailable mean that the attempt had no effect. Remember any doubt until the"
+                    + " end of this operation, and no longer. A value that looks like yours may be another client's.",
+            hintFor = {"truth"})
     void clerks(RaftKeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new RandomTries(solution, schedule).run());
     }

@@ -91,7 +91,7 @@ public final class ClerkBench {
         world.runUntil(() -> clients.stream().noneMatch(one -> one.state() == Request.State.RUNNING), PATIENCE_MILLIS);
         for (Request<?> client : clients) {
             if (client.state() == Request.State.RUNNING) {
-                throw Violation.of("pause", "A clerk sleeps and does not retry.");
+                throw Violation.of("pause", "The clerk slept indefinitely instead of retrying.");
             }
             if (client.failure() != null) {
                 throw Violation.of(
@@ -100,8 +100,8 @@ public final class ClerkBench {
                                 "A clerk let ",
                                 Blame.kind(client.failure()),
                                 " escape. It has to retry until a server replies DONE."),
-                        "A clerk lets " + client.failure().getClass().getSimpleName()
-                                + " escape, but has to retry until a server replies DONE.");
+                        "The clerk let " + client.failure().getClass().getSimpleName()
+                                + " escape. It must retry until a server replies DONE.");
             }
         }
         world.runToRest();

@@ -47,16 +47,17 @@ final class ClerkOperation {
             throw Violation.of(
                     "tries",
                     "A clerk sent a different command than the one of its operation.",
-                    "A clerk sends " + sent + ", but its operation is " + command + ".");
+                    "The clerk sent " + sent + ", but it may send only " + command + ".");
         }
         if (answer != null) {
-            throw Violation.of("tries", "A clerk retries although a server has replied DONE.");
+            throw Violation.of("tries", "The clerk sent another request after a server had replied DONE.");
         }
         if (tries == 0 && lastLeader != NOBODY && server != lastLeader) {
             throw Violation.of(
                     "tries",
                     "A clerk did not begin an operation with the server that had replied DONE last.",
-                    "A clerk begins with S" + server + ", but S" + lastLeader + " has replied DONE last.");
+                    "The clerk asked S" + server + " first. It must start with S" + lastLeader
+                            + ", which last replied DONE.");
         }
         requirePace();
         lastTry[server] = ++tries;
@@ -74,13 +75,13 @@ final class ClerkOperation {
     private void requirePace() {
         long pause = world.nowMillis() - idleSinceMillis;
         if (tries == 0 && pause > 0) {
-            throw Violation.of("pause", "A clerk pauses before its first attempt.");
+            throw Violation.of("pause", "The clerk paused before its first attempt, when nothing had failed.");
         }
         if (pause > LONGEST_PAUSE_MILLIS) {
             throw Violation.of(
                     "pause",
                     "A clerk paused for more than 1,000 ms between two attempts.",
-                    "A clerk pauses for " + pause + " ms between two attempts; 1,000 are allowed.");
+                    "The clerk paused for " + pause + " ms between two attempts. The limit is 1,000 ms.");
         }
         pausedMillis += pause;
         if (pausedMillis >= SHORTEST_PAUSE_MILLIS) {
@@ -88,7 +89,7 @@ final class ClerkOperation {
             triesWithoutPause = 0;
         }
         if (++triesWithoutPause > 2 * lastTry.length) {
-            throw Violation.of("pause", "A clerk begins a third round of attempts without having paused for 10 ms.");
+            throw Violation.of("pause", "The clerk began a third round of attempts without pausing for 10 ms.");
         }
     }
 
@@ -114,24 +115,24 @@ final class ClerkOperation {
             throw Violation.of(
                     "truth",
                     "A read returned something other than the version and value in the server's answer.",
-                    "A read returned something other than the server's answer, " + answer.current() + ".");
+                    "get() must return the server's answer, " + answer.current() + ", but returned something else.");
         }
     }
 
     void endsWith(PutResult result) {
         requireAnswered();
         if (result == null) {
-            throw Violation.of("API", "A write returned null.");
+            throw Violation.of("API", "put() returned null.");
         }
         if (result == PutResult.DONE && !hasWritten) {
-            throw Violation.of("truth", "A write returned DONE, but none of its attempts has written the value.");
+            throw Violation.of("truth", "put() returned DONE, but none of its attempts wrote the value.");
         }
         if (result == PutResult.MAYBE && answer.written()) {
-            throw Violation.of("truth", "A write returned MAYBE, although the server has said that it is written.");
+            throw Violation.of("truth", "put() returned MAYBE instead of DONE, although the write succeeded.");
         }
         if (result == PutResult.MAYBE && !isInDoubt) {
             throw Violation.of(
-                    "truth", "A write returned MAYBE, although none of its attempts ended with UNKNOWN or without a"
+                    "truth", "put() returned MAYBE, although none of its attempts ended with UNKNOWN or without a"
                             + " reply.");
         }
         isCalledRefused = result == PutResult.REFUSED;
@@ -141,16 +142,16 @@ final class ClerkOperation {
     /** Also asked when the run is over: a try may arrive after its operation has ended. */
     void requireRefusalHolds() {
         if (isCalledRefused && hasWritten) {
-            throw Violation.of("truth", "A write returned REFUSED, but one of its attempts writes the value.");
+            throw Violation.of("truth", "put() returned REFUSED, but one of its attempts wrote the value.");
         }
     }
 
     private void requireAnswered() {
         if (answer == null) {
-            throw Violation.of("tries", "A clerk ends an operation to which no server has replied DONE.");
+            throw Violation.of("tries", "get() or put() returned before any server had replied DONE.");
         }
         if (world.nowMillis() > idleSinceMillis) {
-            throw Violation.of("pause", "A clerk pauses although it has its answer.");
+            throw Violation.of("pause", "The clerk paused after a server had replied DONE. It must return at once.");
         }
     }
 }

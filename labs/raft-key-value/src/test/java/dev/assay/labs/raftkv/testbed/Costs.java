@@ -33,13 +33,13 @@ public final class Costs {
             ClientRequest<C, A> request = group.ask(leader, 1, commands.apply(number));
             group.world().runFor(3L * oneWayMillis);
             if (!request.is(ReplyStatus.DONE)) {
-                throw Violation.of("speed", "An idle leader has not replied after one and a half round trips.");
+                throw Violation.of("speed", "An idle leader took more than one round trip to reply DONE.");
             }
             group.world().runFor(10L * oneWayMillis);
             long length = group.lastIndex(leader);
             group.world().runFor(10L * oneWayMillis);
             if (group.lastIndex(leader) > length) {
-                throw Violation.of("log", "The log grows although there is neither a request nor an election.");
+                throw Violation.of("log", "The log grew although there was neither a request nor an election.");
             }
         }
     }

@@ -48,8 +48,8 @@ final class ExecutionOrder<C, A> implements Monitor<RaftMessage> {
                     "A replica executed a command outside of committed(). Only the log decides whether and when a"
                             + " command runs, even a read.",
                     "S" + id + " executed request " + request.id
-                            + " outside of committed(). Only the log says whether and when"
-                            + " a command runs, a read too.");
+                            + " outside of committed(). Every command, even a read, must wait"
+                            + " until its entry is committed.");
         }
         int place = group.process(id).commands() - 1;
         if (place == order.size()) {
@@ -72,8 +72,8 @@ final class ExecutionOrder<C, A> implements Monitor<RaftMessage> {
                     "state",
                     "Two machines gave different answers to the same request. Their states differ, perhaps because a"
                             + " snapshot is incomplete.",
-                    "The machine of S" + id + " answers request " + request.id + " with " + answer
-                            + ", another one with " + request.answer + ". Is all of its state in its snapshots?");
+                    "The machine of S" + id + " answered request " + request.id + " with " + answer
+                            + ", but another server's machine answered it with " + request.answer + ".");
         }
     }
 
@@ -85,8 +85,8 @@ final class ExecutionOrder<C, A> implements Monitor<RaftMessage> {
                     "state",
                     "At the same log index, two machines had the effects of different numbers of commands.",
                     "At index " + process.index() + " the machine of S" + id + " has the effects of "
-                            + process.commands() + " commands, but a machine at the same index had those of " + known
-                            + ".");
+                            + process.commands() + " commands, but a machine had the effects of " + known
+                            + " commands at that index before. The numbers must be equal.");
         }
     }
 }

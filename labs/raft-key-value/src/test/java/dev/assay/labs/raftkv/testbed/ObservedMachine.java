@@ -27,7 +27,7 @@ final class ObservedMachine<C, A> implements StateMachine<C, A> {
         server.requireAlive();
         ClientRequest<C, A> request = group.requests.withCommand(command);
         if (request == null) {
-            throw server.failure("executed something that no client has sent; pass commands on as they are.");
+            throw server.failure("called apply() with something other than a client's command; pass it on unchanged.");
         }
         A answer = group.answerType.cast(server.copyOf(machine.apply(command)));
         server.perform(new ServerEffect.Executed(request.id, answer), () -> commands++);
@@ -44,7 +44,7 @@ final class ObservedMachine<C, A> implements StateMachine<C, A> {
     public void restore(Record snapshot) {
         server.requireAlive();
         if (!(snapshot instanceof CountedState counted)) {
-            throw server.failure("restored its machine from something that is not a snapshot of a machine.");
+            throw server.failure("called restore() with a record that the machine's snapshot() did not return.");
         }
         machine.restore(server.copyOf(counted.state()));
         commands = counted.commands();

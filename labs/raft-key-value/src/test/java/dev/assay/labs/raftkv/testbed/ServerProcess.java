@@ -188,7 +188,8 @@ final class ServerProcess<C, A> implements Node<RaftMessage, ServerContext> {
             if (upTo > index) {
                 throw server.failure(
                         "called compact() with an index that it has not reached yet.",
-                        "saved a snapshot of entry " + upTo + ", but has only come to entry " + index + ".");
+                        "called compact() with index " + upTo + ", but its last committed entry has index " + index
+                                + ".");
             }
             String name = group.snapshots.add(server.copyOf(snapshot));
             server.announce(new ServerEffect.SnapshotTaken(upTo));

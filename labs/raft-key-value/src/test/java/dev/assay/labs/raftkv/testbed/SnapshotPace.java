@@ -42,8 +42,8 @@ final class SnapshotPace implements Monitor<RaftMessage> {
                 throw Violation.of(
                         "log",
                         "A replica took more than one snapshot for every 5 entries, on average.",
-                        "S" + id + " takes more than one snapshot for " + FEWEST_ENTRIES
-                                + " entries. Each one writes the whole state.");
+                        "S" + id + " called compact() more than once per " + FEWEST_ENTRIES
+                                + " entries, on average. Each snapshot writes the whole state.");
             }
         }
     }
@@ -59,8 +59,8 @@ final class SnapshotPace implements Monitor<RaftMessage> {
             throw Violation.of(
                     "log",
                     "When committed() returned, its index was more than 30 beyond the server's latest snapshot.",
-                    "S" + id + " has come " + entries + " entries beyond its latest snapshot; " + MOST_ENTRIES
-                            + " are allowed.");
+                    "S" + id + " is " + entries + " entries beyond its latest snapshot. It must call compact() after"
+                            + " at most " + MOST_ENTRIES + " entries.");
         }
     }
 }

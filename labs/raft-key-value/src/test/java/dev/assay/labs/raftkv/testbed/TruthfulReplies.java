@@ -45,8 +45,8 @@ final class TruthfulReplies<C, A> implements Monitor<RaftMessage> {
                         "truth",
                         "A command was executed after its request had been answered with ELSEWHERE. An entry can"
                                 + " outlive its leader.",
-                        "S" + id + " executes request " + request.id + ", to which S" + request.server
-                                + " has replied ELSEWHERE. An entry can outlive its leader.");
+                        "S" + id + " executed request " + request.id + ", to which S" + request.server
+                                + " had replied ELSEWHERE. That reply guarantees that it is never executed.");
             }
             if (request.server == id) {
                 due.add(request);
@@ -61,7 +61,8 @@ final class TruthfulReplies<C, A> implements Monitor<RaftMessage> {
                     "A replica replied to a request that was not waiting there: it had already been answered, or had"
                             + " come to another server or boot.",
                     "S" + id + " replied to request " + request.id
-                            + ", which does not wait there: it has had its reply, or came to another server or boot.");
+                            + ", which is not waiting there. It was already answered, or it arrived at another server"
+                            + " or before a restart.");
         }
         if (request.is(ReplyStatus.DONE)) {
             requireExecuted(id, request);
@@ -75,7 +76,7 @@ final class TruthfulReplies<C, A> implements Monitor<RaftMessage> {
                     "reply",
                     "A replica that did not lead when a request came replied UNKNOWN. It has to reply ELSEWHERE.",
                     "S" + id + " replied UNKNOWN to request " + request.id
-                            + ", but it did not lead when that came, so it knows: ELSEWHERE.");
+                            + ", but it was not the leader when the request arrived. It must reply ELSEWHERE.");
         } else if (request.ledTerm != 0 && request.ledTerm == group.process(id).ledTerm()) {
             throw Violation.of(
                     "reply",
@@ -98,7 +99,8 @@ final class TruthfulReplies<C, A> implements Monitor<RaftMessage> {
                     "truth",
                     "A replica replied with a different answer than the machine gave to that request's command.",
                     "S" + id + " replied to request " + request.id
-                            + " with another answer than the machine's, which was " + request.answer + ".");
+                            + " with a different answer than apply() returned for it, which was " + request.answer
+                            + ".");
         }
     }
 
@@ -117,19 +119,21 @@ final class TruthfulReplies<C, A> implements Monitor<RaftMessage> {
             throw Violation.of(
                     "reply",
                     "A replica that does not lead did not reply ELSEWHERE at once.",
-                    "S" + id + " does not lead, and has not replied ELSEWHERE to request " + request.id + " at once.");
+                    "S" + id + " is not the leader, but request() returned without replying ELSEWHERE to request "
+                            + request.id + ".");
         }
         if (request.ledTerm != group.process(id).ledTerm()) {
             throw Violation.of(
                     "reply",
                     "A replica was told that it no longer leads, and left a request waiting.",
-                    "S" + id + " was told that it leads no longer, and leaves request " + request.id + " waiting.");
+                    "S" + id + " is no longer the leader, but leadership() returned without replying to request "
+                            + request.id + ".");
         }
         if (due.contains(request)) {
             throw Violation.of(
                     "reply",
                     "A replica executed the command of a request that was waiting there, and did not reply.",
-                    "S" + id + " has executed request " + request.id + ", and has not replied.");
+                    "S" + id + " executed request " + request.id + ", but committed() returned without replying DONE.");
         }
     }
 }
