@@ -8,7 +8,8 @@ final class Balancer {
     private Balancer() {}
 
     static Configuration plan(Configuration now, Set<Integer> groups) {
-        // TODO How many shards does each group end with? Which shards can stay where they are?
+        // TODO Return the next configuration. First decide how many shards each group gets. Then leave as many
+        // shards as possible with their owners, and give the rest to the groups that have room.
         throw new UnsupportedOperationException("Balancer.plan");
     }
 }

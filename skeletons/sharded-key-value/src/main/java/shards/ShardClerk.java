@@ -35,13 +35,15 @@ final class ShardClerk implements KeyValues {
 
     @Override
     public Versioned<String> get(String key) {
-        // TODO Ask the owner of the key's shard. How can you tell that the owner has changed?
+        // TODO Send a Get to the owner of the key's shard, using the cached configuration. After NotHere or a
+        // failed call, pause, read the configuration again, and retry.
         throw new UnsupportedOperationException("ShardClerk.get");
     }
 
     @Override
     public PutResult put(String key, String value, long version) {
-        // TODO What does a refusal mean if an earlier attempt, perhaps at another group, timed out?
+        // TODO Retry a Put in the same way. Return DONE if it was applied. If it was refused, return MAYBE if
+        // an earlier attempt of this call timed out, at any group, and REFUSED otherwise.
         throw new UnsupportedOperationException("ShardClerk.put");
     }
 }

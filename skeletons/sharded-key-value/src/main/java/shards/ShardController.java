@@ -17,7 +17,7 @@ import dev.assay.labs.shards.Groups;
 
 /** Takes the service from one configuration to the next, in steps that any other controller can repeat. */
 final class ShardController implements Controller {
-    /** The key of the latest configuration that a controller has set out to publish. */
+    /** The store key of the plan: the latest configuration that a controller has decided to publish. */
     private static final String PLAN = "plan";
     /** The pause between two attempts. */
     private static final long PAUSE_MILLIS = 50;
@@ -34,25 +34,30 @@ final class ShardController implements Controller {
 
     @Override
     public void initialize(Configuration first) {
-        // TODO A new group serves no shard.
+        // TODO Install every shard, empty, at its owner, and then publish the configuration in the store.
+        // Retry each call to a group until it is answered.
         throw new UnsupportedOperationException("ShardController.initialize");
     }
 
     @Override
     public void recover() {
-        // TODO How do you know that a change is unfinished? Anything can happen between two of your calls.
+        // TODO Step 5: read the published configuration and the stored plan. If the plan directly follows that
+        // configuration, finish its moves and publish it. Some steps may already have been done.
         throw new UnsupportedOperationException("ShardController.recover");
     }
 
     @Override
     public boolean change(Configuration next) {
-        // TODO What must be in the store before the first shard is frozen? Who else may want this number?
+        // TODO Step 4: return false unless the number follows the published one. Move each shard whose owner
+        // changes, and then publish. Step 5: before the first Freeze, store the plan with a conditional write,
+        // and return false if another plan has this number.
         throw new UnsupportedOperationException("ShardController.change");
     }
 
     @Override
     public Configuration query() {
-        // TODO Other controllers publish too.
+        // TODO Read the published configuration from the store. Do not cache it: other controllers publish
+        // too.
         throw new UnsupportedOperationException("ShardController.query");
     }
 }

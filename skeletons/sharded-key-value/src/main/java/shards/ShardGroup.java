@@ -17,23 +17,24 @@ import dev.assay.labs.shards.GroupOperation.Put;
 
 /** One replica of a group: the shards that it serves, and what it remembers of the others. */
 final class ShardGroup implements StateMachine<GroupOperation, GroupAnswer> {
-    // TODO What does a group know about each shard, even about one that it has deleted?
+    // TODO Add fields for each shard's state, number and keys. A deleted shard keeps its number.
 
     @Override
     public GroupAnswer apply(GroupOperation operation) {
-        // TODO A switch over the five operations. Each of them can come twice, and late.
+        // TODO Switch over the five operations, and answer each as the Javadoc of GroupOperation specifies.
         throw new UnsupportedOperationException("ShardGroup.apply");
     }
 
     @Override
     public Record snapshot() {
-        // TODO Return a record that you define, with everything that later answers depend on.
+        // TODO Return a record of your own with the state, number and keys of every shard.
         throw new UnsupportedOperationException("ShardGroup.snapshot");
     }
 
     @Override
     public void restore(Record snapshot) {
-        // TODO This replica may have a state already, and the snapshot's collections cannot be changed.
+        // TODO Replace the whole state with the snapshot's. Copy its collections, because they are
+        // unmodifiable.
         throw new UnsupportedOperationException("ShardGroup.restore");
     }
 }

@@ -11,7 +11,7 @@ import dev.assay.labs.shards.Groups;
 import dev.assay.labs.shards.ShardsSolution;
 import java.util.Set;
 
-/** How the tests reach your classes. Complete as it is. */
+/** How the tests reach your classes. This file is finished. You do not need to change it. */
 public final class Solution implements ShardsSolution {
     @Override
     public Configuration plan(Configuration now, Set<Integer> groups) {

@@ -16,7 +16,8 @@ final class Balancer {
 
     static Configuration plan(Configuration now, Set<Integer> groups) {
         // BEGIN SOLUTION
-        // STUB: // TODO How many shards does each group end with? Which shards can stay where they are?
+        // STUB: // TODO Return the next configuration. First decide how many shards each group gets. Then leave as many
+        // STUB: // shards as possible with their owners, and give the rest to the groups that have room.
         // STUB: throw new UnsupportedOperationException("Balancer.plan");
         // Places are dealt out in turn. Groups that have most come first, since a spare place lets them keep a shard.
         List<Integer> ranked = new ArrayList<>(new TreeSet<>(groups));

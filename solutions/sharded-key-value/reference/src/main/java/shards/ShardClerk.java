@@ -36,7 +36,8 @@ final class ShardClerk implements KeyValues {
     @Override
     public Versioned<String> get(String key) {
         // BEGIN SOLUTION
-        // STUB: // TODO Ask the owner of the key's shard. How can you tell that the owner has changed?
+        // STUB: // TODO Send a Get to the owner of the key's shard, using the cached configuration. After NotHere or a
+        // STUB: // failed call, pause, read the configuration again, and retry.
         // STUB: throw new UnsupportedOperationException("ShardClerk.get");
         return ((Found) askOwner(new Get(key)).answer()).value();
         // END SOLUTION
@@ -45,7 +46,8 @@ final class ShardClerk implements KeyValues {
     @Override
     public PutResult put(String key, String value, long version) {
         // BEGIN SOLUTION
-        // STUB: // TODO What does a refusal mean if an earlier attempt, perhaps at another group, timed out?
+        // STUB: // TODO Retry a Put in the same way. Return DONE if it was applied. If it was refused, return MAYBE if
+        // STUB: // an earlier attempt of this call timed out, at any group, and REFUSED otherwise.
         // STUB: throw new UnsupportedOperationException("ShardClerk.put");
         LastTry last = askOwner(new Put(key, value, version));
         if (last.answer() instanceof Applied) {

@@ -18,7 +18,7 @@ import java.util.Map;
 
 /** Takes the service from one configuration to the next, in steps that any other controller can repeat. */
 final class ShardController implements Controller {
-    /** The key of the latest configuration that a controller has set out to publish. */
+    /** The store key of the plan: the latest configuration that a controller has decided to publish. */
     private static final String PLAN = "plan";
     /** The pause between two attempts. */
     private static final long PAUSE_MILLIS = 50;
@@ -36,7 +36,8 @@ final class ShardController implements Controller {
     @Override
     public void initialize(Configuration first) {
         // BEGIN SOLUTION
-        // STUB: // TODO A new group serves no shard.
+        // STUB: // TODO Install every shard, empty, at its owner, and then publish the configuration in the store.
+        // STUB: // Retry each call to a group until it is answered.
         // STUB: throw new UnsupportedOperationException("ShardController.initialize");
         store.put(PLAN, first.text(), 0);
         for (int shard = 0; shard < Configuration.SHARDS; shard++) {
@@ -49,7 +50,8 @@ final class ShardController implements Controller {
     @Override
     public void recover() {
         // BEGIN SOLUTION
-        // STUB: // TODO How do you know that a change is unfinished? Anything can happen between two of your calls.
+        // STUB: // TODO Step 5: read the published configuration and the stored plan. If the plan directly follows that
+        // STUB: // configuration, finish its moves and publish it. Some steps may already have been done.
         // STUB: throw new UnsupportedOperationException("ShardController.recover");
         Versioned<String> published = store.get(Configuration.KEY);
         Configuration planned = parsed(store.get(PLAN));
@@ -63,7 +65,9 @@ final class ShardController implements Controller {
     @Override
     public boolean change(Configuration next) {
         // BEGIN SOLUTION
-        // STUB: // TODO What must be in the store before the first shard is frozen? Who else may want this number?
+        // STUB: // TODO Step 4: return false unless the number follows the published one. Move each shard whose owner
+        // STUB: // changes, and then publish. Step 5: before the first Freeze, store the plan with a conditional write,
+        // STUB: // and return false if another plan has this number.
         // STUB: throw new UnsupportedOperationException("ShardController.change");
         Versioned<String> current = store.get(Configuration.KEY);
         if (next.number() != parsed(current).number() + 1 || !claim(next)) {
@@ -77,7 +81,8 @@ final class ShardController implements Controller {
     @Override
     public Configuration query() {
         // BEGIN SOLUTION
-        // STUB: // TODO Other controllers publish too.
+        // STUB: // TODO Read the published configuration from the store. Do not cache it: other controllers publish
+        // STUB: // too.
         // STUB: throw new UnsupportedOperationException("ShardController.query");
         return parsed(store.get(Configuration.KEY));
     }

@@ -20,7 +20,7 @@ import java.util.Map;
 /** One replica of a group: the shards that it serves, and what it remembers of the others. */
 final class ShardGroup implements StateMachine<GroupOperation, GroupAnswer> {
     // BEGIN SOLUTION
-    // STUB: // TODO What does a group know about each shard, even about one that it has deleted?
+    // STUB: // TODO Add fields for each shard's state, number and keys. A deleted shard keeps its number.
     private enum Phase { ABSENT, SERVED, FROZEN }
 
     private record Shard(Phase phase, long number, Map<String, Versioned<String>> data) {
@@ -41,7 +41,7 @@ final class ShardGroup implements StateMachine<GroupOperation, GroupAnswer> {
     @Override
     public GroupAnswer apply(GroupOperation operation) {
         // BEGIN SOLUTION
-        // STUB: // TODO A switch over the five operations. Each of them can come twice, and late.
+        // STUB: // TODO Switch over the five operations, and answer each as the Javadoc of GroupOperation specifies.
         // STUB: throw new UnsupportedOperationException("ShardGroup.apply");
         Shard shard = shards.getOrDefault(operation.shard(), new Shard(Phase.ABSENT, 0, Map.of()));
         boolean isServed = shard.phase() == Phase.SERVED;
@@ -58,7 +58,7 @@ final class ShardGroup implements StateMachine<GroupOperation, GroupAnswer> {
     @Override
     public Record snapshot() {
         // BEGIN SOLUTION
-        // STUB: // TODO Return a record that you define, with everything that later answers depend on.
+        // STUB: // TODO Return a record of your own with the state, number and keys of every shard.
         // STUB: throw new UnsupportedOperationException("ShardGroup.snapshot");
         return new SavedShards(shards);
         // END SOLUTION
@@ -67,7 +67,8 @@ final class ShardGroup implements StateMachine<GroupOperation, GroupAnswer> {
     @Override
     public void restore(Record snapshot) {
         // BEGIN SOLUTION
-        // STUB: // TODO This replica may have a state already, and the snapshot's collections cannot be changed.
+        // STUB: // TODO Replace the whole state with the snapshot's. Copy its collections, because they are
+        // STUB: // unmodifiable.
         // STUB: throw new UnsupportedOperationException("ShardGroup.restore");
         shards.clear();
         ((SavedShards) snapshot).shards().forEach((id, saved) -> set(id, saved.phase(), saved.number(), saved.data()));

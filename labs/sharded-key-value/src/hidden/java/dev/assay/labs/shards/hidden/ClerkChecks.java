@@ -60,9 +60,13 @@ final class ClerkChecks {
     }
 
     @Test
-    @Check(id = "D1", title = "Clerks follow the shards, and each operation makes one call", points = 4,
-            hint = "Cache the configuration until an attempt fails, but do not cache values. After NotHere, you know"
-                    + " that the attempt had no effect.")
+    @Check(
+            id = "D1",
+            title = "Clerks follow the shards, and each operation makes one call",
+            points = 4,
+            hint = "Cache the configuration until an attempt fails. Send every operation to the owner once, and do"
+                    + " not cache values.",
+            hintFor = {"calls"})
     void clerksFollowShards(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofClerks(solution, schedules, runs -> runs.run(system -> {
             List<Participant<KeyValues>> clients = List.of(firstClient(system), system.client("b"));
@@ -84,9 +88,7 @@ final class ClerkChecks {
     }
 
     @Test
-    @Check(id = "D2", title = "Attempts of a write fail while its shard moves or stays", points = 5,
-            hint = "After OutcomeUnknown, the outcome stays uncertain until this put ends, even if the shard moves"
-                    + " to another group. A value that looks like yours may be another client's.")
+    @Check(id = "D2", title = "Attempts of a write fail while its shard moves or stays", points = 5)
     void doubtMovesAlong(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofClerks(solution, schedules, runs -> {
             for (Fault first : ShardedSystem.LOSSES) {
@@ -120,9 +122,7 @@ final class ClerkChecks {
     }
 
     @Test
-    @Check(id = "D3", title = "A shard is frozen, or its group is unreachable, for a long time", points = 3,
-            hint = "A clerk keeps retrying, however long it takes, with pauses of 10 to 1,000 ms. The configuration"
-                    + " may be unchanged when you read it again.")
+    @Check(id = "D3", title = "A shard is frozen, or its group is unreachable, for a long time", points = 3)
     void clerkWaitsForShard(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofClerks(solution, schedules, runs -> OPERATIONS.forEach(operation -> {
             runs.run(system -> {
@@ -137,8 +137,13 @@ final class ClerkChecks {
     }
 
     @Test
-    @Check(id = "D4", title = "A group has left and is switched off", points = 2,
-            hint = "That group will never answer NotHere. What else should make the clerk reload the configuration?")
+    @Check(
+            id = "D4",
+            title = "A group has left and is switched off",
+            points = 2,
+            hint = "A group that has left may never answer NotHere. Catch OutcomeUnknown and Unavailable, read the"
+                    + " configuration again after them too, and retry.",
+            hintFor = {"ends"})
     @AlsoRuns(stress = "ShardsStress#clerks", schedules = 8, submitted = "clerk")
     void formerOwnerIsGone(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofClerks(solution, schedules, runs -> OPERATIONS.forEach(operation ->

@@ -46,9 +46,12 @@ final class ControllerChecks {
     }
 
     @Test
-    @Check(id = "C1", title = "Groups join and leave, and nothing goes wrong", points = 4,
-            hint = "A shard without keys moves like any other, and a change may move nothing. A change with the wrong "
-                    + "number leaves nothing behind. Compare Integers with equals.")
+    @Check(
+            id = "C1",
+            title = "Groups join and leave, and nothing goes wrong",
+            points = 4,
+            hint = "Call only the old and the new owner of each shard that moves. Compare Integers with equals.",
+            hintFor = {"calls"})
     void undisturbedChanges(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofControllers(solution, schedules, runs -> runs.run(system -> {
             Participant<Controller> subject = system.controller("c1");
@@ -72,9 +75,10 @@ final class ControllerChecks {
     }
 
     @Test
-    @Check(id = "C2", title = "Each call of a controller in turn is lost, late or unanswered", points = 6,
-            hint = "A step may be refused because your own first attempt already did it. After MAYBE, the write may"
-                    + " have succeeded.",
+    @Check(
+            id = "C2",
+            title = "Each call of a controller in turn is lost, late or unanswered",
+            points = 6,
             keeps = "It loses one call at a time, so the failure shows which call is not retried.")
     void eachCallIsLost(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofControllers(solution, schedules, runs -> {
@@ -94,9 +98,10 @@ final class ControllerChecks {
     }
 
     @Test
-    @Check(id = "C3", title = "A controller dies at each call of a change, and another one recovers", points = 8,
-            hint = "Write the plan before the first Freeze. The recovering controller may find each shard untouched,"
-                    + " frozen, installed or already deleted.",
+    @Check(
+            id = "C3",
+            title = "A controller dies at each call of a change, and another one recovers",
+            points = 8,
             keeps = "One crash and nothing else: it gives points to a recovery that fails only among rivals.")
     void deathAtEachCall(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofControllers(solution, schedules, runs ->
@@ -107,8 +112,10 @@ final class ControllerChecks {
     }
 
     @Test
-    @Check(id = "C4", title = "The controller that recovers dies too", points = 3,
-            hint = "Recovery can crash at any call too, so it must always leave behind what the next recovery needs.",
+    @Check(
+            id = "C4",
+            title = "The controller that recovers dies too",
+            points = 3,
             keeps = "It finds a recovery that cannot be repeated, without two controllers running at once.")
     void deathInRecovery(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofControllers(solution, schedules, runs -> {
@@ -124,10 +131,10 @@ final class ControllerChecks {
     }
 
     @Test
-    @Check(id = "C5", title = "A controller pauses at each call while another one takes over", points = 6,
-            hint = "After a pause, everything that a controller has read may be several changes old. Write over the"
-                    + " version that you based your decision on, and check the result: after REFUSED, your plan is"
-                    + " not stored.",
+    @Check(
+            id = "C5",
+            title = "A controller pauses at each call while another one takes over",
+            points = 6,
             keeps = "It tries every pause; E1 meets a few of them by chance.")
     void pauseAtEachCall(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofControllers(solution, schedules, runs -> JOBS.forEach(job ->
@@ -147,9 +154,10 @@ final class ControllerChecks {
     }
 
     @Test
-    @Check(id = "C6", title = "A paused controller resumes during another controller's unfinished change", points = 6,
-            hint = "Two reads are not atomic. The plan that you read may not directly follow the configuration that"
-                    + " you read just before it.",
+    @Check(
+            id = "C6",
+            title = "A paused controller resumes during another controller's unfinished change",
+            points = 6,
             keeps = "It finds two reads that do not fit together every time; E1 does so by chance.")
     void pauseIntoUnfinishedChange(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofControllers(solution, schedules, runs -> {
@@ -173,9 +181,7 @@ final class ControllerChecks {
     }
 
     @Test
-    @Check(id = "C7", title = "Two controllers compete, and each call of one in turn is lost", points = 6,
-            hint = "A single write to the store decides whose plan gets a number. After MAYBE, the stored plan can"
-                    + " be yours, a different one with the same number, or a later one.")
+    @Check(id = "C7", title = "Two controllers compete, and each call of one in turn is lost", points = 6)
     void rivalChanges(ShardsSolution solution, Schedules schedules) {
         Configuration other = Reconfigurations.after(ShardedSystem.FIRST);
         List<Consumer<Controller>> rivals = List.of(
@@ -199,15 +205,13 @@ final class ControllerChecks {
                 system.controller("c1").failAt(call, fault, () -> system.controller("c2").begin("compete", rival)));
         system.awaitAll();
         Require.that("change", system.published().number() > 1,
-                "Two controllers have returned, and the change of neither is published.");
+                "Two controllers competed and returned, but neither change was published.");
         // This would publish a plan that a change has left behind after giving false.
         system.controller("c3").run("recover", Controller::recover);
     }
 
     @Test
-    @Check(id = "C8", title = "A group is unreachable for a long time while a controller needs it", points = 3,
-            hint = "change, recover and initialize must all keep retrying, however long it takes, with pauses of 10"
-                    + " to 1,000 ms.")
+    @Check(id = "C8", title = "A group is unreachable for a long time while a controller needs it", points = 3)
     @AlsoRuns(stress = "ShardsStress#controllers", schedules = 20, submitted = "controller")
     void changeWaitsForGroup(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofControllers(solution, schedules, runs -> ShardedSystem.OUTAGES.forEach(outage -> {

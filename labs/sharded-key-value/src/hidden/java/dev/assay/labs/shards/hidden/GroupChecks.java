@@ -19,43 +19,50 @@ import org.junit.jupiter.api.Test;
 @Part(id = "B", title = "One group by the book")
 final class GroupChecks {
     @Test
-    @Check(id = "B1", title = "A group reads and writes the keys of the shards that it serves", points = 3,
-            hint = "A new group serves no shards. A Put replaces the version that it specifies, whatever the value"
-                    + " is.",
+    @Check(
+            id = "B1",
+            title = "A group reads and writes the keys of the shards that it serves",
+            points = 3,
             keeps = "B5 runs the same script; here a group earns its points without snapshots.")
     void servedKeys(ShardsSolution solution) {
         new GroupScripts(solution, 0).readsAndWrites();
     }
 
     @Test
-    @Check(id = "B2", title = "A shard leaves and comes back, and another one stays", points = 4,
-            hint = "Each shard has its own state and number. Versions move with the values, and an Install replaces"
-                    + " all the data that the group had for the shard.",
+    @Check(
+            id = "B2",
+            title = "A shard leaves and comes back, and another one stays",
+            points = 4,
             keeps = "B5 runs the same script; here a group earns its points without snapshots.")
     void shardLeavesAndReturns(ShardsSolution solution) {
         new GroupScripts(solution, 0).awayAndBack();
     }
 
     @Test
-    @Check(id = "B3", title = "Freeze, Install and Delete arrive twice, late and out of order", points = 6,
-            hint = "For each operation, consider an absent, a served and a frozen shard, each with a smaller, an"
-                    + " equal and a larger number. A refusal changes nothing, not even the number.",
+    @Check(
+            id = "B3",
+            title = "Freeze, Install and Delete arrive twice, late and out of order",
+            points = 6,
             keeps = "B5 runs the same script; here a group earns its points without snapshots.")
     void operationsOutOfTurn(ShardsSolution solution) {
         new GroupScripts(solution, 0).repeatedAndLate();
     }
 
     @Test
-    @Check(id = "B4", title = "A deleted shard takes no memory", points = 2,
-            hint = "After a Delete, keep only the shard's number. Keep no keys, values or old answers.")
+    @Check(id = "B4", title = "A deleted shard takes no memory", points = 2)
     void deletionFreesMemory(ShardsSolution solution) {
         GroupMemory.requireFreedByDelete(solution);
     }
 
     @Test
-    @Check(id = "B5", title = "Replicas restart from snapshots, and get them from each other", points = 5,
-            hint = "A snapshot must include frozen and deleted shards too. After restore, nothing of the previous"
-                    + " state may remain.")
+    @Check(
+            id = "B5",
+            title = "Replicas restart from snapshots, and get them from each other",
+            points = 5,
+            hint = "If the tests without snapshots pass, check snapshot() and restore(). A snapshot has the state,"
+                    + " number and keys of every shard, including frozen and deleted ones, and restore() replaces"
+                    + " everything.",
+            hintFor = {"group"})
     @AlsoRuns(stress = "ShardsStress#group", schedules = 15, submitted = "group")
     void snapshotsKeepEverything(ShardsSolution solution) {
         for (int interval = 1; interval <= 5; interval++) {

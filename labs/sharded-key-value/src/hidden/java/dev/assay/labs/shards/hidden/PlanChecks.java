@@ -45,24 +45,26 @@ final class PlanChecks {
     }
 
     @Test
-    @Check(id = "A1", title = "A plan has the next number and is balanced", points = 4, schedules = 10,
-            hint = "Several groups can join and leave at once, or none. There can be more groups than shards.")
+    @Check(id = "A1", title = "A plan has the next number and is balanced", points = 4, schedules = 10)
     void plansAreBalanced(ShardsSolution solution, Schedules schedules) {
         forEachCase(schedules, (now, groups) -> PlanRules.requireBalanced(solution, now, groups));
     }
 
     @Test
-    @Check(id = "A2", title = "A plan moves as few shards as possible", points = 4, schedules = 10,
-            hint = "If the shards do not divide evenly, which groups should end with one more? Compare Integers with "
-                    + "equals.")
+    @Check(id = "A2", title = "A plan moves as few shards as possible", points = 4, schedules = 10)
     @AlsoRuns(stress = "ShardsStress#plans", schedules = 30)
     void plansMoveLittle(ShardsSolution solution, Schedules schedules) {
         forEachCase(schedules, (now, groups) -> PlanRules.requireFewestMoves(solution, now, groups));
     }
 
     @Test
-    @Check(id = "A3", title = "Equal arguments give equal plans", points = 2, schedules = 5,
-            hint = "Break ties by group id, not by the iteration order of a set or a hash table.")
+    @Check(
+            id = "A3",
+            title = "Equal arguments give equal plans",
+            points = 2,
+            schedules = 5,
+            hint = "Break ties by group id, not by the iteration order of a set or a hash table.",
+            hintFor = {"plan"})
     void plansRepeat(ShardsSolution solution, Schedules schedules) {
         forEachCase(schedules, (now, groups) -> PlanRules.requireRepeatable(solution, now, groups));
     }

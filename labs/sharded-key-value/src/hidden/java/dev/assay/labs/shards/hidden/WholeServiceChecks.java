@@ -17,8 +17,9 @@ final class WholeServiceChecks {
             title = "Clients keep working while controllers compete and crash, and calls are lost",
             points = 14,
             schedules = 10,
-            hint = "Here your groups, controllers and clerks work together. Fix parts B to D first: their failures "
-                    + "are easier to read.",
+            hint = "This test runs your groups, controllers and clerks together, so the cause can be in any of them."
+                    + " If a test of a single class fails too, fix that failure first.",
+            hintFor = {"owner", "data", "served", "publish", "settled", "ends", "number"},
             keeps = "Only here do all parts of a submission meet, under several faults at once.")
     void everythingTogether(ShardsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new ShardedWorkload(schedule, 4, Configuration.SHARDS, 60).run(solution, 7));

@@ -4,6 +4,7 @@ import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
+import dev.assay.kit.port.KeyValues;
 import dev.assay.kit.port.Versioned;
 import dev.assay.labs.shards.Configuration;
 import dev.assay.labs.shards.Controller;
@@ -20,7 +21,10 @@ import dev.assay.labs.shards.GroupOperation.Get;
 import dev.assay.labs.shards.GroupOperation.Install;
 import dev.assay.labs.shards.GroupOperation.Put;
 import dev.assay.labs.shards.ShardsSolution;
+import dev.assay.labs.shards.testbed.Changes;
+import dev.assay.labs.shards.testbed.GroupReplica;
 import dev.assay.labs.shards.testbed.Participant;
+import dev.assay.labs.shards.testbed.PlanRules;
 import dev.assay.labs.shards.testbed.ReplicatedGroup;
 import dev.assay.labs.shards.testbed.ShardKeys;
 import dev.assay.labs.shards.testbed.ShardedSystem;
@@ -34,13 +38,19 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Examples to work with, all on your own groups. The hidden tests ask the same questions at every call. */
+/**
+ * Small examples, all on your own groups. The testbed checks the contract's rules after every call, and requires at the
+ * end of each run that the service is settled. The hidden tests inject the same faults at every call in turn.
+ */
 @Part(id = "P", title = "Public tests")
 final class ShardsTest {
     /** Shard 0 goes from group 1 to group 2. */
     private static final Configuration AWAY = new Configuration(2, List.of(2, 1, 2, 2, 3, 3));
     /** Shard 0 comes back. */
     private static final Configuration BACK = new Configuration(3, ShardedSystem.FIRST.owners());
+    /** Competes with {@link #AWAY} for the number 2: shard 1 goes to group 3. */
+    private static final Configuration RIVAL = new Configuration(2, List.of(1, 3, 2, 2, 3, 3));
+
     private static final String KEY = ShardKeys.in(0, "k");
 
     private static void run(ShardsSolution solution, Schedules schedules, Consumer<ShardedSystem> scenario) {
@@ -52,8 +62,7 @@ final class ShardsTest {
     }
 
     @Test
-    @Check(id = "P1", title = "A third group joins two others",
-            hint = "Each of the two gives up one shard, and the other four shards stay where they are.")
+    @Check(id = "P1", title = "A third group joins two others")
     void join(ShardsSolution solution) {
         Configuration now = new Configuration(4, List.of(1, 1, 1, 2, 2, 2));
         Configuration next = solution.plan(now, Collections.unmodifiableSet(new TreeSet<>(List.of(1, 2, 3))));
@@ -65,8 +74,7 @@ final class ShardsTest {
     }
 
     @Test
-    @Check(id = "P2", title = "A shard is installed, frozen and deleted",
-            hint = "GroupOperation specifies the answer for each case. A deleted shard keeps its number.")
+    @Check(id = "P2", title = "A shard is installed, frozen and deleted")
     void life(ShardsSolution solution) {
         installFreezeDelete(new ReplicatedGroup(solution, 0));
     }
@@ -92,8 +100,7 @@ final class ShardsTest {
     }
 
     @Test
-    @Check(id = "P3", title = "A shard moves away and back, and nothing goes wrong",
-            hint = "Freeze at the old owner, install at the new one, delete at the old one, publish.")
+    @Check(id = "P3", title = "A shard moves away and back, and nothing goes wrong")
     void calm(ShardsSolution solution, Schedules schedules) {
         run(solution, schedules, system -> system.controller("c1").run("two changes", controller -> {
             for (Configuration next : List.of(AWAY, BACK)) {
@@ -105,8 +112,7 @@ final class ShardsTest {
     }
 
     @Test
-    @Check(id = "P4", title = "A controller dies before or after its Install, and another one recovers",
-            hint = "The second controller knows only what is in the store and at the groups. Where is the data?")
+    @Check(id = "P4", title = "A controller dies before or after its Install, and another one recovers")
     void crash(ShardsSolution solution, Schedules schedules) {
         run(solution, schedules, system -> {
             system.controller("c1").failAt("install", new Fault.CrashBefore())
@@ -120,9 +126,13 @@ final class ShardsTest {
     }
 
     @Test
-    @Check(id = "P5", title = "Three replicas execute one log, with snapshots and restarts",
-            hint = "A snapshot contains each shard's state and number as well as its keys, and restore replaces"
-                    + " everything.")
+    @Check(
+            id = "P5",
+            title = "Three replicas execute one log, with snapshots and restarts",
+            hint = "If the tests without snapshots pass, check snapshot() and restore(). A snapshot has the state,"
+                    + " number and keys of every shard, including frozen and deleted ones, and restore() replaces"
+                    + " everything.",
+            hintFor = {"group"})
     void replicas(ShardsSolution solution) {
         for (int interval = 1; interval <= 4; interval++) {
             installFreezeDelete(new ReplicatedGroup(solution, interval));
@@ -130,9 +140,7 @@ final class ShardsTest {
     }
 
     @Test
-    @Check(id = "P6", title = "A controller pauses, is replaced, and resumes two changes later",
-            hint = "The groups must refuse the old controller because of its configuration number, and the store"
-                    + " because of its version.")
+    @Check(id = "P6", title = "A controller pauses, is replaced, and resumes two changes later")
     void replaced(ShardsSolution solution, Schedules schedules) {
         run(solution, schedules, system -> {
             Fault pause = ShardedSystem.standStillDuring(() ->
@@ -145,19 +153,16 @@ final class ShardsTest {
     }
 
     @Test
-    @Check(id = "P7", title = "A controller's first write is lost, and another one takes the number",
-            hint = "After MAYBE, read the key to find out whose plan is stored.")
+    @Check(id = "P7", title = "A controller's first write is lost, and another one takes the number")
     void compete(ShardsSolution solution, Schedules schedules) {
-        Configuration other = new Configuration(2, List.of(1, 3, 2, 2, 3, 3));
         run(solution, schedules, system -> system.controller("c1")
                 .failAt("put", new Fault.LostRequest(), () ->
-                        system.controller("c2").begin("change to another 2", controller -> controller.change(other)))
+                        system.controller("c2").begin("change to another 2", controller -> controller.change(RIVAL)))
                 .run("change to 2", controller -> controller.change(AWAY)));
     }
 
     @Test
-    @Check(id = "P8", title = "The answer to a write is lost, and the shard moves",
-            hint = "The new owner refuses the write. Could that be because the attempt at the old owner succeeded?")
+    @Check(id = "P8", title = "The answer to a write is lost, and the shard moves")
     void doubt(ShardsSolution solution, Schedules schedules) {
         run(solution, schedules, system -> system.client("a")
                 .failAt("put", new Fault.LostReply(), () ->
@@ -166,5 +171,205 @@ final class ShardsTest {
                     clerk.put(KEY, "red", 0);
                     Require.equal("get", "The value after the move", new Versioned<>(1, "red"), clerk.get(KEY));
                 }));
+    }
+
+    @Test
+    @Check(id = "P9", title = "Groups leave, and the shards do not divide evenly")
+    void unevenPlans(ShardsSolution solution) {
+        Configuration now = Configuration.parse("7:500,500,500,500,2,9");
+        for (List<Integer> groups :
+                List.of(List.of(2, 9, 500), List.of(2, 9), List.of(1, 2, 9, 500), List.of(1, 2, 3, 4, 5, 9, 500))) {
+            PlanRules.requireBalanced(solution, now, groups);
+            PlanRules.requireFewestMoves(solution, now, groups);
+            PlanRules.requireRepeatable(solution, now, groups);
+        }
+    }
+
+    @Test
+    @Check(id = "P10", title = "A Put needs a served shard and exactly the key's version")
+    void versions(ShardsSolution solution) {
+        ReplicatedGroup group = new ReplicatedGroup(solution, 0);
+        expect(group, "at a new group", new Put(KEY, "red", 0), new NotHere());
+        expect(group, "at a new group", new Install(0, 1, Map.of()), new Applied());
+        expect(group, "before the first Put", new Get(KEY), new Found(new Versioned<>(0, "")));
+        expect(group, "at version 0", new Put(KEY, "red", 1), new Refused());
+        expect(group, "at version 0", new Put(KEY, "red", 0), new Applied());
+        expect(group, "at version 1", new Put(KEY, "red", 1), new Applied());
+        expect(group, "at version 2", new Put(KEY, "blue", 1), new Refused());
+        expect(group, "at version 2", new Freeze(0, 2), new Frozen(Map.of(KEY, new Versioned<>(2, "red"))));
+        expect(group, "after Freeze", new Put(KEY, "blue", 2), new NotHere());
+    }
+
+    @Test
+    @Check(id = "P11", title = "Late operations are refused, and other shards are not affected")
+    void lateOperations(ShardsSolution solution) {
+        leaveAndReturn(new ReplicatedGroup(solution, 0));
+    }
+
+    private static void leaveAndReturn(ReplicatedGroup group) {
+        String neighbour = ShardKeys.in(1, "k");
+        Versioned<String> red = new Versioned<>(4, "red");
+        expect(group, "at a new group", new Install(1, 9, Map.of(neighbour, red)), new Applied());
+        expect(group, "while only shard 1 is served", new Install(0, 2, Map.of(KEY, red)), new Applied());
+        expect(group, "after Install 2", new Delete(0, 2), new Refused());
+        expect(group, "after Install 2", new Freeze(0, 5), new Frozen(Map.of(KEY, red)));
+        expect(group, "after Freeze 5", new Install(0, 2, Map.of()), new Refused());
+        expect(group, "after Freeze 5", new Delete(0, 4), new Refused());
+        expect(group, "after Freeze 5", new Delete(0, 5), new Applied());
+        expect(group, "after Delete 5", new Get(KEY), new NotHere());
+        expect(group, "after shard 0 was deleted", new Get(neighbour), new Found(red));
+        expect(group, "after Delete 5", new Install(0, 6, Map.of(KEY, red)), new Applied());
+        expect(group, "after Install 6", new Freeze(0, 5), new Refused());
+        expect(group, "after Install 6", new Install(0, 8, Map.of()), new Applied());
+        expect(group, "after Install 8 without keys", new Freeze(0, 9), new Frozen(Map.of()));
+    }
+
+    @Test
+    @Check(
+            id = "P12",
+            title = "Snapshots keep frozen and deleted shards, and replace the old state",
+            hint = "If the tests without snapshots pass, check snapshot() and restore(). A snapshot has the state,"
+                    + " number and keys of every shard, including frozen and deleted ones, and restore() replaces"
+                    + " everything.",
+            hintFor = {"group"})
+    void snapshots(ShardsSolution solution) {
+        leaveAndReturn(new ReplicatedGroup(solution, 1));
+        GroupReplica replica = new GroupReplica(solution);
+        replica.apply(new Install(0, 1, Map.of()));
+        replica.restoreFrom(new GroupReplica(solution));
+        Require.equal("restore", "The answer to a Get after the snapshot of a new group was restored", new NotHere(),
+                replica.apply(new Get(KEY)));
+    }
+
+    @Test
+    @Check(id = "P13", title = "Two controllers take turns, and only the next number is accepted")
+    void numbers(ShardsSolution solution, Schedules schedules) {
+        run(solution, schedules, system -> {
+            List<Participant<Controller>> controllers = List.of(system.controller("c1"), system.controller("c2"));
+            for (int number = 2; number <= 11; number++) {
+                Configuration next = new Configuration(number, (number % 2 == 0 ? AWAY : BACK).owners());
+                Participant<Controller> process = controllers.get(number % 2);
+                process.run("change", controller -> Changes.makeCheaply(system, process, controller, next));
+            }
+            controllers.getFirst().run("changes with wrong numbers", controller -> {
+                for (long wrong : List.of(11L, 13L)) {
+                    Require.equal("change", "The result of a change whose number is not the next one", false,
+                            controller.change(new Configuration(wrong, AWAY.owners())));
+                }
+                Changes.makeAlone(system, controller, new Configuration(12, BACK.owners())); // moves nothing
+            });
+        });
+    }
+
+    @Test
+    @Check(id = "P14", title = "Requests and replies are lost during a change")
+    void lostCalls(ShardsSolution solution, Schedules schedules) {
+        for (Fault loss : List.of(new Fault.LostRequest(), new Fault.LostReply(), new Fault.Refused())) {
+            run(solution, schedules, system -> system.controller("c1")
+                    .failAt("freeze", loss)
+                    .failAt("install", loss)
+                    .failAt("delete", loss)
+                    .failAt("put config", loss)
+                    .run("change to 2", controller -> Changes.makeAlone(system, controller, AWAY)));
+        }
+    }
+
+    @Test
+    @Check(id = "P15", title = "A controller dies after its Delete or after publishing")
+    void lateCrash(ShardsSolution solution, Schedules schedules) {
+        for (String call : List.of("delete", "put config")) {
+            run(solution, schedules, system -> {
+                system.controller("c1").failAt(call, new Fault.CrashAfter())
+                        .run("change to 2", controller -> controller.change(AWAY));
+                system.controller("c2").run("recover", Controller::recover);
+            });
+        }
+    }
+
+    @Test
+    @Check(id = "P16", title = "A change stays unfinished through a query, a rival and a second crash")
+    void unfinished(ShardsSolution solution, Schedules schedules) {
+        run(solution, schedules, system -> {
+            system.controller("c1").failAt("freeze", new Fault.CrashAfter())
+                    .run("change to 2", controller -> controller.change(AWAY));
+            system.controller("c2").failAt("install", new Fault.CrashBefore()).run("recover", Controller::recover);
+            system.controller("c3").run("query, change to another 2", controller -> {
+                controller.query();
+                controller.change(RIVAL);
+            });
+            system.controller("c4").run("recover", Controller::recover);
+        });
+    }
+
+    @Test
+    @Check(id = "P17", title = "A controller's first write loses its reply, or loses a race")
+    void planWrite(ShardsSolution solution, Schedules schedules) {
+        run(solution, schedules, system -> system.controller("c1")
+                .failAt("put", new Fault.LostReply())
+                .run("change to 2", controller -> Changes.makeAlone(system, controller, AWAY)));
+        run(solution, schedules, system -> {
+            Fault pause = ShardedSystem.standStillDuring(() ->
+                    system.controller("c2").begin("change to another 2", controller -> controller.change(RIVAL)));
+            system.controller("c1").failAt("put", pause).run("change to 2", controller -> controller.change(AWAY));
+        });
+    }
+
+    @Test
+    @Check(id = "P18", title = "A paused controller resumes while a later change is unfinished")
+    void resumes(ShardsSolution solution, Schedules schedules) {
+        run(solution, schedules, system -> {
+            Fault pause = ShardedSystem.standStillDuring(() -> {
+                Participant<Controller> second = system.controller("c2");
+                return second.begin("recover, change to 3", controller -> {
+                    controller.recover();
+                    second.failAt("freeze", new Fault.CrashAfter());
+                    controller.change(BACK);
+                });
+            });
+            system.controller("c1").failAt("delete", pause).run("change to 2", controller -> controller.change(AWAY));
+            system.controller("c3").run("recover", Controller::recover);
+        });
+    }
+
+    @Test
+    @Check(
+            id = "P19",
+            title = "A clerk caches the configuration, but no values, and follows a shard",
+            hint = "Cache the configuration until an attempt fails. Send every operation to the owner once, and do"
+                    + " not cache values.",
+            hintFor = {"calls"})
+    void follows(ShardsSolution solution, Schedules schedules) {
+        run(solution, schedules, system -> {
+            Participant<KeyValues> client = system.client("a");
+            client.run("put, get", clerk -> {
+                clerk.put(KEY, "red", 0);
+                clerk.get(KEY);
+            });
+            system.client("b").run("put", clerk -> clerk.put(KEY, "blue", 1));
+            int before = client.calls();
+            client.run("get", clerk -> Require.equal(
+                    "get", "What get returns after another client's put", new Versioned<>(2, "blue"), clerk.get(KEY)));
+            Require.equal("calls", "The number of calls for a get whose owner is known", 1, client.calls() - before);
+            system.controller("c1").run("change to 2", controller -> controller.change(AWAY));
+            client.run("put over an old version", clerk -> clerk.put(KEY, "green", 1));
+            system.controller("c2").run("change to 3", controller -> controller.change(BACK));
+            system.setNetwork(ShardedSystem.outageOf(2, new Fault.LostRequest()));
+            client.run("get while the former owner is switched off", clerk -> clerk.get(KEY));
+        });
+    }
+
+    @Test
+    @Check(id = "P20", title = "Only a timeout in the same put makes a refusal MAYBE")
+    void certainty(ShardsSolution solution, Schedules schedules) {
+        run(solution, schedules, system -> {
+            Participant<KeyValues> client = system.client("a");
+            client.failAt("put", new Fault.LostReply()).failAt("put", new Fault.Refused())
+                    .run("put whose first attempt writes", clerk -> clerk.put(KEY, "red", 0));
+            client.failAt("put", new Fault.Refused()).run("put over an old version", clerk -> clerk.put(KEY, "red", 0));
+            client.failAt("put", new Fault.LostRequest())
+                    .run("put over an old version", clerk -> clerk.put(KEY, "red", 0));
+            client.failAt("put", new Fault.LostRequest())
+                    .run("put whose second attempt writes", clerk -> clerk.put(KEY, "blue", 1));
+        });
     }
 }

@@ -22,8 +22,7 @@ final class ShardsStress {
     @Check(
             id = "X1",
             title = "Plans for random configurations and groups are balanced, minimal and repeatable",
-            schedules = 50,
-            hint = "Groups that already have the most shards should get the spare places. Break ties by group number.")
+            schedules = 50)
     void plans(ShardsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("plan");
@@ -48,19 +47,17 @@ final class ShardsStress {
             id = "X2",
             title = "A group executes random operations, and is restored from snapshots",
             schedules = 25,
-            hint = "GroupOperation specifies the answer for each case. A snapshot has each shard's state, number and"
-                    + " keys.")
+            hint = "Compare apply() with the Javadoc of this operation in GroupOperation. Each shard has its own"
+                    + " state, number and keys, and an operation that is refused changes none of them. A snapshot"
+                    + " must contain all three for every shard.",
+            hintFor = {"group"})
     void group(ShardsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new RandomOperations(solution, schedule.stream("operations")).run());
         GroupMemory.requireFreedByDelete(solution);
     }
 
     @Test
-    @Check(
-            id = "X3",
-            title = "Controllers compete, lose calls, are paused and die at random points",
-            schedules = 30,
-            hint = "Anything can happen between two of your calls. Check the result of every write to the store.")
+    @Check(id = "X3", title = "Controllers compete, lose calls, are paused and die at random points", schedules = 30)
     void controllers(ShardsSolution solution, Schedules schedules) {
         schedules.forEach(schedule ->
                 ShardedSystem.run(schedule, own(solution), system -> new RandomControllers(system, schedule).run()));
@@ -71,7 +68,9 @@ final class ShardsStress {
             id = "X4",
             title = "The attempts of a clerk fail while its shard moves and another clerk writes",
             schedules = 10,
-            hint = "Read the configuration again after any failed attempt. After a timeout, a refusal means MAYBE.")
+            hint = "Cache the configuration until an attempt fails. Send every operation to the owner once, and do"
+                    + " not cache values.",
+            hintFor = {"calls"})
     void clerks(ShardsSolution solution, Schedules schedules) {
         schedules.forEach(schedule ->
                 ShardedSystem.run(schedule, own(solution), system -> new RandomClerks(system, schedule).run()));
@@ -82,7 +81,9 @@ final class ShardsStress {
             id = "X5",
             title = "Groups, controllers and clerks work together under random faults",
             schedules = 2,
-            hint = "If another stress test fails too, start there: its failure is easier to read.")
+            hint = "This test runs your groups, controllers and clerks together, so the cause can be in any of them."
+                    + " If a test of a single class fails too, fix that failure first.",
+            hintFor = {"owner", "data", "served", "publish", "settled", "ends", "number"})
     void everything(ShardsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("workload");

@@ -25,7 +25,7 @@ public final class Changes {
         Require.that(
                 "change",
                 controller.change(next),
-                "A change returned false, although the service was recovered and no other controller made calls.");
+                "change() returned false, although the service was recovered and no other controller made calls.");
         system.requireSettled();
         system.writeEveryShard();
     }
@@ -41,8 +41,8 @@ public final class Changes {
             throw Violation.of(
                     "calls",
                     "An undisturbed change made more than 6 calls for each shard that moves, plus 12.",
-                    "A change that moves " + moves + " shards makes " + calls + " calls; " + CALLS_PER_MOVE
-                            + " for each and " + FURTHER_CALLS + " more are allowed.");
+                    "change() made " + calls + " calls to move " + moves + " shards. The limit is " + CALLS_PER_MOVE
+                            + " for each shard, plus " + FURTHER_CALLS + ".");
         }
     }
 }

@@ -24,7 +24,7 @@ final class ConfigurationHistory {
     private final List<Proposal> open = new ArrayList<>();
 
     Configuration latest() {
-        Require.that("publish", !published.isEmpty(), "No configuration is published after initialize.");
+        Require.that("publish", !published.isEmpty(), "initialize() returned without publishing a configuration.");
         return published.getLast();
     }
 
@@ -42,8 +42,8 @@ final class ConfigurationHistory {
             throw Violation.of(
                     "change",
                     "A controller reported success, but its configuration had not been published.",
-                    "A controller reports success, but its configuration " + proposal.next.text()
-                            + " has not been published.");
+                    (proposal.next.number() == 1 ? "A controller reported success" : "change() returned true")
+                            + ", but its configuration " + proposal.next.text() + " has not been published.");
         }
         if (!isAccepted && !proposal.mayBeRefused) {
             throw Violation.of(
@@ -74,14 +74,14 @@ final class ConfigurationHistory {
                         "publish",
                         "A controller published a configuration that no running change had asked for. It may belong"
                                 + " to a change that had already returned false.",
-                        "\"" + text + "\" is published, but no change was asked"
-                                + " for that has this text, or the change has given false."));
+                        "A controller published \"" + text + "\", but no running change() asked for that"
+                                + " configuration. A change that has returned false must have no further effect."));
         if (!follows(next)) {
             throw Violation.of(
                     "number",
                     "A configuration was published whose number does not follow the published one.",
-                    "A configuration with the number " + next.number() + " is published when" + " the number "
-                            + (published.size() + 1) + " is due.");
+                    "A controller published configuration " + next.number() + ", but the next number must be "
+                            + (published.size() + 1) + ".");
         }
         published.add(next);
         return next;
@@ -93,7 +93,7 @@ final class ConfigurationHistory {
             throw Violation.of(
                     "query",
                     "query() returned a configuration that was not the published one at any moment of the call.",
-                    "query gives " + answer + ", which was not the published configuration at"
+                    "query() returned " + answer + ", which was not the published configuration at"
                             + " any moment of the call.");
         }
     }

@@ -40,7 +40,7 @@ public final class GroupMemory {
         Require.that(
                 "group",
                 new Frozen(data).equals(PlainData.copy(machine.apply(new Freeze(1, 2)))),
-                "A Freeze does not return what was written to the shard.");
+                "A Freeze did not return the keys, values and versions that were written to the shard.");
         machine.apply(new Delete(1, 2));
         long left = Footprint.slots(machine).orElse(0) - empty;
         if (left > MAX_SLOTS_LEFT) {

@@ -69,7 +69,7 @@ final class ObservedGroups {
 
     private void note(Copy copy, GroupOperation applied) {
         switch (applied) {
-            case Get get -> throw Violation.of("API", "A group answers a Get with neither Found nor NotHere.");
+            case Get get -> throw Violation.of("API", "A group answered a Get with neither Found nor NotHere.");
             case Put put -> written.put(put.key(), new Versioned<>(put.version() + 1, put.value()));
             case Freeze freeze -> {
                 frozen.add(copy);
@@ -102,7 +102,8 @@ final class ObservedGroups {
                     "owner",
                     shard,
                     "Two groups served the same shard.",
-                    "Groups " + serving.get(0) + " and " + serving.get(1) + " both serve shard " + shard + ".");
+                    "Groups " + serving.get(0) + " and " + serving.get(1) + " both serve shard " + shard
+                            + ". At most one group may serve a shard.");
         }
         if (!serving.isEmpty()) {
             requireComplete(serving.getFirst(), shard);
@@ -138,7 +139,7 @@ final class ObservedGroups {
                         "publish",
                         shard,
                         "A configuration was published while a shard was not served by its owner in it.",
-                        "Configuration " + next.number() + " is published while group " + next.owner(shard)
+                        "Configuration " + next.number() + " was published although group " + next.owner(shard)
                                 + " does not serve its shard " + shard + ".");
             }
         }
@@ -152,8 +153,9 @@ final class ObservedGroups {
                         "settled",
                         shard,
                         "A controller returned, but a shard was not served by its published owner.",
-                        "The controller is done, but shard " + shard + " is not served by group " + now.owner(shard)
-                                + ", its owner in the published configuration " + now.number() + ".");
+                        "The controller has returned, but shard " + shard + " is not served by group "
+                                + now.owner(shard) + ", its owner in the published configuration " + now.number()
+                                + ".");
             }
             requireComplete(now.owner(shard), shard);
         }
@@ -163,7 +165,7 @@ final class ObservedGroups {
                     "settled",
                     left.shard(),
                     "A controller returned, but a group still kept a frozen copy of a shard.",
-                    "The controller is done, but group " + left.group() + " still keeps a frozen copy of shard "
+                    "The controller has returned, but group " + left.group() + " still keeps a frozen copy of shard "
                             + left.shard() + ".");
         }
     }

@@ -29,7 +29,7 @@ public final class PlanRules {
             throw Violation.of(
                     "moves",
                     "A plan moved more shards than a balanced plan has to.",
-                    "From " + now.text() + " the plan for the groups " + groups + " moves " + moves + " shards, where "
+                    "plan(" + now.text() + ", " + groups + ") moved " + moves + " shards, but "
                             + fewestMoves(now, groups) + " are enough.");
         }
     }
@@ -63,7 +63,7 @@ public final class PlanRules {
             throw Violation.of(
                     "balance",
                     "In a plan, two groups' numbers of shards differed by more than one.",
-                    "The groups " + groups + " get " + sizes + " shards: these numbers differ" + " by more than one.");
+                    "plan() gave the groups " + groups + " " + sizes + " shards. These may differ by at most one.");
         }
         return next;
     }

@@ -19,7 +19,7 @@ final class PutTries {
         if (operation instanceof Put) {
             applied += answer instanceof Applied ? 1 : 0;
             isRefusedAfterSilence |= hadSilence && answer instanceof Refused;
-            Require.that("once", applied <= 1, "One put of a clerk has written two versions.");
+            Require.that("once", applied <= 1, "One call of put() wrote the key twice. It may write at most once.");
         }
     }
 
@@ -30,12 +30,12 @@ final class PutTries {
     void requireTrue(PutResult told) {
         switch (told) {
             case null -> throw Violation.of("API", "The clerk's put returned null.");
-            case DONE -> Require.that("truth", applied == 1, "A put returned DONE, but none of its attempts has"
-                    + " written.");
+            case DONE -> Require.that("truth", applied == 1, "put() returned DONE, but none of its attempts wrote"
+                    + " the value.");
             case REFUSED -> Require.that("truth", applied == 0,
-                    "A put returned REFUSED, but one of its attempts has written the value.");
+                    "put() returned REFUSED, but one of its attempts wrote the value.");
             case MAYBE -> Require.that("truth", isRefusedAfterSilence,
-                    "A put returned MAYBE, but none of its attempts was refused after one that ended with"
+                    "put() returned MAYBE, but none of its attempts was refused after one that ended with"
                             + " OutcomeUnknown.");
         }
     }

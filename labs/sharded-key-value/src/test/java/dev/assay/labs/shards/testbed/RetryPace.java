@@ -34,7 +34,7 @@ public final class RetryPace {
             return network.at(call);
         });
         system.world().runFor(WAIT_MILLIS);
-        Require.that("ends", !waiting.isAnswered(), "A controller or a clerk gives up instead of retrying.");
+        Require.that("ends", !waiting.isAnswered(), "A controller or a clerk returned before the group had answered.");
         pace.requireShortGap();
         system.setNetwork(Faults.none());
     }
@@ -48,7 +48,7 @@ public final class RetryPace {
                     "pause",
                     "While it waited for a group, a controller or a clerk made many calls in a row without a pause"
                             + " of 10 ms.",
-                    "While it waits, " + call.instance() + " makes " + callsWithoutPause
+                    "While it waited for a group, " + call.instance() + " made " + callsWithoutPause
                             + " calls in a row without a pause of 10 ms.");
         }
     }
@@ -59,7 +59,7 @@ public final class RetryPace {
             throw Violation.of(
                     "pause",
                     "While it waited for a group, a controller or a clerk paused for more than 1,000 ms.",
-                    "For " + gap + " ms there is no new attempt; a pause lasts at most 1,000 ms.");
+                    "There was no new attempt for " + gap + " ms. A pause may last at most 1,000 ms.");
         }
     }
 }

@@ -185,8 +185,7 @@ public final class ShardedSystem {
             throw Violation.of(
                     "ends",
                     "A controller or a clerk had still not returned after two minutes.",
-                    "After " + PATIENCE_MILLIS + " ms a controller or a clerk has still not" + " returned from this: "
-                            + request.what() + ".");
+                    "A controller or a clerk had not finished \"" + request.what() + "\" after two minutes.");
         }
         world.runFor(0); // a violation may be due at this very moment, see endWith
     }
@@ -201,7 +200,7 @@ public final class ShardedSystem {
                                 "A controller or a clerk let ",
                                 Blame.kind(request.failure()),
                                 " escape instead of retrying."),
-                        "A controller or a clerk lets " + request.failure().getClass().getSimpleName()
+                        "A controller or a clerk let " + request.failure().getClass().getSimpleName()
                                 + " escape instead of retrying."));
             }
         });
