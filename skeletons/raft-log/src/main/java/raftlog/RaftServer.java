@@ -200,10 +200,10 @@ public final class RaftServer implements RaftNode {
             role = Role.FOLLOWER;
             armElectionTimer();
         }
-        ctx.send(from, new AppendEntriesReply(term, request.term() == term, request.prevLogIndex(), 0, 0, 0));
-        // TODO Step 1: replace the line above. Reject the request if its term is old or if your log lacks the
-        // preceding entry. Otherwise store the entries that you lack, and then reply. Step 2: advance
-        // commitIndex, and pass the newly committed entries to ctx.apply.
+        // TODO Step 1: reject the request if its term is old or if your log lacks the preceding entry.
+        // Otherwise store the entries that you lack. Reply with an AppendEntriesReply in both cases. Step 2:
+        // advance commitIndex, and pass the newly committed entries to ctx.apply.
+        throw new UnsupportedOperationException("RaftServer.answerLeader");
     }
 
     private void answerSnapshot(int from, InstallSnapshot request) {

@@ -286,10 +286,10 @@ public final class RaftServer implements RaftNode {
             armElectionTimer();
         }
         // BEGIN SOLUTION
-        // STUB: ctx.send(from, new AppendEntriesReply(term, request.term() == term, request.prevLogIndex(), 0, 0, 0));
-        // STUB: // TODO Step 1: replace the line above. Reject the request if its term is old or if your log lacks the
-        // STUB: // preceding entry. Otherwise store the entries that you lack, and then reply. Step 2: advance
-        // STUB: // commitIndex, and pass the newly committed entries to ctx.apply.
+        // STUB: // TODO Step 1: reject the request if its term is old or if your log lacks the preceding entry.
+        // STUB: // Otherwise store the entries that you lack. Reply with an AppendEntriesReply in both cases. Step 2:
+        // STUB: // advance commitIndex, and pass the newly committed entries to ctx.apply.
+        // STUB: throw new UnsupportedOperationException("RaftServer.answerLeader");
         long previous = request.prevLogIndex();
         if (request.term() < term || previous > disk.lastLogIndex()) {
             ctx.send(from, new AppendEntriesReply(term, false, previous, 0, 0, disk.lastLogIndex() + 1));
