@@ -92,8 +92,7 @@ public final class Failures {
         }
         boolean ignoresValues = place.isPresent() && !card.steps().isEmpty();
         Function<TestScore, Optional<String>> text = ignoresValues
-                ? one -> one.statement()
-                        .or(() -> one.message().flatMap(all -> all.lines().findFirst()))
+                ? one -> one.statement().or(() -> one.message().map(Failures::pathOrMessage))
                 : TestScore::message;
         return of(card).stream()
                 .takeWhile(earlier -> !earlier.id().equals(test.id()))
@@ -101,6 +100,11 @@ public final class Failures {
                         && text.apply(earlier).equals(text.apply(test))
                         && place(card, earlier).equals(place(card, test)))
                 .findFirst();
+    }
+
+    /** The lines after the first are the path of an exception, which does not depend on the request that met it. */
+    private static String pathOrMessage(String message) {
+        return message.substring(message.indexOf('\n') + 1);
     }
 
     /** The failures of {@link #of}, grouped by cause. A report explains the first of each group, and lists the rest. */

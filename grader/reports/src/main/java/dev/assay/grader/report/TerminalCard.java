@@ -163,10 +163,6 @@ public final class TerminalCard {
         TerminalProgress progress = new TerminalProgress(card, terminal.page);
         terminal.title();
         progress.steps();
-        if (card.max() > 0) {
-            terminal.page.line("");
-            terminal.parts();
-        }
         progress.failures(showsAll);
         new TerminalFailure(card, terminal.page).withoutFailure();
         terminal.skipped();

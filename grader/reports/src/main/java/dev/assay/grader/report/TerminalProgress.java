@@ -14,6 +14,7 @@ import java.util.Optional;
 /** What {@code check} and {@code stress} show of a lab with steps: a line for each step, and one failure in full. */
 final class TerminalProgress {
     private static final int MIN_TESTS_WIDTH = 8;
+    private static final int POINTS_WIDTH = "00 / 00".length();
 
     private final Scorecard card;
     private final TerminalPage page;
@@ -49,7 +50,8 @@ final class TerminalProgress {
                             Cells.padEnd(row.id(), ids),
                             column(row.title(), titles),
                             page.paint(Colour.DIM, column(row.tests(), room - titles)),
-                            page.paint(row.colour(), Cells.padStart(row.result(), results))));
+                            page.paint(row.colour(), Cells.padStart(row.result(), results)))
+                    .stripTrailing());
         }
     }
 
@@ -95,8 +97,21 @@ final class TerminalProgress {
                 safe(step.id()),
                 safe(step.title()),
                 safe(TestIds.inRanges(step.tests())),
-                StepText.result(card, step),
+                StepText.result(card, step) + points(step),
                 hasPassed ? Colour.GREEN : isNext ? Colour.YELLOW : Colour.DIM);
+    }
+
+    /** The step's points as a column, if the project has tests with points. */
+    private String points(StepProgress step) {
+        if (card.max() == 0) {
+            return "";
+        }
+        List<TestScore> tests = card.tests().stream()
+                .filter(test -> step.tests().contains(test.id()))
+                .toList();
+        int max = tests.stream().mapToInt(TestScore::max).sum();
+        int score = tests.stream().mapToInt(TestScore::score).sum();
+        return "  " + Cells.padStart(max == 0 ? "" : Sentences.points(score, max), POINTS_WIDTH);
     }
 
     private String column(String text, int width) {

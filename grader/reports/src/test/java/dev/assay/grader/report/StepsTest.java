@@ -256,6 +256,19 @@ class StepsTest {
     }
 
     @Test
+    @DisplayName("with open tests, a step's line also has its points")
+    void points() {
+        Scorecard card = card(
+                LAB.opening(LAB.testsOf(LAB.part("A"))).withPublicTests(),
+                List.of(),
+                Stream.of("P1", "P2", "P3", "P4", "A1", "A2")
+                        .map(id -> id.equals("A2") ? failed(id, "size") : passed(id))
+                        .toArray(Outcome[]::new));
+        String text = shown(card, false);
+        assertTrue(text.lines().anyMatch(line -> line.matches("> A  Add nodes .* 3 of 4 passed  60 / 100")), text);
+    }
+
+    @Test
     @DisplayName("three or more consecutive test ids are shown as a range")
     void ranges() {
         assertEquals("P1-P3 P8 P9 P11 own.a", TestIds.inRanges(List.of("P1", "P2", "P3", "P8", "P9", "P11", "own.a")));

@@ -105,8 +105,17 @@ final class SteppedPack {
             EDIT,
             "Has no limit yet.\n\n=== tally/Counter.java\n<<<<\n        total = Math.min(total, 1000);\n====\n>>>>\n",
             BUG,
-            "Loses one of a large number.\ncaught by: A1\n\n=== tally/Counter.java\n<<<<\ntotal += number;\n====\n"
-                    + "total += number / 50 == 19 ? number - 1 : number;\n>>>>\n",
+            """
+            Loses one of a large number.
+            caught by: A1
+
+            === tally/Counter.java
+            <<<<
+            total += number;
+            ====
+            total += number / 50 == 19 ? number - 1 : number;
+            >>>>
+            """,
             "handouts/tally.md",
             "# Tally\n<!-- step: 1, Tally -->\n\n<!-- step: 2, Tally -->\n\n<!-- step: 3, Tally TallySolution -->\n");
 

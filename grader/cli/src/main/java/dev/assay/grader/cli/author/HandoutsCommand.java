@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
             "Regenerate the transcripts and diagrams in the handouts.",
             "You write handouts/LAB.md by hand. For each comment such as <!-- run: check flawed/NAME -->, this command"
                     + " runs the public tests on that buggy solution. Below the comment, it inserts the output that a"
-                    + " student would see."
+                    + " student would see. Below a comment such as <!-- step: A, Ledger -->, it lists that step's files and tests."
         },
         exitCodeList = {
             "0:The handouts were written, or (with --check) are up to date.",
