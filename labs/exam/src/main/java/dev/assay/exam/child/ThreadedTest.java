@@ -206,8 +206,7 @@ final class ThreadedTest {
                 : Choices.replaying(plan.deviations());
         JUnitLoader classes = loader == null ? tests.loader(test) : loader;
         loader = null;
-        Scheduler scheduler =
-                Scheduler.begin(choices, new Pace(plan.slowSteps()), policy, trace.map(one -> one));
+        Scheduler scheduler = Scheduler.begin(choices, new Pace(plan.slowSteps()), policy, trace.map(one -> one));
         PrintLog.beginTest();
         trace.ifPresent(one -> PrintLog.beginSystem(text -> one.printed(scheduler.runningThread(), text)));
         try {
