@@ -83,11 +83,13 @@ public final class Failures {
     /**
      * The first failure with the same cause as this one, unless that is the test itself: the same rule and line, and the
      * same message apart from its values. Without a known line, the whole message must be equal, and only labs with steps
-     * have messages that are specific enough to compare.
+     * have messages that are specific enough to compare. JUnit labs do not: all hidden assertions have the same message.
      */
     public static Optional<TestScore> sameAs(Scorecard card, TestScore test) {
         Optional<Place> place = place(card, test).filter(known -> known.line() > 0);
-        if (test.message().isEmpty() || (place.isEmpty() && card.steps().isEmpty())) {
+        boolean hasSpecificMessages =
+                !card.steps().isEmpty() && card.lab().runtime().isEmpty();
+        if (test.message().isEmpty() || (place.isEmpty() && !hasSpecificMessages)) {
             return Optional.empty();
         }
         boolean ignoresValues = place.isPresent() && !card.steps().isEmpty();

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.assay.exam.protocol.Observations;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.lab.Guidance;
+import dev.assay.grader.lab.JUnitSettings;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.Step;
 import dev.assay.grader.report.html.HtmlReport;
@@ -23,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -211,6 +213,22 @@ class StepsTest {
                 text);
         assertTrue(text.contains("same failure as A1") && text.contains("Start with A1, in step A"), text);
         assertEquals(card, ScoreJson.read(ScoreJson.bytes(card)));
+    }
+
+    @Test
+    @DisplayName("in a JUnit lab, hidden assertions with the same message do not count as one failure")
+    void junitAssertions() {
+        LabManifest lab = LAB.with(new JUnitSettings(List.of("s.Ring"), Map.of(), Set.of(), List.of()));
+        Scorecard card = card(
+                lab,
+                List.of(),
+                passed("P1"),
+                passed("P2"),
+                passed("P3"),
+                passed("P4"),
+                failed("A1", "assertion"),
+                failed("A2", "assertion"));
+        assertEquals(2, Failures.byCause(Audience.STUDENT.of(card, lab)).size());
     }
 
     @Test
