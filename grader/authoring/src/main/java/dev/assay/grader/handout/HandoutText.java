@@ -126,6 +126,11 @@ final class HandoutText {
         }
         List<String> tests =
                 Arrays.stream(instruction.group(3).split(" ")).filter(word -> !word.isEmpty()).toList();
+        for (String test : tests) {
+            if (instruction.group(4) != null && trial.traces().containsKey(test) && trial.traces().get(test).run().events().isEmpty()) {
+                throw malformed(at, "the trace of %s ends before step %s; choose an earlier range".formatted(test, instruction.group(4)));
+            }
+        }
         return switch (instruction.group(1)) {
             case "run: check" -> transcript(at, trial.checked(failing(at, trial, tests)));
             case "run: steps" -> transcript(at, recorded(at, trial, trial.steps(only(at, tests))));

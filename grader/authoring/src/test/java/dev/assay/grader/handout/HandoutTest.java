@@ -68,6 +68,12 @@ class HandoutTest {
     }
 
     @Test
+    void a_range_beyond_the_trace_is_refused() throws Exception {
+        Handout handout = handout("<!-- run: steps flawed/Wrong D2, 900 to 901 -->");
+        assertTrue(assertThrows(MalformedHandout.class, handout::write).getMessage().contains("ends before step 900"));
+    }
+
+    @Test
     void failures_that_are_not_asked_for_are_left_out_and_three_dots_say_so() throws Exception {
         handout("<!-- run: check flawed/Wrong B2 -->").write();
         assertFalse(text().contains("✗ A1"), text());
