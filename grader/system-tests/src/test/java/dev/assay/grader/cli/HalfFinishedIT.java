@@ -10,6 +10,7 @@ import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Examiner;
+import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Installation;
@@ -19,7 +20,6 @@ import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.score.Audience;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
-import dev.assay.grader.stub.SkeletonStubs;
 import dev.assay.grader.verify.Overlay;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -186,27 +185,19 @@ class HalfFinishedIT {
     }
 
     @Test
-    @DisplayName(
-            "each lab's stubs.txt lists every method that throws in its skeleton, and only methods of the skeleton")
-    void declared() throws IOException {
-        Pattern stub = Pattern.compile("new UnsupportedOperationException\\(\"(.*)\"\\)");
+    @DisplayName("in every lab, check sends the untouched skeleton to the first step in at most 25 lines")
+    void untouched() throws Exception {
         for (String labId : PROGRAM.labFolders().ids()) {
-            StringBuilder sources = new StringBuilder();
-            try (Stream<Path> files = Files.walk(skeleton(labId))) {
-                for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    sources.append(Files.readString(file));
-                }
-            }
-            List<String> methods =
-                    SkeletonStubs.of(PROGRAM.labFolders().lab(labId)).methods();
-            assertFalse(methods.isEmpty(), labId);
-            stub.matcher(sources)
-                    .results()
-                    .forEach(found -> assertTrue(methods.contains(found.group(1)), found.group()));
-            for (String name : methods) {
-                String declaration = name.replaceFirst("\\.new$", "").replaceFirst(".*\\.", " ") + "(";
-                assertTrue(sources.indexOf(declaration) >= 0, name);
-            }
+            Lab lab = PROGRAM.labFolders().lab(labId).withPublicTests();
+            Scorecard card =
+                    graded(GRADER, lab, new Intake().read(skeleton(labId).toString()));
+            String report = TerminalCard.progress(card, TerminalCard.Style.DEFAULT, false);
+            System.out.println(report);
+            assertEquals(
+                    lab.manifest().guidance().steps().getFirst().id(),
+                    card.nextStep().orElseThrow().id(),
+                    report);
+            assertTrue(report.lines().count() <= 25, report);
         }
     }
 
