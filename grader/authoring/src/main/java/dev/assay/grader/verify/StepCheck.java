@@ -67,6 +67,10 @@ final class StepCheck {
                 .unknownMethods()
                 .forEach(method -> findings.problems.add(
                         manifest + "a step lists %s, but the skeleton has no such method".formatted(method)));
+        steps.stream()
+                .filter(step -> step.tests().isEmpty() && lab.overrides().isEmpty())
+                .forEach(step ->
+                        findings.problems.add(manifest + "step %s has no public test; add one".formatted(step.id())));
         List<String> hintsWithoutRules = lab.manifest().declaredTests().stream()
                 .filter(test -> !test.hint().isEmpty() && test.hintFor().isEmpty())
                 .map(LabManifest.Test::id)

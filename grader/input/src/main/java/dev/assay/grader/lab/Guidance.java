@@ -1,5 +1,6 @@
 package dev.assay.grader.lab;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -62,6 +63,15 @@ public record Guidance(List<Rule> rules, List<String> closed, List<LabManifest.T
 
     Guidance withStressTests(List<LabManifest.Test> others) {
         return new Guidance(rules, closed, others, steps);
+    }
+
+    /** The same guidance for a lab in which these public tests are turned off. */
+    Guidance withoutTests(Collection<String> ids) {
+        return new Guidance(
+                rules,
+                closed,
+                stress,
+                steps.stream().map(step -> step.withoutTests(ids)).toList());
     }
 
     Guidance withoutStressTests() {

@@ -108,7 +108,7 @@ public record Overrides(LabManifest stated, SortedMap<String, Integer> parts, So
         return new LabManifest(
                 stated.id(), stated.title(), stated.version(), stated.contract(), stated.studentPackage(),
                 stated.entry(), stated.solution(), stated.skeletonFloor(), stated.fuelPerTest(), theirParts, tests,
-                design, stated.guidance(), stated.junit(), stated.rules().stream()
+                design, stated.guidance().withoutTests(off), stated.junit(), stated.rules().stream()
                         .map(rule -> off.contains(rule.id()) || rule.isAdvice() ? rule.asAdvice() : rule.withPoints(worth.get(rule.id())))
                         .toList());
     }

@@ -1,5 +1,6 @@
 package dev.assay.grader.lab;
 
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -25,6 +26,16 @@ public record Step(
     /** Whether this step lists a test, or completes the test's part. */
     public boolean has(LabManifest.Test test) {
         return tests.contains(test.id()) || stress.contains(test.id()) || parts.contains(test.part());
+    }
+
+    Step withoutTests(Collection<String> ids) {
+        return new Step(
+                id,
+                title,
+                methods,
+                tests.stream().filter(test -> !ids.contains(test)).toList(),
+                stress,
+                parts);
     }
 
     Step withoutStressTests() {

@@ -44,10 +44,8 @@ final class StepRules {
             if (parts.contains(step.id()) && !step.parts().contains(step.id())) {
                 report(step, "has the id of a part that it does not complete; give it another id");
             }
-            if (step.title().isBlank()
-                    || step.methods().isEmpty()
-                    || step.tests().isEmpty()) {
-                report(step, "needs a title, at least one method and at least one public test");
+            if (step.title().isBlank() || step.methods().isEmpty()) {
+                report(step, "needs a title and at least one method");
             }
             step.methods().stream()
                     .filter(method -> !METHOD.matcher(method).matches())
@@ -64,9 +62,10 @@ final class StepRules {
                 .filter(part -> part.points() > 0)
                 .map(LabManifest.Part::id)
                 .toList();
-        eachInOneStep("public test", publicTests, Step::tests);
-        eachInOneStep("stress test", stressTests, Step::stress);
-        eachInOneStep("graded part", gradedParts, Step::parts);
+        eachInOneStep("public test", publicTests, publicTests, Step::tests);
+        eachInOneStep("stress test", stressTests, stressTests, Step::stress);
+        // An instructor's overrides can leave a listed part without points.
+        eachInOneStep("part", parts, gradedParts, Step::parts);
         lab.tests().forEach(this::checkNotAfterItsPart);
     }
 
@@ -82,10 +81,10 @@ final class StepRules {
                                 .formatted(test.id(), test.part())));
     }
 
-    private void eachInOneStep(String kind, List<String> ids, Function<Step, List<String>> listed) {
+    private void eachInOneStep(String kind, List<String> known, List<String> ids, Function<Step, List<String>> listed) {
         for (Step step : steps) {
             listed.apply(step).stream()
-                    .filter(id -> !ids.contains(id))
+                    .filter(id -> !known.contains(id))
                     .forEach(id -> report(step, "lists \"%s\", which is not a %s of this lab".formatted(id, kind)));
         }
         for (String id : ids) {

@@ -10,6 +10,7 @@ import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.lab.JUnitSettings;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.Overrides;
 import dev.assay.grader.lab.Step;
 import dev.assay.grader.report.html.HtmlReport;
 import dev.assay.grader.score.Audience;
@@ -25,6 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -269,7 +272,7 @@ class StepsTest {
                         "lab.json: step \"A\" lists \"A1\", which is not a public test of this lab",
                         "lab.json: the public test \"P2\" is listed 2 times in \"steps\"; list it in exactly one step",
                         "lab.json: step \"2\" lists \"X1\", which is not a stress test of this lab",
-                        "lab.json: the graded part \"A\" is listed 0 times in \"steps\"; list it in exactly one step"),
+                        "lab.json: the part \"A\" is listed 0 times in \"steps\"; list it in exactly one step"),
                 broken.problems("lab.json"));
     }
 
@@ -284,6 +287,13 @@ class StepsTest {
                         .toArray(Outcome[]::new));
         String text = shown(card, false);
         assertTrue(text.lines().anyMatch(line -> line.matches("> A  Add nodes .* 3 of 4 passed  60 / 100")), text);
+    }
+
+    @Test
+    @DisplayName("the steps stay valid if an instructor turns off a step's only public test")
+    void overrides() {
+        LabManifest lab = new Overrides(LAB, new TreeMap<>(), new TreeSet<>(List.of("P4"))).manifest();
+        assertEquals(List.of(), lab.forStudents().problems("lab.json"));
     }
 
     @Test
