@@ -253,9 +253,12 @@ public final class Skeleton {
 
     /** A pack's CI must not fail after an upgrade: the program still has its jars under the earlier version numbers. */
     private boolean isPomOfEarlierRelease(String path, String present, String wanted) {
+        // Before 0.4.0, a pom trimmed stack traces and had no argLine.
+        String released = wanted.replaceFirst(" *<!--[^\\n]*-->\\n *<argLine>[^<]*</argLine>\\n", "")
+                .replace("<trimStackTrace>false", "<trimStackTrace>true");
         return path.equals("pom.xml") && !isInAssaysCheckout()
                 && Installation.EARLIER_VERSIONS.stream().anyMatch(version ->
-                        present.equals(wanted.replaceFirst("<assay\\.version>[^<]*", "<assay.version>" + version)));
+                        present.equals(released.replaceFirst("<assay\\.version>[^<]*", "<assay.version>" + version)));
     }
 
     private static int firstDifference(String one, String other) {
