@@ -33,7 +33,9 @@ final class CallEvidence {
     static Set<Integer> of(Recording recording, Violation violation, int maxEvents) {
         CallEvidence evidence = new CallEvidence(recording, maxEvents);
         evidence.addCountedCalls();
-        evidence.addNamedCalls(Subjects.of(violation).withoutParticipants(recording));
+        Subjects subjects = Subjects.of(violation).withoutParticipants(recording);
+        evidence.addNamedCalls(subjects);
+        evidence.addRepeatedCall(subjects);
         return evidence.picked;
     }
 
@@ -84,6 +86,34 @@ final class CallEvidence {
                 }
             }
         }
+    }
+
+    /**
+     * The failing request's last call that names a subject, and the same call before it, if there is one. A repeated
+     * write changes no row, so a slice cannot find it.
+     */
+    private void addRepeatedCall(Subjects subjects) {
+        int[] starts = recording.requestStarts();
+        List<Recording.Message> named = messages.reversed().stream()
+                .filter(call -> recording.isOutside(call.to()) && call.sentBy() >= 0)
+                .filter(call -> call.shown().stream().anyMatch(field -> subjects.occurIn(field.value())))
+                .dropWhile(
+                        call -> starts[call.sentBy()] != starts[events.getLast().id()])
+                .toList();
+        if (named.isEmpty()) {
+            return;
+        }
+        Recording.Message last = named.getFirst();
+        named.stream()
+                .skip(1)
+                .filter(call -> call.to() == last.to()
+                        && call.type().equals(last.type())
+                        && call.shown().equals(last.shown()))
+                .findFirst()
+                .ifPresent(earlier -> {
+                    add(last.sentBy());
+                    add(earlier.sentBy());
+                });
     }
 
     private void add(int event) {

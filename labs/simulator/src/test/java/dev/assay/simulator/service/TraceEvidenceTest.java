@@ -76,6 +76,18 @@ class TraceEvidenceTest {
     }
 
     @Test
+    void bothWritesOfARepeatedEntryAreShownAlthoughTheSecondChangesNothing() {
+        Callable<Object> post = () -> {
+            store.put(COUNTS, "e1", new Count(1));
+            IntStream.range(0, 60).forEach(i -> store.put(COUNTS, "other-" + i, new Count(i)));
+            return null;
+        };
+        request("post", post);
+        request("post", post);
+        assertEquals(2, shownCalls("The entry e1 was written again.", "counts e1"));
+    }
+
+    @Test
     void aCheckThatCountsCallsShowsTheMostExpensiveRequestThatItCounted() {
         writeRows("old");
         int before = world.calls().size();

@@ -86,7 +86,9 @@ final class Bookkeeper {
             throw Violation.of(
                     "I1",
                     "A journal entry was changed or removed.",
-                    "The journal entry " + change.id() + " was " + (change.after() == null ? "removed." : "changed."));
+                    "The journal entry " + change.id() + " was " + (change.after() == null
+                            ? "removed. The journal is append-only."
+                            : "written again. The journal is append-only, so each entry is written once."));
         }
         JournalEntry entry = (JournalEntry) change.after().value();
         if (!change.id().equals(entry.id()) || entry.legs() == null || entry.legs().size() < 2
