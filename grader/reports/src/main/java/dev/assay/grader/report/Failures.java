@@ -82,20 +82,20 @@ public final class Failures {
 
     /**
      * The first failure with the same cause as this one, unless that is the test itself: the same rule and line, and the
-     * same message apart from its values. Without a known line, the whole message must be equal, and only labs with steps
+     * same message apart from its values. Without a known line, the messages must be equal apart from numbers, and only labs with steps
      * have messages that are specific enough to compare. JUnit labs do not: all hidden assertions have the same message.
      */
     public static Optional<TestScore> sameAs(Scorecard card, TestScore test) {
         Optional<Place> place = place(card, test).filter(known -> known.line() > 0);
         boolean hasSpecificMessages =
                 !card.steps().isEmpty() && card.lab().runtime().isEmpty();
-        if (test.message().isEmpty() || (place.isEmpty() && !hasSpecificMessages)) {
+        if (test.message().isEmpty() || test.measurement().isPresent() || (place.isEmpty() && !hasSpecificMessages)) {
             return Optional.empty();
         }
         boolean ignoresValues = place.isPresent() && !card.steps().isEmpty();
         Function<TestScore, Optional<String>> text = ignoresValues
-                ? one -> one.statement().or(() -> one.message().map(Failures::pathOrMessage))
-                : TestScore::message;
+                ? one -> one.statement().or(() -> one.message().map(Failures::throwingFrameOrMessage))
+                : one -> one.message().map(all -> hasSpecificMessages ? withoutNumbers(all) : all);
         return of(card).stream()
                 .takeWhile(earlier -> !earlier.id().equals(test.id()))
                 .filter(earlier -> earlier.rule().equals(test.rule())
@@ -104,9 +104,13 @@ public final class Failures {
                 .findFirst();
     }
 
-    /** The lines after the first are the path of an exception, which does not depend on the request that met it. */
-    private static String pathOrMessage(String message) {
-        return message.substring(message.indexOf('\n') + 1);
+    /** An exception's second line is where it was thrown, which does not depend on the request that met it. */
+    private static String throwingFrameOrMessage(String message) {
+        return message.lines().skip(1).findFirst().orElse(withoutNumbers(message));
+    }
+
+    private static String withoutNumbers(String message) {
+        return message.replaceAll("\\d+", "0");
     }
 
     /** The failures of {@link #of}, grouped by cause. A report explains the first of each group, and lists the rest. */

@@ -297,6 +297,19 @@ class StepsTest {
     }
 
     @Test
+    @DisplayName("violations of one rule that differ only in numbers are one cause, but those of another rule are not")
+    void numbers() {
+        Scorecard card =
+                check(List.of(), failed("P1", "size"), failed("P2", "size"), failed("P3", "owner"), passed("P4"));
+        assertEquals(
+                List.of(List.of("P3"), List.of("P2", "P1")),
+                Failures.byCause(card).stream()
+                        .map(group ->
+                                group.stream().map(Scorecard.TestScore::id).toList())
+                        .toList());
+    }
+
+    @Test
     @DisplayName("three or more consecutive test ids are shown as a range")
     void ranges() {
         assertEquals("P1-P3 P8 P9 P11 own.a", TestIds.inRanges(List.of("P1", "P2", "P3", "P8", "P9", "P11", "own.a")));
