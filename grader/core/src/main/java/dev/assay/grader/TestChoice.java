@@ -25,6 +25,8 @@ import java.util.TreeMap;
  * @param showsPassed whether tests that pass also report their output and a trace
  */
 public record TestChoice(OwnTests own, List<String> only, boolean showsPassed) {
+    private static final int MAX_EDITED_WARNINGS = 3;
+
     /** All of the lab's tests, and no others. */
     public static final TestChoice ALL = new TestChoice(OwnTests.NONE, List.of());
 
@@ -51,7 +53,15 @@ public record TestChoice(OwnTests own, List<String> only, boolean showsPassed) {
         if (only.isEmpty() && own.sources().isEmpty() && own.edited().isEmpty()) {
             return new Chosen(all, warnings);
         }
-        own.edited()
+        if (own.edited().size() > MAX_EDITED_WARNINGS) {
+            warnings.add(warning(
+                    "",
+                    0,
+                    "%d supplied tests differ from this edition of the lab, so check runs its own versions. If the project is older, `assay update` replaces them."
+                            .formatted(own.edited().size())));
+        }
+        own.edited().stream()
+                .filter(_ -> own.edited().size() <= MAX_EDITED_WARNINGS)
                 .forEach(path -> warnings.add(warning(
                         path,
                         0,

@@ -233,6 +233,6 @@ final class StepCheck {
     }
 
     private static String lines(List<Outcome> outcomes) {
-        return outcomes.stream().map(OutcomeCheck::line).collect(Collectors.joining("\n"));
+        return outcomes.stream().map(OutcomeCheck::line).distinct().collect(Collectors.joining("\n"));
     }
 }

@@ -123,7 +123,7 @@ class VerdictsIT {
     @Test
     void stressListsForbiddenUsesAndNamesCauses() throws Exception {
         String out = new Program(folder)
-                .run("stress", project("stress-omits-traps", "key-value-server"), "--runs", "1")
+                .run("stress", project("stress-omits-traps", "key-value-server"), "--runs", "1", "--all")
                 .out();
 
         assertTrue(out.contains("may not be used") && out.contains("NumberFormatException"), out);

@@ -261,7 +261,7 @@ final class FaultAttribution implements Judge {
                             ? " Most of it went into static initializers, which run again whenever a simulated process"
                                     + " starts. Move large tables into a class of their own, as arrays or as immutable"
                                     + " collections such as Set.copyOf(...)."
-                            : " Look for an infinite loop.");
+                            : " Look for an infinite loop. Printing counts too, so remove any large debug output.");
             case MEMORY -> "Your code used up its memory%s. The limit is " + (Fuel.DEFAULT_BYTES >> 20) + " MB for one"
                     + " run. Every allocation counts, even if it later becomes garbage. Look for a collection or string"
                     + " that keeps growing, and for objects or strings that are created in a loop.";

@@ -116,6 +116,7 @@ public final class CheckCommand extends LabCommand {
         if (watch) {
             named.requireWatchable(spec);
         }
+        selection.explainPart(named.lab().manifest()).ifPresent(terminal::say);
         OutputFolder folder = OutputFolder.asked(spec, out);
         ProgressLine line = new ProgressLine(terminal, verbose);
         try (Grader grader = watch

@@ -45,6 +45,13 @@ final class SelectionOptions {
         return Optional.ofNullable(part).flatMap(lab.guidance()::step);
     }
 
+    /** A note if {@code --part} names a part whose step has another id. */
+    Optional<String> explainPart(LabManifest lab) {
+        return step(lab)
+                .filter(step -> !step.id().equals(part))
+                .map(step -> "running step %s, which completes part %s".formatted(step.id(), part));
+    }
+
     /**
      * The ids of the selected tests; empty for all.
      *

@@ -229,6 +229,11 @@ public final class StressCommand extends LabCommand {
                                                         : " --test " + test.id(),
                                                 seed,
                                                 stop.run())));
+        if (!card.steps().isEmpty() && card.tests().stream().anyMatch(Scorecard.TestScore::startHere)) {
+            terminal.out()
+                    .println("Stress tests run the code of earlier steps too. If `%s` fails, fix that first."
+                            .formatted(style().of(path, out.toString()).onProject("check", "")));
+        }
         terminal.out().flush();
         page.write(card, sources.files(), scorer.traces(outcomes), style().of(path, out.toString()));
         return ExitCode.DOES_NOT_HOLD;

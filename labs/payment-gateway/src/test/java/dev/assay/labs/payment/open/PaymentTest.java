@@ -356,6 +356,7 @@ final class PaymentTest {
     void fee(PaymentSolution solution) {
         MoneyChecks.fee(solution.money(), 10_000, 290);
         MoneyChecks.fee(solution.money(), 99, 150);
+        MoneyChecks.fee(solution.money(), 199, 290);
         MoneyChecks.fee(solution.money(), 10, 150);
         MoneyChecks.fee(solution.money(), 1_000_000_000_000_000L, 9_500);
     }
