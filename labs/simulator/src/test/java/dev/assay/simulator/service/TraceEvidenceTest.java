@@ -7,6 +7,7 @@ import dev.assay.kit.port.Money;
 import dev.assay.kit.port.PspCreate;
 import dev.assay.kit.port.Table;
 import dev.assay.kit.port.TransferStatus;
+import dev.assay.kit.port.Tx;
 import dev.assay.simulator.FinalState;
 import dev.assay.simulator.Recording;
 import dev.assay.simulator.Schedule;
@@ -78,8 +79,11 @@ class TraceEvidenceTest {
     @Test
     void bothWritesOfARepeatedEntryAreShownAlthoughTheSecondChangesNothing() {
         Callable<Object> post = () -> {
-            store.put(COUNTS, "e1", new Count(1));
-            IntStream.range(0, 60).forEach(i -> store.put(COUNTS, "other-" + i, new Count(i)));
+            try (Tx tx = store.begin()) {
+                tx.put(COUNTS, "e1", new Count(1));
+                IntStream.range(0, 60).forEach(i -> tx.put(COUNTS, "other-" + i, new Count(i)));
+                tx.commit();
+            }
             return null;
         };
         request("post", post);
