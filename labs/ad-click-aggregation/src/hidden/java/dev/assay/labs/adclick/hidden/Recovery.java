@@ -30,7 +30,7 @@ final class Recovery {
             id = "C5",
             title = "Recovery works with a truncated log, and an old owner does not roll back the checkpoint",
             points = 2,
-            hint = "Open the partition before you load its checkpoint, and use one key per partition. Save at least"
+            hint = "Open the partition before you load its checkpoint, and retry a load that fails. Use one key per partition. Save at least"
                     + " every 1,000 records, also after a VersionConflict, but never over a newer checkpoint.",
             hintFor = {"again", "progress", "commit"})
     void retention(AdClickSolution solution, Schedules schedules) {

@@ -185,8 +185,9 @@ final class Pipeline {
             id = "X9",
             title = "An owner pauses at a random call while a newer one takes over",
             schedules = 2,
-            hint = "Open the partition before you load the checkpoint. Continue after a VersionConflict, and never"
-                    + " replace a newer checkpoint with an older one.",
+            hint =
+                    "Open the partition before you load the checkpoint. After a VersionConflict, reload the version and keep saving, but never"
+                            + " replace a newer checkpoint with an older one.",
             hintFor = "again")
     void takeover(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {

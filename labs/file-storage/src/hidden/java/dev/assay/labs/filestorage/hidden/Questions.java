@@ -108,7 +108,7 @@ final class Questions {
             id = "Q5",
             title = "The index of all chunks",
             points = 1,
-            hint = "The index has one entry per chunk.",
+            hint = "The index has one entry of entryBytes bytes per chunk. Return its size in bytes.",
             hintFor = "estimate")
     void index(FileStorageSolution solution) {
         Estimates estimates = solution.estimates();

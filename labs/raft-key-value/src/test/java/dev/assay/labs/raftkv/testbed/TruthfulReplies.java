@@ -100,7 +100,8 @@ final class TruthfulReplies<C, A> implements Monitor<RaftMessage> {
                     "A replica replied with a different answer than the machine gave to that request's command.",
                     "S" + id + " replied to request " + request.id
                             + " with a different answer than apply() returned for it, which was " + request.answer
-                            + ".");
+                            + ".")
+                    .withHint("Reply with the value that apply() returned for this request's own entry. Only the index and the term together identify it.");
         }
     }
 

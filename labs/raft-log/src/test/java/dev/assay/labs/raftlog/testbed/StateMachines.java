@@ -84,7 +84,8 @@ final class StateMachines implements Monitor<RaftMessage> {
                         "M13",
                         "A server restored a snapshot that is older than what its state machine already knew.",
                         "S" + id + " restored a snapshot of entry " + index + ", but its state machine already has the"
-                                + " entries up to " + applied[id] + ".");
+                                + " entries up to " + applied[id] + ".")
+                        .withHint("Install a snapshot only if it is ahead of your commitIndex. Acknowledge an older one without restoring it.");
             }
             applied[id] = index;
             snapshots[id]++;

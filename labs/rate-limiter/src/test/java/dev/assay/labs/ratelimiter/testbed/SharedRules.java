@@ -74,8 +74,9 @@ public final class SharedRules {
                         "limit",
                         sum <= rule.limit(),
                         "check() allowed one caller more permits in one window than the limit.",
-                        "Under a " + rule.algorithm() + " rule, check() may allow " + rule.limit() + " permits in "
-                                + length + " ms, but it allowed " + sum + " for the user \"" + one.caller()
+                        "The rule that matches this request (" + rule.algorithm() + ") has a limit of " + rule.limit()
+                                + " in "
+                                + length + " ms, but check() allowed " + sum + " for the user \"" + one.caller()
                                 + "\" in the window from " + from + " ms.");
             }
             if (one.rejected()) {
