@@ -82,6 +82,7 @@ final class TerminalProgress {
             writer.oneLine(
                     test,
                     Failures.sameAs(card, test)
+                            .filter(failures::contains)
                             .map(first -> "same failure as " + first.id())
                             .or(() -> card.stepOf(test).map(step -> "step " + step.id()))
                             .orElse(""));
