@@ -57,7 +57,7 @@ public record TestChoice(OwnTests own, List<String> only, boolean showsPassed) {
             warnings.add(warning(
                     "",
                     0,
-                    "%d supplied tests differ from this edition of the lab, so check runs its own versions. If the project is older, `assay update` replaces them."
+                    "%d supplied tests differ from this edition of the lab, so check runs its own versions. If the project is older, update it to replace them."
                             .formatted(own.edited().size())));
         }
         own.edited().stream()

@@ -96,7 +96,7 @@ public final class Element {
         return this;
     }
 
-    /** Like {@link #lines}, for text of Assay or of the lab's author, in which backticks mark code. */
+    /** Like {@link #lines}, for Assay's own sentences, in which backticks mark code. Never pass it a user's text. */
     Element prose(String content) {
         String legible = PrintableText.lines(content, MOST_CHARS);
         Matcher code = CODE.matcher(legible);

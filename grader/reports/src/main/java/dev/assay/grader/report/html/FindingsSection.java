@@ -29,7 +29,7 @@ final class FindingsSection {
                 .add(Element.of("p", "said")
                         .text("strong", "kind", one.severity())
                         .text(" ")
-                        .add(Element.of("bdi").prose(one.message())));
+                        .add(Element.of("bdi").lines(one.message())));
         return one.file().isEmpty() ? finding : finding.add(excerpt.of(one.file(), one.line(), one.column()));
     }
 
@@ -44,13 +44,13 @@ final class FindingsSection {
                 .add(Element.of("p", "said")
                         .text("strong", "kind", "not allowed")
                         .text(" ")
-                        .add(Element.of("bdi").prose(one.message())));
+                        .add(Element.of("bdi").lines(one.message())));
         if (!one.file().isEmpty()) {
             finding.add(excerpt.of(one.file(), one.line(), 0));
         }
         return one.instead().isEmpty()
                 ? finding
-                : finding.add(Element.of("p", "hint").text("strong", "kind", "Use instead").text(" ").prose(one.instead()));
+                : finding.add(Element.of("p", "hint").text("strong", "kind", "Use instead").text(" ").lines(one.instead()));
     }
 
     private static Optional<Element> section(String id, String title, List<Element> shown, int count) {

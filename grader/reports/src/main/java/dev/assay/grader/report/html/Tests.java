@@ -72,7 +72,7 @@ final class Tests {
             }
         });
         Failures.todo(test).ifPresent(todo -> fact(body, "To do", Element.of("bdi", "said").text(todo)));
-        test.hint().ifPresent(hint -> fact(body, "Hint", Element.of("span", "hint").prose(hint)));
+        test.hint().ifPresent(hint -> fact(body, "Hint", Element.of("span", "hint").lines(hint)));
         output(body, test);
         if (test.isHidden()) {
             fact(body, "Test", Element.of("span", "quiet").text("Hidden: this test is not in the student project."));
@@ -126,7 +126,7 @@ final class Tests {
             if (test.max() > 0) {
                 item.text(" ").text("span", "points quiet", "%s / %s".formatted(Points.words(test.score()), Points.words(test.max())));
             }
-            test.hint().filter(shownHints::add).ifPresent(hint -> item.add(Element.of("span", "hint").prose(hint)));
+            test.hint().filter(shownHints::add).ifPresent(hint -> item.add(Element.of("span", "hint").lines(hint)));
             list.add(item);
         }
         return list;
@@ -232,7 +232,7 @@ final class Tests {
         Element cell = Element.of("th", "test").with("scope", "row").add(name);
         boolean isGoalAhead = test.isStretchGoal() && test.status() != TestStatus.PASSED;
         if (isGoalAhead) {
-            test.hint().ifPresent(hint -> cell.add(Element.of("p", "hint quiet").prose(hint)));
+            test.hint().ifPresent(hint -> cell.add(Element.of("p", "hint quiet").lines(hint)));
         }
         return Element.of("tr")
                 .add(cell)
