@@ -2,6 +2,7 @@ package dev.assay.grader.handout;
 
 import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Rejected;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.Step;
@@ -56,7 +57,7 @@ final class StepLists {
         Step step = lab.guidance().steps().get(stepIds().indexOf(stepId));
         List<String> links = new ArrayList<>();
         for (String type : types) {
-            links.add(lab.isJUnit() ? inSkeleton(type) : "[`%s`](../%s)".formatted(type, source(type)));
+            links.add(lab.has(Capability.CONTRACT) ? "[`%s`](../%s)".formatted(type, source(type)) : inSkeleton(type));
         }
         Stream<String> files = step.methods().stream()
                 .flatMap(name -> methods.stream().filter(method -> method.name().equals(name)))

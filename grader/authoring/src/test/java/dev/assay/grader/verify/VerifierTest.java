@@ -356,8 +356,8 @@ class VerifierTest {
 
     @Test
     void the_matrix_shows_who_catches_whom_and_finds_idle_tests_and_false_claims() throws IOException {
-        flawed("First", "A1, A2", "A1");
-        flawed("Second", "A2", "A1", "A2");
+        flawed("First", "A1, A2", "A1", "P1");
+        flawed("Second", "A2", "A1", "A2", "P1");
         VerifyReport report = verify(VerifyOptions.QUICK.withMatrix());
         assertEquals(
                 List.of(
@@ -378,9 +378,18 @@ class VerifierTest {
     }
 
     @Test
+    void an_expensive_bug_of_a_built_in_lab_must_fail_a_public_test() throws IOException {
+        flawed("Second", "A2", "A2", "P1");
+        assertEquals(
+                List.of("solutions/tiny/flawed/First.edit: loses 100 points, but passes every public test; add a public"
+                        + " example of the rule that it breaks"),
+                verify(VerifyOptions.QUICK.withMatrix()).problems());
+    }
+
+    @Test
     void a_stress_workload_makes_no_other_test_redundant() throws IOException {
-        flawed("First", "A1", "A1");
-        flawed("Second", "A2", "A1 under stress", "A2");
+        flawed("First", "A1", "A1", "P1");
+        flawed("Second", "A2", "A1 under stress", "A2", "P1");
         VerifyReport report = verify(VerifyOptions.QUICK.withMatrix());
         assertEquals(List.of(), report.problems());
         assertEquals(Set.of("First", "Second"), report.matrix().orElseThrow().killedBy("A1"));
@@ -394,8 +403,8 @@ class VerifierTest {
         discovery = new DiscoveredTests(tests, Map.of(), Map.of("S1", "It is a stretch goal."), List.of());
         write("solutions/tiny/reference/src/main/java/tiny/Solution.java", fails("S1"));
         write("skeletons/tiny/src/main/java/tiny/Solution.java", fails("P1", "A1", "A2", "S1"));
-        flawed("First", "A1", "A1", "S1");
-        flawed("Second", "A2", "A2", "S1");
+        flawed("First", "A1", "A1", "S1", "P1");
+        flawed("Second", "A2", "A2", "S1", "P1");
         VerifyReport report = verify(VerifyOptions.QUICK.withMatrix());
         assertEquals(List.of(), report.problems());
         assertEquals(List.of("A1", "A2"), report.matrix().orElseThrow().tests());

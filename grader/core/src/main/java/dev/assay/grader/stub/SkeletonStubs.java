@@ -3,6 +3,7 @@ package dev.assay.grader.stub;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.junit.TestJar;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.lab.Lab;
 import java.lang.classfile.ClassFile;
@@ -42,7 +43,7 @@ public record SkeletonStubs(List<String> methods, Set<String> starter) {
     public static SkeletonStubs of(Lab lab) {
         Guidance guidance = lab.manifest().guidance();
         List<String> ofSteps = guidance.methodsOfFirstSteps(guidance.steps().size());
-        if (!ofSteps.isEmpty() && !lab.manifest().isJUnit()) {
+        if (!ofSteps.isEmpty() && lab.manifest().has(Capability.CONTRACT)) {
             return new SkeletonStubs(ofSteps, Set.of());
         }
         Map<String, byte[]> resources = TestJar.read(lab.contractJar()).resources();
