@@ -584,6 +584,7 @@ final class Playing {
             hint = "Choose a large segment only with enough buffer. In abandon, check whether the segment will arrive"
                     + " in time, and whether the lowest rendition would arrive sooner.",
             hintFor = "collapse",
+            needs = "B5",
             keeps = "one collapse by itself, with a message that tells the story")
     @AlsoRuns(stress = "PlayerStress#bitRates", schedules = 4)
     void collapse(MusicSolution solution) {
