@@ -87,8 +87,10 @@ class ReportPageIT {
         assertTrue(failed.size() > 5, failed.toString());
         for (JsonObject test : failed) {
             if (test.get("max").getAsInt() > 0 && !test.get("message").isJsonNull()) {
-                String card = text("[id='%s']".formatted(test.get("id").getAsString()));
-                assertTrue(card.contains(test.get("rule").getAsString()), card);
+                // A test that shares its cause with an earlier one is listed inside that test's card.
+                String card = browser.value("document.getElementById('%s').closest('article').textContent"
+                        .formatted(test.get("id").getAsString()));
+                assertTrue(card.contains(test.get("title").getAsString()), card);
                 assertTrue(card.contains(test.get("message").getAsString()), card);
             }
         }
