@@ -72,7 +72,7 @@ class QuestionsIT {
             List<Question> questions = hotel.ask(code, "", "", 8).questions();
             assertEquals(8, questions.size());
             questions.forEach(question -> assertTrue(titles.contains(question.test()), question.test()));
-            assertTrue(questions.stream().anyMatch(question -> question.test().contains("crashes")));
+            assertTrue(questions.stream().map(Question::test).distinct().count() > 2, questions.toString());
         }
     }
 

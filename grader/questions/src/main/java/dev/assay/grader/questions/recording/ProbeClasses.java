@@ -43,10 +43,14 @@ final class ProbeClasses {
         });
     }
 
-    /** The real probe by binary names, with the {@link RunSettings} of one run. */
-    static Map<String, byte[]> forRun(int maxEvents, int skippedSite, int firstEvent) {
-        Map<String, Integer> settings =
-                new TreeMap<>(Map.of("maxEvents", maxEvents, "skippedSite", skippedSite, "firstEvent", firstEvent));
+    /**
+     * The real probe by binary names, with the {@link RunSettings} of one run.
+     *
+     * @param run differs from that of the run before, because a test process reuses identical classes with their state
+     */
+    static Map<String, byte[]> forRun(int run, int maxEvents, int skippedSite, int firstEvent) {
+        Map<String, Integer> settings = new TreeMap<>(
+                Map.of("run", run, "maxEvents", maxEvents, "skippedSite", skippedSite, "firstEvent", firstEvent));
         byte[] generated = ClassFile.of()
                 .build(
                         ClassDesc.of(RunSettings.class.getName()),

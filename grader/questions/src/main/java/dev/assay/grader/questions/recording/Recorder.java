@@ -14,6 +14,7 @@ public final class Recorder {
     private static final int MAX_EVENTS = 12_000;
 
     private final TestRunner runner;
+    private int runs;
     private final InstrumentedProgram program;
     private final SortedMap<String, byte[]> admitted;
 
@@ -79,7 +80,7 @@ public final class Recorder {
             throw new IllegalArgumentException("%s is a hidden test, whose values are secret".formatted(test.id()));
         }
         SortedMap<String, byte[]> classes = new TreeMap<>(admitted);
-        classes.putAll(ProbeClasses.forRun(maxEvents, skippedSite, firstEvent));
+        classes.putAll(ProbeClasses.forRun(runs++, maxEvents, skippedSite, firstEvent));
         return EventLog.read(program, runner.printed(test, classes), firstEvent);
     }
 }
