@@ -70,6 +70,8 @@ final class KafkaTransactionalLogTest extends TransactionalLogContract {
             log.open(RESULTS, 0, 1);
             log.commit(RESULTS, 0, 1, 1, List.of(new Event("a", 1), new Event("a", 2)));
             log.commit(RESULTS, 0, 1, 2, List.of(new Event("a", 3)));
+            // The broker writes a commit's marker after it has acknowledged the commit, so wait for the last entry.
+            log.read(RESULTS, 0, 3, 10, 5_000);
             List<LogEntry<Event>> entries = log.read(RESULTS, 0, 0, 10, 5_000);
             assertEquals(List.of(0L, 1L, 3L), entries.stream().map(LogEntry::offset).toList());
             assertEquals(5, log.end(RESULTS, 0));
