@@ -42,7 +42,7 @@ class CourseSiteIT {
                 "rate-limiter": { "release": "%s", "due": "2026-10-30 23:59", "overrides": "weights.json" }""";
         Program.Result released = publish(lab.formatted("2026-10-01"), "2026-10-01 00:00");
         assertEquals(0, released.exitCode(), released.err());
-        assertTrue(Files.readString(folder.resolve("site/rate-limiter.html")).contains("<td>60</td>"));
+        assertTrue(Files.readString(folder.resolve("site/rate-limiter.html")).contains("60 for part A"));
         try (ZipFile zip =
                 new ZipFile(folder.resolve("site/downloads/rate-limiter.zip").toFile())) {
             List<String> names = zip.stream().map(ZipEntry::getName).toList();

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jsoup.nodes.Element;
 
 /** What a course adds to the site: its home page, and the dates, points and download above each handout. */
@@ -44,6 +45,9 @@ final class CoursePages {
         Map<String, Object> values = facts(course, assignment);
         if (assignment.hasOverrides()) {
             handout.body().select("table").forEach(table -> reweight(table, assignment.lab()));
+            handout.body()
+                    .select("li:has(> strong:matchesOwn(^Points:$))")
+                    .forEach(item -> reweightStep(item, assignment.lab()));
             values.put(
                     "weights",
                     String.join(
@@ -89,6 +93,14 @@ final class CoursePages {
             lab.parts().stream()
                     .filter(part -> part.id().equals(row.child(0).text()))
                     .forEach(part -> row.child(heading.elementSiblingIndex()).text(points(part.points())));
+        }
+    }
+
+    /** A step's generated list has an item such as "Points: 40 for part A". */
+    private static void reweightStep(Element item, LabManifest lab) {
+        for (LabManifest.Part part : lab.parts()) {
+            String pattern = "[\\d.]+(?= for part " + Pattern.quote(part.id()) + "(,|$))";
+            item.textNodes().forEach(text -> text.text(text.getWholeText().replaceAll(pattern, points(part.points()))));
         }
     }
 
