@@ -99,7 +99,7 @@ class PracticeIT {
                 "// mine",
                 StandardOpenOption.APPEND);
 
-        Program.Result check = assay("check");
+        Program.Result check = assay("check", "--all");
         String out = check.out();
         assertEquals(1, check.exitCode(), out + check.err());
         assertFalse(out.contains("own.threeRequests"), out);
