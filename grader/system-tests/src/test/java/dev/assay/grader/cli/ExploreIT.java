@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code assay explore} as a student uses it, in a browser. Pictures of the page are left in target/explore. */
 class ExploreIT {
     private static final long PATIENCE_SECONDS = 240;
-    private static final String SECOND_VOTE = "S1 saved term 1 with a vote for S2, which cannot have its vote";
+    private static final String SECOND_VOTE = "S1 saved a vote for S2 in term 1. It must deny that request";
     private static final String TWO_VOTES = "voted for S0 and, after its restart, for S2 in term 1";
 
     private static Browser browser;

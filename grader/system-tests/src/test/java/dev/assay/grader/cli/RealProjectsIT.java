@@ -85,7 +85,7 @@ class RealProjectsIT {
                 "project/Series.java",
                 "for (int i = 0; i < n; i++) text",
                 "String[] all = new String[n]; for (int i = 0; i < n; all[i++] = text) text");
-        assertPrints(grade, "50 / 100", "MEMORY");
+        assertPrints(grade, "50 / 100", "used up its memory");
 
         edit("project/Series.java", "String text", "int day = java.time.LocalDate.MIN; String text");
         assertPrints(grade, "java.time.LocalDate");
