@@ -171,7 +171,7 @@ final class Rollups {
             points = 1,
             hint = "ClickCube lists the invalid arguments.",
             hintFor = "refusal")
-    void badInput(AdClickSolution solution) {
+    void malformedRequests(AdClickSolution solution) {
         MemoryTable table = new MemoryTable();
         ClickCube cube = solution.cube(table);
         refused("A minute that is not a multiple of 60,000", () -> cube.set("ad-1", BEGIN + 1, 0, 1));
