@@ -51,7 +51,7 @@ class VerdictsTeachIT {
             value = {
                 "while (true) {} | SPENT | FUEL | Your code used up its instruction budget and was stopped at"
                         + " raft/Trap.java:5. The budget is many times what the test needs. Look for an infinite"
-                        + " loop.",
+                        + " loop. Printing counts too, so remove any large debug output.",
                 "var hoard = new java.util.ArrayList<int[]>(); while (true) hoard.add(new int[1000]); | SPENT |"
                         + " MEMORY | Your code used up its memory and was stopped at raft/Trap.java:5. The limit is"
                         + " 256 MB for one run. Every allocation counts, even if it later becomes garbage. Look for a"
