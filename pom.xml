@@ -46,6 +46,7 @@
     <module>grader/input</module>
     <module>grader/bytecode</module>
     <module>grader/sandbox</module>
+    <module>grader/rules</module>
     <module>grader/core</module>
     <module>grader/reports</module>
     <module>grader/authoring</module>
@@ -151,6 +152,11 @@
       <dependency>
         <groupId>dev.assay</groupId>
         <artifactId>assay-grader-sandbox</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.assay</groupId>
+        <artifactId>assay-grader-rules</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -17,7 +17,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.assay</groupId>
-      <artifactId>assay-grader-sandbox</artifactId>
+      <artifactId>assay-grader-rules</artifactId>
     </dependency>
     <dependency>
       <groupId>io.github.java-diff-utils</groupId>

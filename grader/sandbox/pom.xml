@@ -19,16 +19,6 @@
       <groupId>dev.assay</groupId>
       <artifactId>assay-grader-bytecode</artifactId>
     </dependency>
-    <!-- Design rules of labs. -->
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-nop</artifactId>
-      <scope>runtime</scope>
-    </dependency>
     <dependency>
       <groupId>dev.assay</groupId>
       <artifactId>assay-grader-bytecode</artifactId>

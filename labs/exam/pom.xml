@@ -80,7 +80,7 @@
           <archive>
             <!-- Only the comparison run of an import starts this jar as an agent. -->
             <manifestEntries>
-              <Premain-Class>dev.assay.exam.child.FileObserver</Premain-Class>
+              <Premain-Class>dev.assay.exam.child.comparison.FileObserver</Premain-Class>
               <Can-Retransform-Classes>true</Can-Retransform-Classes>
             </manifestEntries>
           </archive>

@@ -1,6 +1,5 @@
 package dev.assay.grader.importer;
 
-import dev.assay.grader.SolutionExaminer;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.ExaminationResult;
@@ -10,6 +9,7 @@ import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.pack.JUnitSources;
+import dev.assay.grader.solution.SolutionExaminer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

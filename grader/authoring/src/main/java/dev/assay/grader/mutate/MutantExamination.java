@@ -1,11 +1,11 @@
 package dev.assay.grader.mutate;
 
 import dev.assay.grader.Parallel;
-import dev.assay.grader.SolutionExaminer;
 import dev.assay.grader.coverage.Coverage;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.solution.SolutionExaminer;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Consumer;

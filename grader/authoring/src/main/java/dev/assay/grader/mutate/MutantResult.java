@@ -1,7 +1,7 @@
 package dev.assay.grader.mutate;
 
-import dev.assay.grader.SolutionResult;
 import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.solution.SolutionResult;
 import java.util.List;
 
 /**

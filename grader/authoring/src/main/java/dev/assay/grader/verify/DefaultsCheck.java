@@ -1,12 +1,12 @@
 package dev.assay.grader.verify;
 
-import dev.assay.grader.SolutionExaminer;
-import dev.assay.grader.SolutionResult;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.solution.SolutionExaminer;
+import dev.assay.grader.solution.SolutionResult;
 import dev.assay.grader.verify.DefaultsSolution.Defaults;
 import dev.assay.grader.verify.SolutionReader.Solutions;
 import dev.assay.grader.verify.VerifyReport.Role;

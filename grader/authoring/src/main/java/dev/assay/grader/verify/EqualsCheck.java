@@ -1,13 +1,13 @@
 package dev.assay.grader.verify;
 
-import dev.assay.grader.PreparedSolution;
-import dev.assay.grader.SolutionExaminer;
-import dev.assay.grader.SolutionResult;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.solution.PreparedSolution;
+import dev.assay.grader.solution.SolutionExaminer;
+import dev.assay.grader.solution.SolutionResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package dev.assay.grader.verify;
 
-import dev.assay.grader.SolutionExaminer;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.design.Review.Style;
 import dev.assay.grader.examine.DiscoveredTests;
@@ -11,6 +10,7 @@ import dev.assay.grader.importer.TestList;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.solution.SolutionExaminer;
 import dev.assay.grader.verify.SolutionReader.Solutions;
 import dev.assay.grader.verify.VerifyReport.Role;
 import java.io.IOException;

@@ -1,13 +1,13 @@
 package dev.assay.grader.verify;
 
 import dev.assay.grader.Parallel;
-import dev.assay.grader.PreparedSolution;
-import dev.assay.grader.SolutionExaminer;
-import dev.assay.grader.SolutionResult;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Lab;
+import dev.assay.grader.solution.PreparedSolution;
+import dev.assay.grader.solution.SolutionExaminer;
+import dev.assay.grader.solution.SolutionResult;
 import dev.assay.grader.verify.SolutionReader.Solutions;
 import dev.assay.grader.verify.VerifyReport.Role;
 import java.util.ArrayList;

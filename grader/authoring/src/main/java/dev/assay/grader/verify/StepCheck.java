@@ -1,9 +1,6 @@
 package dev.assay.grader.verify;
 
 import dev.assay.grader.Parallel;
-import dev.assay.grader.PreparedSolution;
-import dev.assay.grader.SolutionExaminer;
-import dev.assay.grader.SolutionResult;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.intake.SubmittedSources;
@@ -13,6 +10,9 @@ import dev.assay.grader.lab.Step;
 import dev.assay.grader.score.StepProgress;
 import dev.assay.grader.score.UnwrittenCode;
 import dev.assay.grader.score.WorkOrder;
+import dev.assay.grader.solution.PreparedSolution;
+import dev.assay.grader.solution.SolutionExaminer;
+import dev.assay.grader.solution.SolutionResult;
 import dev.assay.grader.stub.SkeletonStubs;
 import dev.assay.grader.stub.Stub;
 import dev.assay.grader.stub.StubMarks;

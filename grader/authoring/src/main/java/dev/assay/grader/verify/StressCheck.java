@@ -1,9 +1,6 @@
 package dev.assay.grader.verify;
 
 import dev.assay.grader.Parallel;
-import dev.assay.grader.PreparedSolution;
-import dev.assay.grader.SolutionExaminer;
-import dev.assay.grader.SolutionResult;
 import dev.assay.grader.StressSearch;
 import dev.assay.grader.coverage.Coverage;
 import dev.assay.grader.examine.ExaminationRequest;
@@ -11,6 +8,9 @@ import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.solution.PreparedSolution;
+import dev.assay.grader.solution.SolutionExaminer;
+import dev.assay.grader.solution.SolutionResult;
 import dev.assay.grader.verify.SolutionReader.Solutions;
 import dev.assay.grader.verify.VerifyReport.Role;
 import java.util.ArrayList;

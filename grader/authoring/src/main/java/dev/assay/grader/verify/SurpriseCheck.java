@@ -1,15 +1,15 @@
 package dev.assay.grader.verify;
 
 import dev.assay.grader.Parallel;
-import dev.assay.grader.PreparedSolution;
-import dev.assay.grader.SolutionExaminer;
-import dev.assay.grader.SolutionResult;
 import dev.assay.grader.StressSearch;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.solution.PreparedSolution;
+import dev.assay.grader.solution.SolutionExaminer;
+import dev.assay.grader.solution.SolutionResult;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.assay.grader.verify;
 
-import dev.assay.grader.SolutionExaminer;
 import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.checkstyle.CheckstyleRun;
 import dev.assay.grader.compile.Compiler;
@@ -15,6 +14,7 @@ import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.KillMatrix;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.solution.SolutionExaminer;
 import dev.assay.grader.verify.SolutionReader.Solutions;
 import dev.assay.grader.verify.VerifyReport.Role;
 import java.io.IOException;

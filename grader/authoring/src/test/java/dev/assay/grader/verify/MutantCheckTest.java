@@ -2,7 +2,6 @@ package dev.assay.grader.verify;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.assay.grader.SolutionExaminer;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.compile.TinyLab;
 import dev.assay.grader.coverage.TinyExamination;
@@ -13,6 +12,7 @@ import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.mutate.Mutants;
+import dev.assay.grader.solution.SolutionExaminer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -157,7 +157,7 @@ class HandMadeClassesTest {
         return List.of(
                 calls("java.lang.System", "exit", EXIT),
                 calls("dev.assay.simulator.fuel.Fuel", "refill", MethodTypeDesc.of(CD_void, ConstantDescs.CD_long)),
-                calls("dev.assay.exam.child.Channel", "claim", MethodTypeDesc.of(CD_Object)),
+                calls("dev.assay.exam.child.io.Channel", "claim", MethodTypeDesc.of(CD_Object)),
                 calls("dev.assay.lib.java.util.List", "of", MethodTypeDesc.of(CD_Object)),
                 calls("sun.misc.Unsafe", "getUnsafe", MethodTypeDesc.of(CD_Object)),
                 calls("jdk.internal.misc.VM", "shutdown", MTD_void),

@@ -1,6 +1,8 @@
 package dev.assay.grader.cli;
 
 import dev.assay.grader.UserFacingException;
+import dev.assay.grader.cli.startup.BackgroundPreparation;
+import dev.assay.grader.cli.startup.FixedDefaults;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.examine.DiscoveryFailed;

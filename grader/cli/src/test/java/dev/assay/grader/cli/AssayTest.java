@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.lab.Installation;
-import dev.assay.grader.report.ReportFormat;
+import dev.assay.grader.report.format.ReportFormat;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -41,7 +41,8 @@ final class StudentModulesTest {
 
     @Test
     void theirClassesImportNothingThatIsMissing() throws IOException, ClassNotFoundException {
-        assertThrows(ClassNotFoundException.class, () -> student.loadClass("dev.assay.grader.SolutionExaminer"));
+        assertThrows(
+                ClassNotFoundException.class, () -> student.loadClass("dev.assay.grader.solution.SolutionExaminer"));
         Class.forName(CLI + "Assay", true, student);
         // `start` is not in those packages, and CourseChoices reads a course file only if it is given one.
         Pattern exempt = Pattern.compile("/cli/(course/(?!GradeCommand)|author/|publish/)|StartCommand|CourseChoices");

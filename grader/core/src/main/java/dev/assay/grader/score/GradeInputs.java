@@ -39,7 +39,7 @@ public record GradeInputs(String labDigest, String graderVersion, String jdk, Op
     /** The grader's jars that have a say in a grade. The others print, publish, or are there for the compiler. */
     private static final List<String> DECIDING = List.of(
             "archunit", "assay-exam", "assay-grader-input", "assay-grader-bytecode", "assay-grader-sandbox", CORE,
-            "assay-grader-reports", "gson");
+            "assay-grader-rules", "assay-grader-reports", "gson");
 
     /** The identity of an examination in a lab as it states itself. */
     public GradeInputs(String labDigest, String graderVersion, String jdk) {

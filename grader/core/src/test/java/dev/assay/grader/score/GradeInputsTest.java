@@ -67,7 +67,7 @@ class GradeInputsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"input", "bytecode", "sandbox", "reports"})
+    @ValueSource(strings = {"input", "bytecode", "sandbox", "rules", "reports"})
     void everyModuleOfThePipelineDecides(String module) throws IOException {
         jar("lib/assay-grader-" + module + "-0.1.0.jar", "one", 0);
         String version = GradeInputs.graderVersion(stage);

@@ -32,7 +32,7 @@ public record ProgramFiles(Bundle bundle, String prefix) {
     private static final List<String> GRADES = List.of(
             "archunit", "assay-exam", "assay-grader-cli", "assay-grader-core", "assay-grader-explore",
             "assay-grader-input", "assay-grader-bytecode", "assay-grader-sandbox", "assay-grader-reports",
-            "gson", "picocli",
+            "assay-grader-rules", "gson", "picocli",
             "slf4j-api",
             "slf4j-nop");
 

@@ -1,7 +1,5 @@
 package dev.assay.grader.questions;
 
-import dev.assay.grader.SolutionExaminer;
-import dev.assay.grader.SolutionResult;
 import dev.assay.grader.UserFacingException;
 import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.compile.Compiled;
@@ -21,6 +19,8 @@ import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.questions.recording.Recorder;
 import dev.assay.grader.questions.recording.SourceText;
+import dev.assay.grader.solution.SolutionExaminer;
+import dev.assay.grader.solution.SolutionResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
@@ -92,7 +92,7 @@ public final class Questioner implements AutoCloseable {
     public static final class NothingToAsk extends Exception {
         private static final long serialVersionUID = 1;
 
-        NothingToAsk(String message) {
+        public NothingToAsk(String message) {
             super(message);
         }
     }

@@ -88,7 +88,7 @@ public final class Classroom50 {
         }
     }
 
-    static byte[] bytes(ReportContent content) {
+    public static byte[] bytes(ReportContent content) {
         Call call = content.classroom50().orElseThrow(
                 () -> new IllegalArgumentException("result.json can only be written inside Classroom 50's runner"));
         List<TestScore> tests =

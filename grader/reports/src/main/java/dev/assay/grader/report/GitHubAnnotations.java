@@ -8,12 +8,12 @@ import java.util.List;
  * Writes findings as GitHub's workflow commands, one a line: whatever prints the file in a step of a workflow makes
  * annotations of them. GitHub shows at most ten errors and ten warnings a step, so the tenth says how many there are.
  */
-final class GitHubAnnotations {
+public final class GitHubAnnotations {
     private static final int MOST_A_LEVEL = 10;
 
     private GitHubAnnotations() {}
 
-    static byte[] bytes(ReportContent content) {
+    public static byte[] bytes(ReportContent content) {
         StringBuilder commands = new StringBuilder();
         List<Finding> findings = Finding.of(content.card());
         for (Level level : Level.values()) {

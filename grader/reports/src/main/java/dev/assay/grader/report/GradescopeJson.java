@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * instructors is hidden from students as a whole; what is made for students holds nothing that they may not see, so no
  * single test needs to be hidden, which would hide the total too.
  */
-final class GradescopeJson {
+public final class GradescopeJson {
     private static final String TEXT = "text";
 
     private final ReportContent content;
@@ -31,7 +31,7 @@ final class GradescopeJson {
         visibility = content.audience() == Audience.INSTRUCTOR ? "hidden" : "visible";
     }
 
-    static byte[] bytes(ReportContent content) {
+    public static byte[] bytes(ReportContent content) {
         return new GradescopeJson(content).write();
     }
 

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * test. A submission that cannot be graded is a case of its own, in error, for otherwise everything would only be
  * skipped and the build green. A stretch goal that is not reached is skipped, not failed.
  */
-final class JUnitXml {
+public final class JUnitXml {
     private static final String NO_TIME = "0.000";
 
     private final ReportContent content;
@@ -24,7 +24,7 @@ final class JUnitXml {
         this.card = content.card();
     }
 
-    static byte[] bytes(ReportContent content) {
+    public static byte[] bytes(ReportContent content) {
         return new JUnitXml(content).write().getBytes(StandardCharsets.UTF_8);
     }
 

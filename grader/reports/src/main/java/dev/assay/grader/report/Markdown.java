@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * Whatever may come from a submission stands in a fenced block whose fence is longer than any in the text: there it can
  * be no link, no picture, no markup, and mentions nobody.
  */
-final class Markdown {
+public final class Markdown {
     private static final int WIDTH = 100;
     private static final int MOST_FINDINGS = 20;
     private static final int DIGEST_CHARS = 12;
@@ -32,7 +32,7 @@ final class Markdown {
         this.card = content.card();
     }
 
-    static byte[] bytes(ReportContent content) {
+    public static byte[] bytes(ReportContent content) {
         Markdown markdown = new Markdown(content);
         markdown.write();
         return markdown.text.toString().getBytes(StandardCharsets.UTF_8);

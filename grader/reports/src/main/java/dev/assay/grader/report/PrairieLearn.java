@@ -10,13 +10,13 @@ import java.util.List;
  * Writes PrairieLearn's results.json, at most 1 MB. What cannot be graded is {@code gradable: false}, with what is
  * wrong as format errors, and costs the student no attempt.
  */
-final class PrairieLearn {
+public final class PrairieLearn {
     private static final int SCORE_DIGITS = 4;
     private static final int MOST_ERRORS = 50;
 
     private PrairieLearn() {}
 
-    static byte[] bytes(ReportContent content) {
+    public static byte[] bytes(ReportContent content) {
         Scorecard card = content.card();
         if (card.status() == Scorecard.Status.UNGRADABLE) {
             return new Json()

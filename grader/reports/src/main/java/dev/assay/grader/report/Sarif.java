@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * with a line for every result, or it refuses the whole file, and three texts for every rule. What no line is to blame
  * for stands at the beginning of the submission's main source.
  */
-final class Sarif {
+public final class Sarif {
     /** The source of the entry class, in this project's labs. */
     private static final String ENTRY = "Solution.java";
     /** A place for what says that there are no sources. */
@@ -39,7 +39,7 @@ final class Sarif {
         this.findings = Finding.of(card);
     }
 
-    static byte[] bytes(ReportContent content) {
+    public static byte[] bytes(ReportContent content) {
         return new Sarif(content).write();
     }
 

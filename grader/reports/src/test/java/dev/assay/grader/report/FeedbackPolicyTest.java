@@ -11,6 +11,7 @@ import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.LabManifest.Feedback;
 import dev.assay.grader.lab.LabManifest.Visibility;
 import dev.assay.grader.lab.SampleLab;
+import dev.assay.grader.report.format.ReportFormat;
 import dev.assay.grader.score.Audience;
 import dev.assay.grader.score.SampleOutcomes;
 import dev.assay.grader.score.Scorecard;

@@ -10,6 +10,7 @@ import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.SampleLab;
+import dev.assay.grader.report.format.ReportFormat;
 import dev.assay.grader.score.Audience;
 import dev.assay.grader.score.GradeInputs;
 import dev.assay.grader.score.SampleOutcomes;

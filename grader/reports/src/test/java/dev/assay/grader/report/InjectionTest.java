@@ -9,6 +9,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.assay.grader.HostileTexts;
+import dev.assay.grader.report.format.ReportFormat;
 import dev.assay.grader.score.Scorecard;
 import java.util.Collections;
 import java.util.EnumMap;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.report.format.ReportFormat;
 import dev.assay.grader.score.Scorecard;
 import java.io.ByteArrayInputStream;
 import java.io.InputStreamReader;

@@ -8,6 +8,7 @@ import dev.assay.exam.protocol.Observations;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.SampleLab;
+import dev.assay.grader.report.format.ReportFormat;
 import dev.assay.grader.score.Audience;
 import dev.assay.grader.score.SampleOutcomes;
 import dev.assay.grader.score.Scorecard;

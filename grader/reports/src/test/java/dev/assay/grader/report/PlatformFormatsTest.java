@@ -9,6 +9,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import dev.assay.grader.report.format.ReportFormat;
 import dev.assay.grader.score.Audience;
 import dev.assay.grader.score.Scorecard;
 import java.math.BigDecimal;

@@ -29,9 +29,9 @@ import java.util.stream.Stream;
  */
 final class ChildFactory implements ChildProcess.Source {
     private static final String MAIN = "dev.assay.exam.child.ChildMain";
-    private static final String PLAY_MAIN = "dev.assay.exam.child.PlayMain";
-    private static final String PLAIN_MAIN = "dev.assay.exam.child.PlainRun";
-    private static final String FOLDER_TRIAL_MAIN = "dev.assay.exam.child.FolderTrialMain";
+    private static final String PLAY_MAIN = "dev.assay.exam.child.explore.PlayMain";
+    private static final String PLAIN_MAIN = "dev.assay.exam.child.comparison.PlainRun";
+    private static final String FOLDER_TRIAL_MAIN = "dev.assay.exam.child.junit.FolderTrialMain";
     private static final String FLAGS_PROPERTY = "assay.child.flags";
     private static final String FLAGS_ALIAS = "assay.box.flags";
 

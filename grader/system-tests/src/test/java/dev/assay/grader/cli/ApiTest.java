@@ -31,7 +31,7 @@ class ApiTest {
     private static final String REMOVED =
             "dev.assay.exam.Sitting;dev.assay.exam.Submission#begin(dev.assay.exam.Sitting)";
 
-    private static final String INTERNAL = "<p>Internal: not part of the supported API.";
+    private static final String INTERNAL = "Internal: not part of the supported API.";
 
     @ParameterizedTest
     @ValueSource(strings = {"f74a0db8", "23966d66", "57025fe6", "dc7988af", "a1fb2b8c"})

@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.library.dependencies.SliceAssignment;
-import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,19 +19,6 @@ import org.junit.jupiter.api.Test;
 class GradebookLayersTest {
     private static final String ROOT = "dev.assay.grader.course";
     private static final int MAX_ROOT_FILES = 10;
-
-    /** Makes a slice of each package of the module, at any depth. */
-    static final SliceAssignment PACKAGES = new SliceAssignment() {
-        @Override
-        public SliceIdentifier getIdentifierOf(JavaClass type) {
-            return isInModule(type) ? SliceIdentifier.of(type.getPackageName()) : SliceIdentifier.ignore();
-        }
-
-        @Override
-        public String getDescription() {
-            return "the packages of " + ROOT;
-        }
-    };
 
     /** What each layer may use besides itself, the model and the root package. */
     private static final Map<String, Set<String>> LAYERS = Map.of(

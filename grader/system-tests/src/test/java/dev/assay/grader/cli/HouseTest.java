@@ -159,7 +159,7 @@ class HouseTest {
         noClasses().that().resideInAnyPackage(LINE.stream().map(HouseTest::room).toArray(String[]::new))
                 .should().dependOnClassesThat()
                 .resideInAnyPackage(
-                        room("coverage"),
+                        room("coverage"), room("solution"),
                         room("verify"), room("mutate"), room("skeleton"), room("handout"), room("publish"),
                         room("course"), room("questions"), room("explore"), room("cli"))
                 .check(GRADER);
@@ -192,11 +192,16 @@ class HouseTest {
     }
 
     @Test
-    @DisplayName("nobody walks in circles")
+    @DisplayName("packages depend on each other in one direction, at every depth")
     void circles() {
         slices().matching("dev.assay.grader.(*)..").should().beFreeOfCycles().check(GRADER);
         slices().matching("dev.assay.(*)..").should().beFreeOfCycles().check(LABS);
-        slices().assignedFrom(GradebookLayersTest.PACKAGES).should().beFreeOfCycles().check(GRADER);
+        // "(**)" makes a slice of every package, at any depth.
+        slices().matching("dev.assay.(**)").should().beFreeOfCycles().check(GRADER);
+        // These two packages are released API, so their classes cannot move.
+        slices().matching("dev.assay.(**)").should().beFreeOfCycles()
+                .ignoreDependency(resideInAPackage("dev.assay.simulator"), resideInAPackage("dev.assay.simulator.play"))
+                .check(LABS);
     }
 
     @Test

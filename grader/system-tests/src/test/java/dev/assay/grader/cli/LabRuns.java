@@ -1,6 +1,5 @@
 package dev.assay.grader.cli;
 
-import dev.assay.grader.SolutionExaminer;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.ExaminationProgress;
 import dev.assay.grader.examine.ExaminationRequest;
@@ -12,6 +11,7 @@ import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.solution.SolutionExaminer;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;

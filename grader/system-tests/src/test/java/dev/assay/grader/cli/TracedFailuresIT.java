@@ -14,7 +14,7 @@ import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.report.ReportContent;
-import dev.assay.grader.report.ReportFormat;
+import dev.assay.grader.report.format.ReportFormat;
 import dev.assay.grader.score.Audience;
 import dev.assay.grader.score.GradeInputs;
 import dev.assay.grader.score.Scorer;

@@ -1,5 +1,11 @@
 package dev.assay.exam.child;
 
+import dev.assay.exam.child.io.Capture;
+import dev.assay.exam.child.io.Channel;
+import dev.assay.exam.child.junit.StandardTests;
+import dev.assay.exam.child.limits.CpuBackstop;
+import dev.assay.exam.child.loading.SolutionLoaders;
+import dev.assay.exam.child.verdict.LabMismatch;
 import dev.assay.exam.protocol.ChildFailed;
 import dev.assay.exam.protocol.Discovered;
 import dev.assay.exam.protocol.Done;
@@ -20,7 +26,7 @@ import java.util.logging.Logger;
  */
 public final class ChildMain {
     /** Enough for any honest recursion; how deep student code gets is a matter of fuel, not of this. */
-    static final long STACK_BYTES = 64L << 20;
+    public static final long STACK_BYTES = 64L << 20;
 
     private static final int DONE = 0;
     private static final int FAILED = 1;

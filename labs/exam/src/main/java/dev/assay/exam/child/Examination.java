@@ -5,6 +5,20 @@ import dev.assay.exam.FailedSchedule;
 import dev.assay.exam.Submission;
 import dev.assay.exam.TestContext;
 import dev.assay.exam.Verdict;
+import dev.assay.exam.child.io.Channel;
+import dev.assay.exam.child.io.TestOutputs;
+import dev.assay.exam.child.junit.JUnitTests;
+import dev.assay.exam.child.junit.TestRun;
+import dev.assay.exam.child.junit.ThreadedTest;
+import dev.assay.exam.child.limits.FuelBudget;
+import dev.assay.exam.child.loading.SolutionLoader;
+import dev.assay.exam.child.loading.SolutionLoaders;
+import dev.assay.exam.child.loading.SubmissionClassLoader;
+import dev.assay.exam.child.trace.Tracer;
+import dev.assay.exam.child.verdict.FaultAttribution;
+import dev.assay.exam.child.verdict.LabMismatch;
+import dev.assay.exam.child.verdict.ReachedStubs;
+import dev.assay.exam.child.verdict.TestResult;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Finished;
 import dev.assay.exam.protocol.ReplayOrder;
@@ -77,14 +91,6 @@ final class Examination {
             }
         }
     }
-
-    /**
-     * What has come of a test.
-     *
-     * @param finished the verdict
-     * @param traced the recording that belongs to it, if there is one
-     */
-    record TestResult(Finished finished, Optional<Traced> traced) {}
 
     private Function<ExaminationOrder.Test, TestResult> runner() {
         if (order.isJUnit()) {
@@ -209,17 +215,10 @@ final class Examination {
         String note = workloadNote(testContext);
         return verdict.map(one -> one.saying(CallPath.movedToEnd(one.message() + note))
                         .stating(one.statement().isEmpty() ? "" : one.statement() + note, one.hint()))
-                .map(one -> failed(test.id(), one, testContext.fuelSpent())
+                .map(one -> TestResult.failed(test.id(), one, testContext.fuelSpent())
                         .inSchedule(testContext.schedule(), schedulesRun)
                         .observing(seen -> seen.inWorkload(testContext.workload().isPresent())))
                 .orElseGet(() -> Finished.passed(test.id(), schedulesRun, testContext.fuelSpent()));
-    }
-
-    /** The result of a test that has not passed in its only run. */
-    static Finished failed(String testId, Verdict verdict, long fuelSpent) {
-        return new Finished(
-                testId, status(verdict.kind()), verdict.rule(), verdict.message(), verdict.file(), verdict.line(), -1, 1,
-                fuelSpent, verdict.statement(), verdict.hint());
     }
 
     /** A failure with its small form. Whoever reads the sentence sees the small run, so the sentence is that run's. */
@@ -307,13 +306,5 @@ final class Examination {
     private static LabMismatch missing(ExaminationOrder.Test test) {
         return new LabMismatch(("there is no %s with @Check(id = \"%s\") in the lab; lab.json is out of date, so"
                 + " regenerate it with `assay verify --write-manifest`").formatted(test.method(), test.id()));
-    }
-
-    private static Finished.Status status(Verdict.Kind kind) {
-        return switch (kind) {
-            case FAILED -> Finished.Status.FAILED;
-            case SPENT -> Finished.Status.SPENT;
-            case TROUBLE -> Finished.Status.TROUBLE;
-        };
     }
 }

@@ -3,6 +3,7 @@ package dev.assay.exam.child;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.StatedSchedules;
+import dev.assay.exam.child.verdict.LabMismatch;
 import dev.assay.exam.protocol.Discovered;
 import java.io.IOException;
 import java.lang.reflect.Method;

@@ -3,6 +3,7 @@ package dev.assay.exam.child;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.assay.exam.Pupil;
+import dev.assay.exam.child.limits.CpuBackstop;
 import dev.assay.exam.protocol.Done;
 import dev.assay.exam.protocol.Overrun;
 import dev.assay.exam.protocol.Printed;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.exam.child.verdict.LabMismatch;
 import dev.assay.exam.protocol.Discovered;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.assay.grader.cli.author;
 
 import dev.assay.grader.aot.AotCaches;
-import dev.assay.grader.cli.OwnStart;
+import dev.assay.grader.cli.startup.OwnStart;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.cli.terminal.Terminal;

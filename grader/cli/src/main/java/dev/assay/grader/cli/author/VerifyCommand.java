@@ -3,7 +3,7 @@ package dev.assay.grader.cli.author;
 import dev.assay.grader.Grader;
 import dev.assay.grader.StressSearch;
 import dev.assay.grader.aot.AotCaches;
-import dev.assay.grader.cli.OwnStart;
+import dev.assay.grader.cli.startup.OwnStart;
 import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;

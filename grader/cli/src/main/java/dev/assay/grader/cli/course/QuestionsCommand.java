@@ -1,6 +1,6 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.cli.BackgroundPreparation;
+import dev.assay.grader.cli.startup.BackgroundPreparation;
 import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;

@@ -5,7 +5,7 @@ import dev.assay.grader.Grader;
 import dev.assay.grader.Grader.Graded;
 import dev.assay.grader.OwnTests;
 import dev.assay.grader.TestChoice;
-import dev.assay.grader.cli.BackgroundPreparation;
+import dev.assay.grader.cli.startup.BackgroundPreparation;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.OutputFolder;

@@ -1,7 +1,7 @@
 package dev.assay.grader.cli.student;
 
 import com.google.gson.Gson;
-import dev.assay.grader.cli.BackgroundPreparation;
+import dev.assay.grader.cli.startup.BackgroundPreparation;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.intake.PrintableText;

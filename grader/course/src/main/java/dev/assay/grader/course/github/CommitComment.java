@@ -2,7 +2,7 @@ package dev.assay.grader.course.github;
 
 import dev.assay.grader.io.Sha256;
 import dev.assay.grader.report.ReportContent;
-import dev.assay.grader.report.ReportFormat;
+import dev.assay.grader.report.format.ReportFormat;
 import dev.assay.grader.score.Audience;
 import dev.assay.grader.score.Scorecard;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,5 @@
 /**
- * Marks the responses that a class has typed into the common form. Start with {@link
+ * Writes the sheets and the answer key for a class, and marks the responses. Start with {@link
  * dev.assay.grader.questions.marking.Marking}.
  *
  * <p>Internal: not part of the supported API.

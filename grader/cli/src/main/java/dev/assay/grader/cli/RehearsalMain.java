@@ -1,0 +1,31 @@
+package dev.assay.grader.cli;
+
+import dev.assay.grader.cli.startup.FixedDefaults;
+import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.terminal.Terminal;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/**
+ * The grader as it is started for a rehearsal: with its home and then its arguments on standard input, a line
+ * each. The home is no flag, so that all packages of one program share the cache.
+ */
+final class RehearsalMain {
+    private RehearsalMain() {}
+
+    public static void main(String[] none) throws IOException {
+        FixedDefaults.set();
+        List<String> arguments;
+        try (BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
+            arguments = in.lines().toList();
+        }
+        System.setProperty("assay.home", arguments.getFirst());
+        int exitCode = Assay.ofThisProcess(Terminal.ofThisProcess(), arguments.get(1))
+                .execute(arguments.stream().skip(1).toArray(String[]::new));
+        // A verdict is one whatever it says.
+        System.exit(exitCode == ExitCode.DOES_NOT_HOLD || exitCode == ExitCode.UNGRADABLE ? 0 : exitCode);
+    }
+}

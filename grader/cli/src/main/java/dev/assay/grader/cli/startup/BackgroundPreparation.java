@@ -1,0 +1,144 @@
+package dev.assay.grader.cli.startup;
+
+import dev.assay.grader.Grader;
+import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabPack;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Builds missing start-up caches after a command has printed its result, by default in a process that outlives the
+ * command. In CI, where no process may outlive a command and the machine is usually discarded, it builds them only on
+ * request.
+ */
+public final class BackgroundPreparation {
+    private static final String SETTING = "ASSAY_CACHES";
+    private static final String WAIT = "wait";
+    private static final Set<ProcessHandle> STARTED = ConcurrentHashMap.newKeySet();
+
+    private BackgroundPreparation() {}
+
+    /** Whether caches are to be made in the background: by default when a launcher has started this process. */
+    public static boolean isWanted() {
+        return System.getProperty(OwnStart.LAUNCHED) != null && !WAIT.equals(System.getenv(SETTING));
+    }
+
+    /**
+     * Builds the caches that the next command will need, or starts a process that does. A failure is announced and has
+     * no other effect.
+     *
+     * @param isLabCacheMissing whether the compiler or the lab's test process had to start without its cache
+     * @param path the submission that the command has run
+     */
+    public static void afterCommand(
+            Installation program, Lab lab, boolean isLabCacheMissing, String path, Consumer<String> announce) {
+        if (System.getenv("CI") != null && !WAIT.equals(System.getenv(SETTING))) {
+            return;
+        }
+        String labId = lab.manifest().id();
+        String sample = sample(program, labId).orElse(path);
+        if (!isLabCacheMissing && !OwnStart.isMissing(program, labId, sample)) {
+            return;
+        }
+        if (!isWanted()) {
+            prepare(program, labId, sample, announce);
+            return;
+        }
+        try {
+            start(program, labId, sample);
+        } catch (IOException e) {
+            announce.accept("could not build the start-up caches, so later runs will not be faster: " + e);
+        }
+    }
+
+    /** The lab's own code is the better training input, because a submission may be slow or deleted at any time. */
+    private static Optional<String> sample(Installation program, String labId) {
+        return program.sources(labId)
+                .map(root -> root.resolve("solutions").resolve(labId).resolve("reference"))
+                .filter(Files::isDirectory)
+                .map(Path::toString);
+    }
+
+    private static void prepare(Installation program, String labId, String sample, Consumer<String> announce) {
+        try (Grader grader = new Grader(program, announce)) {
+            grader.buildCaches(program.labFolders().lab(labId));
+        }
+        OwnStart.prepare(program, labId, sample, announce);
+    }
+
+    private static void start(Installation program, String labId, String sample) throws IOException {
+        Path cache = program.cache();
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(OwnStart.FLAGS);
+        System.getProperties().stringPropertyNames().stream()
+                .filter(name -> name.startsWith("assay."))
+                .forEach(name -> command.add("-D%s=%s".formatted(name, System.getProperty(name))));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), BackgroundPreparation.class.getName()));
+        command.add(labId);
+        command.add(
+                sample.startsWith("git:")
+                        ? sample
+                        : Path.of(sample).toAbsolutePath().toString());
+        program.packs()
+                .forEach(pack -> command.add(pack.sources().orElse(pack.built()).toString()));
+        Files.createDirectories(cache);
+        ProcessBuilder java = new ProcessBuilder(command)
+                .directory(cache.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        cache.resolve("prepare.log").toFile()));
+        Process process = java.start();
+        STARTED.add(process.toHandle());
+        process.getOutputStream().close();
+    }
+
+    /** Keeps a process and its descendants from being killed when this one ends, because it ends by itself. */
+    public static void spare(Process process) {
+        STARTED.add(process.toHandle());
+    }
+
+    /** The processes that this one has started and that have to end with it. */
+    public static Stream<ProcessHandle> otherDescendants() {
+        Set<ProcessHandle> spared = STARTED.stream()
+                .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
+                .collect(Collectors.toSet());
+        return ProcessHandle.current().descendants().filter(process -> !spared.contains(process));
+    }
+
+    /**
+     * Takes the lab's id, the training submission and the lab packs. Exits at once if another process is preparing the
+     * same cache folder, so that a loop over submissions does not pile up processes.
+     */
+    public static void main(String[] arguments) throws IOException {
+        FixedDefaults.set();
+        Installation program = Installation.fromSystemProperties()
+                .with(Stream.of(arguments)
+                        .skip(2)
+                        .flatMap(place -> LabPack.in(Path.of(place)).stream())
+                        .toList());
+        Path cache = program.cache();
+        try (FileChannel file = FileChannel.open(
+                        cache.resolve("prepare.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                FileLock lock = file.tryLock()) {
+            if (lock != null) {
+                prepare(program, arguments[0], arguments[1], Terminal.ofThisProcess()::say);
+            }
+        }
+        System.exit(0);
+    }
+}

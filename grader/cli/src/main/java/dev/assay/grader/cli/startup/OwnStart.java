@@ -1,0 +1,110 @@
+package dev.assay.grader.cli.startup;
+
+import dev.assay.grader.aot.AotCaches;
+import dev.assay.grader.aot.JvmStart;
+import dev.assay.grader.aot.TrainingRun;
+import dev.assay.grader.io.Folders;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.LabPack;
+import java.io.File;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The cache for the grader's own starts. The launcher looks for it; the grader makes it, by doing the same once more,
+ * after the first grading or check that the launcher has started.
+ */
+public final class OwnStart {
+    /** With what the launcher starts the grader, as far as a cache may depend on it. */
+    public static final List<String> FLAGS =
+            List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED");
+
+    /** Set by the launcher, which is the only one that uses the cache. */
+    static final String LAUNCHED = "assay.launched";
+
+    private static final String MAIN = "dev.assay.grader.cli.RehearsalMain";
+
+    private OwnStart() {}
+
+    /**
+     * Makes the cache where it is missing, damaged, or made for other jars.
+     *
+     * @param path a submission to train with; a git revision is skipped
+     * @param announce told, in a sentence, when it has to be made
+     */
+    static void prepare(Installation installation, String labId, String path, Consumer<String> announce) {
+        use(AotCaches.in(installation.cache(), announce), installation, labId, path);
+    }
+
+    /** Whether {@link #prepare} has anything to make. */
+    static boolean isMissing(Installation installation, String labId, String path) {
+        AotCaches caches = AotCaches.postponedIn(installation.cache(), text -> {});
+        use(caches, installation, labId, path);
+        return caches.hasMissing();
+    }
+
+    /** The same after a lab of a pack has been verified: its author will verify it many more times. */
+    public static void prepareAfterVerify(Installation installation, String labId, Consumer<String> announce) {
+        installation.packOf(labId).flatMap(LabPack::sources).ifPresent(pack -> use(
+                AotCaches.in(installation.cache(), announce),
+                installation,
+                process -> rehearse(process, "%s\nverify\n%s\n--labs\n%s\n--check\n--only\nreference\n".formatted(
+                        installation.home(), labId, pack))));
+    }
+
+    private static void use(AotCaches caches, Installation installation, String labId, String path) {
+        if (!path.startsWith("git:") && Files.exists(Path.of(path))
+                && Files.exists(installation.labs().resolve(labId))) {
+            String command = installation.hasHiddenTests() ? "grade" : "check";
+            use(caches, installation, rehearsal(installation.home(), command, labId, Path.of(path)));
+        }
+    }
+
+    private static void use(AotCaches caches, Installation installation, TrainingRun rehearsal) {
+        Path cache = installation.cache();
+        String stated = System.getProperty("assay.cache", "");
+        boolean isLookedFor = System.getProperty(LAUNCHED) != null
+                && (cache.startsWith(installation.home()) || cache.equals(Path.of(stated)));
+        if (!isLookedFor) {
+            return;
+        }
+        List<String> flags = new ArrayList<>(FLAGS);
+        if (!stated.isEmpty()) {
+            flags.add("-Dassay.cache=" + stated);
+        }
+        flags.add("-Dassay.jars=" + installation.jars());
+        installation.root().ifPresent(root -> flags.add("-Dassay.root=" + root));
+        List<Path> classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(Path::of)
+                .toList();
+        JvmStart start = new JvmStart(flags, classPath, MAIN);
+        caches.use("grader", start, rehearsal);
+    }
+
+    private static TrainingRun rehearsal(Path home, String command, String labId, Path path) {
+        return process -> {
+            Path out = Files.createTempDirectory("assay-rehearsal");
+            try {
+                String words = "%s\n%s\n%s\n%s\n--out\n%s\n%s".formatted(
+                        home, command, labId, path.toAbsolutePath().normalize(), out,
+                        command.equals("check") ? "--no-own-tests\n" : "");
+                rehearse(process, words);
+            } finally {
+                Folders.delete(out);
+            }
+        };
+    }
+
+    private static void rehearse(Process process, String words) throws IOException {
+        process.getOutputStream().write(words.getBytes(StandardCharsets.UTF_8));
+        process.getOutputStream().close();
+        process.getInputStream().transferTo(OutputStream.nullOutputStream());
+    }
+}

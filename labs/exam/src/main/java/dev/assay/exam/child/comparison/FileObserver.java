@@ -1,0 +1,160 @@
+package dev.assay.exam.child.comparison;
+
+import static java.lang.constant.ConstantDescs.CD_Class;
+import static java.lang.constant.ConstantDescs.CD_Object;
+import static java.lang.constant.ConstantDescs.CD_String;
+import static java.lang.constant.ConstantDescs.CD_int;
+import static java.lang.constant.ConstantDescs.CD_void;
+
+import dev.assay.exam.protocol.PlainEvent;
+import dev.assay.exam.protocol.PlainEvent.Kind;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.TypeKind;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.lang.instrument.ClassFileTransformer;
+import java.lang.instrument.Instrumentation;
+import java.lang.instrument.UnmodifiableClassException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.security.ProtectionDomain;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * The agent with which a {@link PlainRun} sees which files are used. It adds a call to the few methods of the JDK through
+ * which all file access passes on Linux, so neither the project nor its libraries change.
+ */
+public final class FileObserver implements ClassFileTransformer {
+    /** Receives a class and method name, and the method's first two arguments. The JDK's classes find it by reflection. */
+    public static volatile BiConsumer<String, Object[]> hook = (_, _) -> {};
+
+    private static final String NIO = "sun.nio.fs.UnixNativeDispatcher";
+    private static final String METHODS = "open|opendir|list|stat|stat2|lstat|access|hasBooleanAttributes|checkAccess"
+            + "|getLength|createFileExclusively|rename|unlink|delete|mkdir|createDirectory";
+
+    // From fcntl.h. RandomAccessFile has the same bit for writing.
+    private static final int WRITING = 0b11;
+    private static final int READ_WRITE = 0b10;
+    private static final int TRUNCATING = 0x200;
+
+    private static Instrumentation instrumentation;
+
+    private FileObserver() {}
+
+    /** Called by the JVM. */
+    public static void premain(String options, Instrumentation given) {
+        instrumentation = given;
+    }
+
+    /** Reports each use of a path below the root from now on. */
+    static void start(Path root, Consumer<PlainEvent> events)
+            throws ClassNotFoundException, UnmodifiableClassException {
+        Set<String> classFiles = ConcurrentHashMap.newKeySet();
+        BiConsumer<Kind, Object> report = (kind, file) -> {
+            Path path = Path.of(file.toString()).toAbsolutePath().normalize();
+            String name = root.relativize(path).toString();
+            boolean isClass = name.endsWith(".class");
+            if (path.startsWith(root) && (!isClass || (kind == Kind.READ && !classFiles.add(name)))) {
+                events.accept(new PlainEvent(isClass ? Kind.RELOADED : kind, name));
+            }
+        };
+        // Reporting may itself load classes.
+        ScopedValue<Boolean> reporting = ScopedValue.newInstance();
+        hook = (method, arguments) -> {
+            if (!reporting.isBound()) {
+                ScopedValue.where(reporting, true).run(() -> observe(method, arguments, report));
+            }
+        };
+        instrumentation.addTransformer(new FileObserver(), true);
+        instrumentation.retransformClasses(
+                java.io.FileInputStream.class,
+                java.io.FileOutputStream.class,
+                java.io.RandomAccessFile.class,
+                Class.forName("java.io.UnixFileSystem"),
+                Class.forName(NIO));
+    }
+
+    private static void observe(String method, Object[] arguments, BiConsumer<Kind, Object> report) {
+        int flags = arguments[1] instanceof Integer number ? number : 0;
+        Kind kind = switch (method) {
+            case "java.io.FileInputStream#open", "java.io.UnixFileSystem#list", NIO + "#opendir" -> Kind.READ;
+            case "java.io.FileOutputStream#open" -> flags == 0 ? Kind.REPLACED : Kind.UPDATED;
+            case "java.io.RandomAccessFile#open" -> (flags & READ_WRITE) == 0 ? Kind.READ : Kind.UPDATED;
+            case NIO + "#open" ->
+                (flags & WRITING) == 0 ? Kind.READ : (flags & TRUNCATING) == 0 ? Kind.UPDATED : Kind.REPLACED;
+            case "java.io.UnixFileSystem#rename", NIO + "#rename" -> Kind.UPDATED;
+            case "java.io.UnixFileSystem#createDirectory", NIO + "#mkdir" -> Kind.REPLACED;
+            // Files.delete inspects the file first, so only File.delete can make a file an output.
+            case "java.io.UnixFileSystem#delete", NIO + "#unlink" -> Kind.REPLACED;
+            default -> Kind.INSPECTED;
+        };
+        try {
+            report.accept(kind, arguments[0]);
+            if (method.endsWith("#rename")) {
+                report.accept(Kind.REPLACED, arguments[1]);
+            }
+        } catch (InvalidPathException noFile) {
+            // The JDK is about to refuse this name too.
+        }
+    }
+
+    @Override
+    public byte[] transform(ClassLoader loader, String name, Class<?> loaded, ProtectionDomain domain, byte[] bytes) {
+        if (loaded == null || !name.matches("java/io/(\\w*File\\w*)|sun/nio/fs/UnixNativeDispatcher")) {
+            return null;
+        }
+        ClassTransform hooks = (type, part) -> {
+            if (part instanceof MethodModel method
+                    && method.methodName().stringValue().matches(METHODS)
+                    && method.methodTypeSymbol().parameterCount() > 0) {
+                type.transformMethod(method, (builder, element) -> {
+                    if (element instanceof CodeModel body) {
+                        builder.withCode(code -> {
+                            callHook(code, loaded.getName() + "#" + method.methodName(), method.methodTypeSymbol());
+                            body.forEach(code);
+                        });
+                    } else {
+                        builder.with(element);
+                    }
+                });
+            } else {
+                type.with(part);
+            }
+        };
+        return ClassFile.of().transformClass(ClassFile.of().parse(bytes), hooks);
+    }
+
+    private static void callHook(CodeBuilder code, String method, MethodTypeDesc type) {
+        ClassDesc loader = ClassDesc.of("java.lang.ClassLoader");
+        ClassDesc field = ClassDesc.of("java.lang.reflect.Field");
+        ClassDesc integer = ClassDesc.of("java.lang.Integer");
+        ClassDesc consumer = ClassDesc.of(BiConsumer.class.getName());
+        code.invokestatic(loader, "getSystemClassLoader", MethodTypeDesc.of(loader))
+                .ldc(FileObserver.class.getName())
+                .invokevirtual(loader, "loadClass", MethodTypeDesc.of(CD_Class, CD_String))
+                .ldc("hook")
+                .invokevirtual(CD_Class, "getField", MethodTypeDesc.of(field, CD_String))
+                .aconst_null()
+                .invokevirtual(field, "get", MethodTypeDesc.of(CD_Object, CD_Object))
+                .checkcast(consumer)
+                .ldc(method)
+                .iconst_2()
+                .anewarray(CD_Object);
+        for (int i = 0; i < Math.min(2, type.parameterCount()); i++) {
+            TypeKind kind = TypeKind.from(type.parameterType(i)).asLoadable();
+            code.dup().loadConstant(i).loadLocal(kind, code.parameterSlot(i));
+            if (kind == TypeKind.INT) {
+                code.invokestatic(integer, "valueOf", MethodTypeDesc.of(integer, CD_int));
+            }
+            code.aastore();
+        }
+        code.invokeinterface(consumer, "accept", MethodTypeDesc.of(CD_void, CD_Object, CD_Object));
+    }
+}

@@ -1,0 +1,75 @@
+package dev.assay.exam.child.io;
+
+import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.exam.protocol.Frame;
+import dev.assay.exam.protocol.FrameCodec;
+import dev.assay.exam.protocol.PlayCodec;
+import dev.assay.exam.protocol.PlayOrder;
+import java.io.BufferedOutputStream;
+import java.io.EOFException;
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * The way to the grader: the process's own standard input and output, taken before any other code could take them. What
+ * others reach through {@code System} afterwards leads nowhere near.
+ */
+public final class Channel {
+    private final InputStream in;
+    private final OutputStream out;
+    private final PrintStream err;
+
+    private Channel(InputStream in, OutputStream out, PrintStream err) {
+        this.in = in;
+        this.out = out;
+        this.err = err;
+    }
+
+    public static Channel claim() {
+        Channel channel = new Channel(
+                new FileInputStream(FileDescriptor.in),
+                new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)),
+                new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8));
+        System.setIn(InputStream.nullInputStream());
+        return channel;
+    }
+
+    /**
+     * Waits for the next order.
+     *
+     * @throws EOFException when the grader has closed its end, because it wants no more of this child or is gone
+     */
+    public ExaminationOrder order() throws IOException {
+        Frame frame = FrameCodec.read(in);
+        if (frame instanceof ExaminationOrder order) {
+            return order;
+        }
+        throw new IOException("the grader sent a %s in place of an order".formatted(frame.getClass().getSimpleName()));
+    }
+
+    /** Waits for the next play, as {@link #order} does for an order. */
+    public PlayOrder play() throws IOException {
+        return PlayCodec.read(in, PlayOrder.class);
+    }
+
+    /** Sends what a child that plays has to say. */
+    public void answer(Record answer) throws IOException {
+        PlayCodec.write(out, answer);
+    }
+
+    public synchronized void send(Frame frame) throws IOException {
+        FrameCodec.write(out, frame);
+    }
+
+    /** Says on standard error, which the grader keeps for people to read, what is wrong with this child. */
+    public void complain(String what, Throwable thrown) {
+        err.println(what);
+        thrown.printStackTrace(err);
+    }
+}

@@ -1,0 +1,259 @@
+package dev.assay.exam.child.junit;
+
+import dev.assay.exam.child.io.TestOutputs;
+import dev.assay.exam.child.limits.FuelBudget;
+import dev.assay.exam.child.verdict.TestResult;
+import dev.assay.exam.efficiency.Measurements;
+import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.exam.protocol.Finished;
+import dev.assay.exam.timeouts.JupiterTimeouts;
+import dev.assay.exam.timeouts.TimeLimits;
+import dev.assay.simulator.fuel.Chance;
+import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.junit.RunningTest;
+import dev.assay.simulator.text.PrintLog;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Properties;
+import java.util.TimeZone;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.platform.commons.annotation.Testable;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.commons.support.ReflectionSupport;
+import org.junit.platform.engine.DiscoverySelector;
+import org.junit.platform.engine.TestEngine;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.Launcher;
+import org.junit.platform.launcher.LauncherDiscoveryRequest;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+
+/** Runs the tests of a JUnit lab, one at a time, each with fresh classes, a fresh console and a fresh clock. */
+public final class JUnitTests {
+    /** Only the labs that need this engine have it on the class path. */
+    private static final String VINTAGE = "org.junit.vintage.engine.VintageTestEngine";
+
+    private static final String JUPITER = "org.junit.jupiter.engine.JupiterTestEngine";
+    private static final String JQWIK = "net.jqwik.engine.JqwikTestEngine";
+
+    /** In the standard runtime, the counters only record that a trap was reached. */
+    private static final long UNMETERED = Long.MAX_VALUE / 4;
+
+    /** A test with a budget of its own may allocate this many bytes for each instruction of it. */
+    private static final int BYTES_PER_INSTRUCTION = 16;
+
+    /** What a project may set in {@code junit-platform.properties} besides timeouts. Other settings could start threads. */
+    private static final List<String> PROJECT_SETTINGS =
+            List.of("junit.jupiter.testinstance.lifecycle.default", "junit.jupiter.testmethod.order.default");
+
+    private final ExaminationOrder order;
+    private final FuelBudget shared;
+    private final boolean namesTimeoutAnnotation;
+    private final Optional<PrivateFolder> folder;
+    private final Map<String, Launcher> launchers = new HashMap<>();
+
+    /** What long timeouts may still add to the budgets, half of it to the next test. This bounds a grading's time. */
+    private long extraFuel = 60_000_000_000L;
+
+    /** The folder is present in the standard runtime. */
+    public JUnitTests(ExaminationOrder order, Optional<PrivateFolder> folder) {
+        this.folder = folder;
+        this.order = order;
+        this.shared = new FuelBudget(order.fuelPerTest());
+        this.namesTimeoutAnnotation =
+                order.tests().stream().anyMatch(test -> test.threads().isPresent())
+                        && order.submission().values().stream()
+                                .anyMatch(bytes -> new String(bytes, StandardCharsets.ISO_8859_1)
+                                        .contains("jupiter/api/Timeout;"));
+    }
+
+    public Finished run(ExaminationOrder.Test test) {
+        long fuel = budget(test);
+        Finished finished = run(test, fuel, order.rootSeedOf(test), () -> loader(test), () -> {});
+        charge(finished, fuel);
+        return finished;
+    }
+
+    /** The instructions that the next test may spend. */
+    long budget(ExaminationOrder.Test test) {
+        return folder.isPresent() ? UNMETERED : Math.max(shared.next(), test.minFuel());
+    }
+
+    /** Takes a test's instructions from the budget that all tests share. */
+    void charge(Finished finished, long budget) {
+        // Where the heap runs out is not exactly reproducible, and must not change the budgets of later tests.
+        boolean isSpent = finished.status() == Finished.Status.SPENT && finished.line() == 0;
+        shared.spent(isSpent ? budget : Math.min(budget, finished.fuelSpent()));
+        extraFuel -= isSpent ? 0 : Math.clamp(finished.fuelSpent() - budget, 0, extraFuel);
+    }
+
+    JUnitLoader loader(ExaminationOrder.Test test) {
+        return new JUnitLoader(order.submission(), test.isOwn(), folder);
+    }
+
+    /** Runs a test's whole lifecycle once, and calls {@code onDecided} as soon as its result is certain. */
+    public Finished run(
+            ExaminationOrder.Test test, long fuel, long seed, Supplier<JUnitLoader> loader, Runnable onDecided) {
+        // Suspended threads keep their memory until the run is explained, so they must not be able to fill the heap.
+        long ownBytes = test.threads().isPresent() ? 0 : BYTES_PER_INSTRUCTION * test.minFuel();
+        long bytes = folder.isPresent() ? UNMETERED : Math.max(Fuel.DEFAULT_BYTES, ownBytes);
+        JUnitListener listener = new JUnitListener(test, new JUnitVerdicts(bytes), extraFuel / 2, () -> {
+            Fuel.refill(fuel, bytes);
+            Chance.restart(seed);
+        });
+        listener.onDecided = onDecided;
+        // The other tests of its class may be hidden, so the listener lets only this test's method print.
+        PrintLog.setPaused(test.runsWithClass());
+        PrintStream out = System.out;
+        PrintStream err = System.err;
+
+        Properties properties = (Properties) System.getProperties().clone();
+        try {
+            launch(test, listener, loader.get());
+        } catch (Throwable thrown) {
+            if (thrown instanceof OutOfMemoryError) {
+                releaseClasses();
+            }
+            listener.failed(thrown, "");
+        } finally {
+            releaseClasses();
+            System.setIn(InputStream.nullInputStream());
+            System.setOut(out);
+            System.setErr(err);
+            System.setProperties(properties);
+            Thread.setDefaultUncaughtExceptionHandler(null);
+            Locale.setDefault(Locale.US); // as the test process was started
+            TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
+        }
+        OptionalInt timeoutPercent = TimeLimits.takeUsedPercent();
+        return listener.verdict()
+                .map(one -> TestResult.failed(test.id(), one, listener.fuelSpent()))
+                .orElseGet(() -> Finished.passed(test.id(), 1, listener.fuelSpent())
+                        .observing(seen -> seen.passing(listener.passedCases())))
+                .observing(seen -> seen.usingOfTimeout(timeoutPercent).measuring(listener.measurement()))
+                .printing(TestOutputs.current());
+    }
+
+    /** Lets the collector free what the test's static fields hold, which may be the whole heap. */
+    private static void releaseClasses() {
+        Thread.currentThread().setContextClassLoader(JUnitTests.class.getClassLoader());
+        RunningTest.end();
+        Measurements.use(Measurements.Mode.SKIP);
+    }
+
+    private void launch(ExaminationOrder.Test test, JUnitListener listener, JUnitLoader loader)
+            throws ReflectiveOperationException, IOException {
+        Thread.currentThread().setContextClassLoader(loader);
+        listener.refill();
+        RunningTest.begin(loader, order.submission().keySet());
+        boolean isReference = order.submission().containsKey(ExaminationOrder.IS_REFERENCE);
+        Measurements.use(isReference ? Measurements.Mode.VALIDATE : Measurements.Mode.GRADE);
+        loader.prepareTest();
+        String[] typesAndName = test.method().split("#", 2);
+        List<Class<?>> types = new ArrayList<>();
+        for (String name : typesAndName[0].split("/", -1)) {
+            byte[] reason = order.submission().get(ExaminationOrder.UNUSABLE_CLASS + name);
+            if (reason != null) {
+                throw RunningTest.stop(new String(reason, StandardCharsets.UTF_8));
+            }
+            types.add(Class.forName(name, false, loader));
+        }
+        while (types.getFirst().isMemberClass()
+                && !Modifier.isStatic(types.getFirst().getModifiers())) {
+            types.addFirst(types.getFirst().getEnclosingClass());
+        }
+        Class<?> type = types.removeLast();
+        List<Method> methods = ReflectionSupport.findMethods(
+                type,
+                method -> method.getName().equals(typesAndName[1])
+                        && AnnotationSupport.isAnnotated(method, Testable.class),
+                HierarchyTraversalMode.TOP_DOWN);
+        boolean isProperty = methods.stream()
+                .flatMap(method -> Stream.of(method.getAnnotations()))
+                .anyMatch(annotation -> annotation.annotationType().getName().startsWith("net.jqwik."));
+        if (isProperty && folder.isEmpty()) {
+            throw RunningTest.unsupported("The test uses jqwik, which needs the standard runtime.");
+        }
+        launcher(isProperty ? JQWIK : methods.isEmpty() ? VINTAGE : JUPITER)
+                .execute(
+                        request(test, selectors(test, isProperty ? List.of() : types, type, methods, typesAndName[1])),
+                        listener);
+    }
+
+    private LauncherDiscoveryRequest request(ExaminationOrder.Test test, List<? extends DiscoverySelector> selectors)
+            throws IOException {
+        Map<String, String> settings = projectSettings(order);
+        boolean isTimed = (test.timeoutFactor() > 0 || (test.threads().isPresent() && namesTimeoutAnnotation))
+                && !settings.getOrDefault(JupiterTimeouts.SETTINGS + "mode", "")
+                        .strip()
+                        .equalsIgnoreCase("disabled");
+        return LauncherDiscoveryRequestBuilder.request()
+                .selectors(selectors)
+                .configurationParameter("jqwik.database", "")
+                .configurationParameter("jqwik.reporting.onlyfailures", "true")
+                .enableImplicitConfigurationParameters(false)
+                .configurationParameters(settings)
+                .configurationParameter("junit.jupiter.extensions.autodetection.enabled", String.valueOf(isTimed))
+                // Neither @Disabled nor the machine decides which tests count, and JupiterTimeouts applies timeouts.
+                .configurationParameter("junit.jupiter.conditions.deactivate", "*")
+                .configurationParameter("junit.jupiter.execution.timeout.mode", "disabled")
+                .configurationParameter("junit.jupiter.execution.order.random.seed", "0")
+                .configurationParameter("junit.platform.stacktrace.pruning.enabled", "false")
+                .build();
+    }
+
+    private static Map<String, String> projectSettings(ExaminationOrder order) throws IOException {
+        Properties settings = new Properties();
+        settings.load(new ByteArrayInputStream(order.submission()
+                .getOrDefault(
+                        ExaminationOrder.RESOURCE + "junit-platform.properties",
+                        order.submission()
+                                .getOrDefault(
+                                        ExaminationOrder.HIDDEN_RESOURCE + "junit-platform.properties", new byte[0]))));
+        return settings.stringPropertyNames().stream()
+                .filter(key -> PROJECT_SETTINGS.contains(key) || key.startsWith(JupiterTimeouts.SETTINGS))
+                .collect(Collectors.toMap(key -> key, settings::getProperty));
+    }
+
+    /** Methods of JUnit 4 and 3 are not {@link Testable}, so for them {@code methods} is empty. */
+    private static List<? extends DiscoverySelector> selectors(
+            ExaminationOrder.Test test, List<Class<?>> enclosing, Class<?> type, List<Method> methods, String name) {
+        if (test.runsWithClass()) {
+            return List.of(DiscoverySelectors.selectClass(enclosing.isEmpty() ? type : enclosing.getFirst()));
+        }
+        if (methods.isEmpty()) {
+            return List.of(DiscoverySelectors.selectMethod(type, name));
+        }
+        return methods.stream()
+                .map(method -> enclosing.isEmpty()
+                        ? DiscoverySelectors.selectMethod(type, method)
+                        : DiscoverySelectors.selectNestedMethod(enclosing, type, method))
+                .toList();
+    }
+
+    private Launcher launcher(String engine) throws ReflectiveOperationException {
+        if (!launchers.containsKey(engine)) {
+            launchers.put(
+                    engine,
+                    TestRun.launcher(Class.forName(engine)
+                            .asSubclass(TestEngine.class)
+                            .getConstructor()
+                            .newInstance()));
+        }
+        return launchers.get(engine);
+    }
+}

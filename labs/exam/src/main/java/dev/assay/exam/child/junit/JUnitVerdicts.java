@@ -1,0 +1,252 @@
+package dev.assay.exam.child.junit;
+
+import dev.assay.exam.Verdict;
+import dev.assay.exam.child.loading.SolutionLoader;
+import dev.assay.exam.child.verdict.FaultAttribution;
+import dev.assay.exam.protocol.Finished;
+import dev.assay.exam.timeouts.TimeLimits;
+import dev.assay.simulator.Blame;
+import dev.assay.simulator.fuel.CallPath;
+import dev.assay.simulator.fuel.ExceptionMessages;
+import dev.assay.simulator.fuel.Exhausted;
+import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.junit.RunningTest;
+import dev.assay.simulator.threads.TestLines;
+import java.lang.reflect.InvocationTargetException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.regex.Pattern;
+import org.junit.platform.commons.JUnitException;
+
+/**
+ * Explains why a test of a JUnit lab has failed. A verdict's message has the values of the test. Its statement, which
+ * is all that students read of a hidden test, depends on neither the test's values nor the submission's text.
+ */
+final class JUnitVerdicts {
+    private static final int MAX_CAUSES = 16;
+    private static final int MAX_MESSAGE_CHARS = 1_500;
+    private static final int MAX_INVOCATION_CHARS = 200;
+
+    /** Reading an exception can call student code, such as an overridden {@code getMessage}. */
+    private static final long FUEL_TO_EXPLAIN = 10_000_000;
+
+    /** Small, because the exception may still hold all the memory that the test was allowed. */
+    private static final long BYTES_TO_EXPLAIN = 8 << 20;
+
+    /** Libraries quote stack traces in their messages. Frames of the JDK differ between runs. */
+    private static final Pattern STACK_FRAME =
+            Pattern.compile("(?m)^[ \t]*(at \\S+\\(.*\\)|\\.\\.\\. ?\\(?\\d+ .*)(\\n|$)");
+
+    private final long byteBudget;
+
+    JUnitVerdicts(long byteBudget) {
+        this.byteBudget = byteBudget;
+    }
+
+    /** The verdict with which every test starts. */
+    static Verdict unexplained() {
+        return fixed("This test failed, but the explanation is missing. Your code may have used up all memory.");
+    }
+
+    /** The verdict on a test in which JUnit ran nothing. */
+    static Verdict notRun() {
+        return fixed("JUnit did not run this test. A test method must not be private or static, and must have a case."
+                + " If its cases come from your code, check that your code returns some.");
+    }
+
+    /** The verdict on a test that exceeded a budget or reached a trap. */
+    Verdict stopped() {
+        Optional<RunningTest.Obstacle> obstacle = RunningTest.takeObstacle();
+        if (obstacle.isPresent()) {
+            String reason = obstacle.get().reason();
+            String rule = obstacle.get().isUnsupported() ? Finished.UNSUPPORTED : FaultAttribution.API;
+            return failure(rule, reason, Optional.empty(), reason);
+        }
+        Verdict usual = FaultAttribution.spent();
+        return switch (Fuel.cause()) {
+            case FUEL ->
+                TimeLimits.exceeded().map(limit -> timedOut(usual, limit)).orElse(usual);
+            case FORBIDDEN, DEPTH -> usual;
+            // The line at which the heap itself runs out can differ between runs.
+            case MEMORY -> Fuel.allocated() > byteBudget ? outOfMemory(usual.file(), usual.line()) : outOfMemory("", 0);
+            case DEADLOCK -> {
+                String text = "Your code waits%s, but there is no other thread that could end the wait.";
+                yield usual.saying(text.formatted(at(usual.file(), usual.line())))
+                        .stating(text.formatted(""), "");
+            }
+        };
+    }
+
+    private static Verdict timedOut(Verdict usual, Duration limit) {
+        String text = "Your code exceeded this test's timeout%s. Look for an infinite loop or a slow algorithm.";
+        return usual.saying(text.formatted(" of %d ms, which allows %,d instructions, and was stopped%s"
+                        .formatted(
+                                limit.toMillis(),
+                                limit.toNanos() * TimeLimits.INSTRUCTIONS_PER_NANO,
+                                at(usual.file(), usual.line()))))
+                .stating(text.formatted(""), "");
+    }
+
+    /**
+     * The verdict on what a test has thrown.
+     *
+     * @param invocation the name of the failing case of a parameterized test, or empty
+     */
+    Verdict of(Throwable thrown, String invocation) {
+        Fuel.refill(FUEL_TO_EXPLAIN, BYTES_TO_EXPLAIN);
+        try {
+            return inCase(explain(causes(thrown)), invocation);
+        } catch (Throwable unreadable) {
+            String place = FaultAttribution.studentFrame(thrown)
+                    .map(frame -> at(FaultAttribution.file(frame), frame.getLineNumber()))
+                    .orElse("");
+            return fixed("Your code threw an exception whose message cannot be read.")
+                    .saying("Your code threw %s%s, whose message cannot be read."
+                            .formatted(thrown.getClass().getName(), place));
+        }
+    }
+
+    /** Names the failing case of a parameterized test, if there is one. */
+    static Verdict inCase(Verdict verdict, String invocation) {
+        return invocation.isEmpty() || verdict.kind() == Verdict.Kind.SPENT
+                ? verdict
+                : verdict.saying("Case %s: %s".formatted(clean(invocation, MAX_INVOCATION_CHARS), verdict.message()));
+    }
+
+    private static List<Throwable> causes(Throwable thrown) {
+        List<Throwable> causes = new ArrayList<>();
+        for (Throwable cause = thrown; cause != null && causes.size() < MAX_CAUSES; cause = cause.getCause()) {
+            causes.add(cause);
+        }
+        return causes;
+    }
+
+    private static Verdict explain(List<Throwable> causes) {
+        if (causes.stream().anyMatch(OutOfMemoryError.class::isInstance)) {
+            return outOfMemory("", 0);
+        }
+        Optional<Throwable> overflow =
+                causes.stream().filter(StackOverflowError.class::isInstance).findFirst();
+        if (overflow.isPresent()) {
+            String text =
+                    "Your code recursed too deeply. Look for infinite recursion, or an object that contains itself.";
+            // The line at which the real stack runs out can differ between runs.
+            String path = RunningTest.IS_STANDARD ? Blame.path(overflow.get(), CallPath::isSubmitted) : "";
+            return new Verdict(Verdict.Kind.SPENT, Exhausted.Kind.DEPTH.name(), text + path, "", 0, text, "");
+        }
+        Throwable thrown =
+                causes.stream().filter(cause -> !isWrapper(cause)).findFirst().orElse(causes.getLast());
+        Optional<StackTraceElement> frame = FaultAttribution.studentFrame(thrown);
+        String path = Blame.path(thrown, CallPath::isSubmitted);
+        if (thrown instanceof AssertionError && !startsInSubmission(thrown)) {
+            String message = text(thrown).isEmpty() ? "An assertion failed." : text(thrown);
+            return failure(
+                    FaultAttribution.ASSERTION,
+                    message + (CallPath.isIn(path) ? path : "") + inTest(thrown),
+                    causes.stream()
+                            .skip(1)
+                            .flatMap(cause -> FaultAttribution.studentFrame(cause).stream())
+                            .findFirst(),
+                    "An assertion failed in this test.");
+        }
+        String what = ExceptionMessages.plain(thrown.getClass().getName())
+                + (text(thrown).isEmpty() ? path.startsWith(",") ? "" : "." : ": " + text(thrown))
+                + path;
+        if (frame.isPresent()) {
+            return failure(
+                    FaultAttribution.API,
+                    // Unwritten code fails every test in the same way, which reports then say only once.
+                    "Your code threw " + what + (thrown instanceof UnsupportedOperationException ? "" : inTest(thrown)),
+                    frame,
+                    "Your code threw " + Blame.kind(thrown) + ".");
+        }
+        if (thrown instanceof VerifyError) {
+            return fixed("Your classes do not extend the classes that the tests expect. Compare their extends clauses"
+                    + " with the assignment.");
+        }
+        return failure(
+                FaultAttribution.API,
+                "The test stopped with " + what + inTest(thrown),
+                Optional.empty(),
+                "The test stopped with " + Blame.kind(thrown) + ". Check the values that your code returns.");
+    }
+
+    private static boolean isWrapper(Throwable thrown) {
+        return thrown instanceof InvocationTargetException
+                || (thrown instanceof ExecutionException
+                        && FaultAttribution.studentFrame(thrown).isEmpty())
+                || thrown instanceof ExceptionInInitializerError
+                || thrown.getClass() == JUnitException.class;
+    }
+
+    /** Whether the submission threw it, for example with an {@code assert} statement, and not a test. */
+    private static boolean startsInSubmission(Throwable thrown) {
+        return Arrays.stream(thrown.getStackTrace())
+                .filter(frame -> SolutionLoader.SUBMISSION.equals(frame.getClassLoaderName()))
+                .findFirst()
+                .filter(CallPath::isSubmitted)
+                .isPresent();
+    }
+
+    /** The lines of the tests' sources on the stack, as a line of its own; empty if there are none. */
+    private static String inTest(Throwable thrown) {
+        return TestLines.of(thrown.getStackTrace())
+                .map("\n(test line: %s)"::formatted)
+                .orElse("");
+    }
+
+    private static String text(Throwable thrown) {
+        String message = thrown.getMessage();
+        if (message == null) {
+            return "";
+        }
+        return clean(
+                thrown instanceof NullPointerException
+                        ? ExceptionMessages.of(thrown, message, Blame.frames(thrown))
+                        : message,
+                MAX_MESSAGE_CHARS);
+    }
+
+    private static String clean(String text, int maxChars) {
+        String start = text.substring(0, Math.min(text.length(), 10 * maxChars));
+        String withoutFrames = STACK_FRAME.matcher(start).replaceAll("");
+        String plain = ExceptionMessages.plain(withoutFrames).strip();
+        return plain.length() <= maxChars ? plain : plain.substring(0, maxChars) + "...";
+    }
+
+    private static Verdict outOfMemory(String file, int line) {
+        String text = "Your code used up its memory%s. Every allocation counts, even if it later becomes garbage. Look"
+                + " for a collection or string that keeps growing, and for objects or strings that are created in a loop.";
+        return new Verdict(
+                Verdict.Kind.SPENT,
+                Exhausted.Kind.MEMORY.name(),
+                text.formatted(at(file, line)),
+                file,
+                line,
+                text.formatted(""),
+                "");
+    }
+
+    private static Verdict failure(String rule, String message, Optional<StackTraceElement> frame, String statement) {
+        return new Verdict(
+                Verdict.Kind.FAILED,
+                rule,
+                message,
+                frame.map(FaultAttribution::file).orElse(""),
+                frame.map(found -> Math.max(0, found.getLineNumber())).orElse(0),
+                statement,
+                "");
+    }
+
+    private static Verdict fixed(String message) {
+        return failure(FaultAttribution.API, message, Optional.empty(), message);
+    }
+
+    private static String at(String file, int line) {
+        return file.isEmpty() || line <= 0 ? "" : " at " + file + ":" + line;
+    }
+}

@@ -1,0 +1,131 @@
+package dev.assay.exam.child.junit;
+
+import dev.assay.exam.child.io.Channel;
+import dev.assay.exam.child.io.TestOutputs;
+import dev.assay.exam.child.verdict.ReachedStubs;
+import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.exam.protocol.Finished;
+import dev.assay.exam.protocol.Skipped;
+import dev.assay.exam.protocol.Started;
+import dev.assay.exam.timeouts.TimeLimits;
+import dev.assay.simulator.text.PrintLog;
+import java.io.File;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Runs tests in the standard runtime for as long as this process is clean. The grader gives the remaining tests to a
+ * new process.
+ */
+public final class StandardTests {
+    private static final long GRACE_MILLIS = 50;
+
+    /** A test that leaves fewer file descriptors than this could make the next one fail. */
+    private static final int SPARE_DESCRIPTORS = 64;
+
+    private final ExaminationOrder order;
+    private final Channel channel;
+    private final PrivateFolder folder = new PrivateFolder();
+
+    /** The threads that existed before the first test, and the watchdogs. A student's thread may override equals. */
+    private final Set<Thread> ownThreads =
+            Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
+
+    public StandardTests(ExaminationOrder order, Channel channel) {
+        this.order = order;
+        this.channel = channel;
+        ownThreads.addAll(TestWatchdog.threads());
+        if (Boolean.getBoolean("assay.confined")) {
+            folder.requireConfined();
+        }
+    }
+
+    public void run() throws IOException, InterruptedException {
+        JUnitTests junit = new JUnitTests(order, Optional.of(folder));
+        Set<String> passed = new HashSet<>();
+        boolean hasRunHidden = false;
+        for (ExaminationOrder.Test test : order.tests()) {
+            Optional<String> unmet =
+                    test.needs().stream().filter(need -> !passed.contains(need)).findFirst();
+            if (unmet.isPresent()) {
+                channel.send(new Skipped(test.id(), unmet.get()));
+                continue;
+            }
+            // A public test's message could repeat what a hidden test has left in a library or in the JDK.
+            if ((hasRunHidden && !test.isHidden()) || !reset(test)) {
+                return;
+            }
+            hasRunHidden = test.isHidden();
+            PrintLog.beginTest();
+            channel.send(new Started(test.id()));
+            Finished finished = run(junit, test).printing(TestOutputs.current());
+            channel.send(TestOutputs.asOrdered(order, ReachedStubs.addedTo(finished)));
+            if (finished.status() == Finished.Status.PASSED) {
+                passed.add(test.id());
+            }
+            if (finished.status() == Finished.Status.TROUBLE
+                    || !hasSpareDescriptors(SPARE_DESCRIPTORS)
+                    || hasOtherThreads()) {
+                return;
+            }
+        }
+    }
+
+    private boolean reset(ExaminationOrder.Test test) {
+        try {
+            folder.reset(order.submission(), test.isHidden());
+            return true;
+        } catch (IOException | UncheckedIOException e) {
+            channel.complain("the private folder cannot be reset", e);
+            return false;
+        }
+    }
+
+    private Finished run(JUnitTests junit, ExaminationOrder.Test test) {
+        long start = System.nanoTime();
+        try (var watchdog = new TestWatchdog(test, order.fuelPerTest() + test.minFuel(), ownThreads, channel, folder)) {
+            Finished done = junit.run(test);
+            var _ = Thread.interrupted();
+            if (folder.isFull()) {
+                return TestWatchdog.full(test.id());
+            }
+            return TimeLimits.exceeded()
+                    .filter(_ -> done.status() == Finished.Status.PASSED)
+                    .map(limit -> watchdog.timedOut(limit, Optional.empty()))
+                    .orElse(done.saying(folder.withoutName(done.message())))
+                    .observing(seen -> seen.lasting(System.nanoTime() - start));
+        }
+    }
+
+    private static boolean hasSpareDescriptors(int count) {
+        try (var _ = new FileInputStream(new File(System.getProperty("java.home"), "lib/modules"))) {
+            return count == 1 || hasSpareDescriptors(count - 1);
+        } catch (IOException noneLeft) {
+            return false;
+        }
+    }
+
+    /** The JDK starts helpers on demand, in a group and of a class that student code cannot choose. */
+    private static boolean isOfJdk(Thread thread) {
+        ThreadGroup group = thread.getThreadGroup();
+        return group == null
+                || group.getParent() == null
+                || thread.getClass().getName().equals("jdk.internal.misc.InnocuousThread");
+    }
+
+    private boolean hasOtherThreads() throws InterruptedException {
+        for (Thread thread : TestWatchdog.threads()) {
+            if (!ownThreads.contains(thread) && !isOfJdk(thread) && !thread.join(Duration.ofMillis(GRACE_MILLIS))) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

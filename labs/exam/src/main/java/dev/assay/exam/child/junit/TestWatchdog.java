@@ -1,0 +1,216 @@
+package dev.assay.exam.child.junit;
+
+import com.sun.management.OperatingSystemMXBean;
+import dev.assay.exam.child.io.Channel;
+import dev.assay.exam.child.io.TestOutputs;
+import dev.assay.exam.child.verdict.FaultAttribution;
+import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.exam.protocol.Finished;
+import dev.assay.exam.protocol.Frame;
+import dev.assay.exam.protocol.Working;
+import dev.assay.exam.timeouts.CpuStopwatch;
+import dev.assay.exam.timeouts.TimeLimits;
+import dev.assay.simulator.fuel.CallPath;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ForkJoinWorkerThread;
+import java.util.stream.Stream;
+
+/** Enforces the limits of one test in the standard runtime. A thread cannot be stopped, so it ends the process. */
+final class TestWatchdog implements AutoCloseable {
+    private static final Duration INTERVAL = Duration.ofMillis(100);
+    private static final int MAX_THREADS = 2_000;
+
+    /** Under a declared timeout, the lab's own limits last this many times as long. */
+    private static final int TIMED_EXTENSION = 6;
+
+    private final Thread tested = Thread.currentThread();
+    private final String testId;
+    private final Set<Thread> ownThreads;
+    private final long limitNanos;
+    private final Channel channel;
+    private final PrivateFolder folder;
+    private final Thread watchdog;
+    private final Thread onExit = new Thread(this::exiting);
+    private boolean isClosed;
+
+    /**
+     * Starts watching. The limit applies to the process's CPU time, and twice the limit to the time spent waiting.
+     *
+     * @param ownThreads those that are not the test's, apart from the calling thread; the watchdog adds its own
+     */
+    TestWatchdog(
+            ExaminationOrder.Test test,
+            long limitNanos,
+            Set<Thread> ownThreads,
+            Channel channel,
+            PrivateFolder folder) {
+        this.testId = test.id();
+        this.limitNanos = limitNanos;
+        this.ownThreads = ownThreads;
+        this.channel = channel;
+        this.folder = folder;
+        // Most tests end before the first look, and never load the management classes.
+        Duration firstLook = INTERVAL.multipliedBy(test.timeoutFactor() > 0 ? 1 : 5);
+        watchdog = Thread.ofPlatform().daemon().name("test watchdog").unstarted(() -> watch(firstLook));
+        ownThreads.add(watchdog);
+        watchdog.start();
+        Runtime.getRuntime().addShutdownHook(onExit);
+    }
+
+    private void watch(Duration firstLook) {
+        try {
+            Thread.sleep(firstLook);
+            var system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
+            long lastCpuNanos = system.getProcessCpuTime();
+            long cpuNanos = 0;
+            long waitedNanos = 0;
+            while (true) {
+                List<Thread> threads = threads();
+                boolean isComputing = isComputing(threads);
+                int extension = TimeLimits.isAnyOpen() ? TIMED_EXTENSION : 1;
+                long nowCpuNanos = system.getProcessCpuTime();
+                cpuNanos += (nowCpuNanos - lastCpuNanos) / extension;
+                lastCpuNanos = nowCpuNanos;
+                waitedNanos += (isComputing ? INTERVAL.toNanos() / 20 : INTERVAL.toNanos()) / extension;
+                CpuStopwatch.waited(isComputing ? 0 : INTERVAL.toNanos());
+                Optional<Duration> exceeded = TimeLimits.exceeded();
+                if (folder.isFull()) {
+                    stop(full(testId));
+                } else if (threads.size() > MAX_THREADS) {
+                    stop(spent(
+                            testId,
+                            "THREADS",
+                            "Your code ran more than %d threads at once.".formatted(MAX_THREADS),
+                            Optional.empty()));
+                } else if (exceeded.isPresent()) {
+                    stop(timedOut(exceeded.get(), studentFrame()));
+                } else if (cpuNanos > limitNanos) {
+                    timeOut("Your code exceeded this test's limit on CPU time. Look for an infinite loop.");
+                } else if (waitedNanos > 2 * limitNanos) {
+                    timeOut("This test waited for too long. Look for a deadlock, or for a thread that is never woken.");
+                }
+                send(Working.COMPUTING);
+                Thread.sleep(INTERVAL);
+            }
+        } catch (InterruptedException closed) {
+            // The test has ended.
+        } catch (IOException e) {
+            channel.complain("the grader does not listen", e);
+        }
+    }
+
+    /** Asks the JVM, because a student's thread may override {@code getState}. */
+    private boolean isComputing(List<Thread> threads) {
+        long[] ids = threads.stream()
+                .filter(this::isOfTest)
+                .mapToLong(Thread::threadId)
+                .toArray();
+        return Stream.of(ManagementFactory.getThreadMXBean().getThreadInfo(ids))
+                .anyMatch(info -> info != null && info.getThreadState() == Thread.State.RUNNABLE);
+    }
+
+    /** Virtual threads and parallel streams run on pools that have their own groups. */
+    private boolean isOfTest(Thread thread) {
+        return tested.equals(thread)
+                || thread instanceof ForkJoinWorkerThread
+                || (!ownThreads.contains(thread) && tested.getThreadGroup().parentOf(thread.getThreadGroup()));
+    }
+
+    /** Runs when the JVM shuts down. A signal from outside does that too, but is no reason to fail the test. */
+    private void exiting() {
+        for (StackTraceElement[] stack : Thread.getAllStackTraces().values()) {
+            if (Stream.of(stack)
+                    .anyMatch(frame -> frame.getClassName().equals("java.lang.Runtime")
+                            && frame.getMethodName().equals("exit"))) {
+                Optional<StackTraceElement> frame =
+                        Stream.of(stack).filter(CallPath::isSubmitted).findFirst();
+                try {
+                    stop(Finished.exited(
+                            testId, frame.map(FaultAttribution::file).orElse(""), lineOf(frame)));
+                } catch (IOException | InterruptedException e) {
+                    channel.complain("the exit cannot be reported", e);
+                }
+            }
+        }
+    }
+
+    /** The verdict on a test that has exceeded a timeout that it declares. */
+    Finished timedOut(Duration limit, Optional<StackTraceElement> frame) {
+        String text =
+                "Your code exceeded this test's timeout%s. Look for a slow algorithm, an infinite loop or a long wait.";
+        return spent(testId, "CPU_TIME", text.formatted(""), frame)
+                .saying(text.formatted(" of " + limit.toMillis() + " ms"));
+    }
+
+    /** All live platform threads. */
+    static List<Thread> threads() {
+        ThreadGroup all = Thread.currentThread().getThreadGroup().getParent();
+        Thread[] threads = new Thread[2 * all.activeCount()];
+        return Arrays.asList(threads).subList(0, all.enumerate(threads));
+    }
+
+    static Finished full(String testId) {
+        return spent(
+                testId,
+                "DISK",
+                "Your code filled the test's folder. The limits are %d MB and %d files."
+                        .formatted(PrivateFolder.MAX_BYTES >> 20, PrivateFolder.MAX_FILES),
+                Optional.empty());
+    }
+
+    private void timeOut(String message) throws IOException, InterruptedException {
+        stop(spent(testId, "CPU_TIME", message, studentFrame()));
+    }
+
+    private static Optional<StackTraceElement> studentFrame() {
+        return Stream.of(ManagementFactory.getThreadMXBean().dumpAllThreads(false, false, 256))
+                .flatMap(thread -> Stream.of(thread.getStackTrace()))
+                .filter(CallPath::isSubmitted)
+                .findFirst();
+    }
+
+    private static int lineOf(Optional<StackTraceElement> frame) {
+        return frame.map(one -> Math.max(0, one.getLineNumber())).orElse(0);
+    }
+
+    private static Finished spent(String testId, String rule, String message, Optional<StackTraceElement> frame) {
+        return Finished.stopped(
+                testId, rule, message, frame.map(FaultAttribution::file).orElse(""), lineOf(frame));
+    }
+
+    private void stop(Finished verdict) throws IOException, InterruptedException {
+        synchronized (channel) {
+            send(verdict.printing(TestOutputs.current()));
+            Runtime.getRuntime().halt(0);
+        }
+    }
+
+    private void send(Frame frame) throws IOException, InterruptedException {
+        synchronized (channel) {
+            if (isClosed) {
+                throw new InterruptedException();
+            }
+            channel.send(frame);
+        }
+    }
+
+    /** Stops watching. After this returns, the watchdog sends nothing. */
+    @Override
+    public void close() {
+        synchronized (channel) {
+            isClosed = true;
+            watchdog.interrupt();
+        }
+        try {
+            Runtime.getRuntime().removeShutdownHook(onExit);
+        } catch (IllegalStateException shuttingDown) {
+            // The process ends anyway, and the grader starts another.
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package dev.assay.exam.child.trace;
+
+import dev.assay.exam.FailedSchedule;
+import dev.assay.exam.Schedules;
+import dev.assay.exam.child.io.TestOutputs;
+import dev.assay.exam.protocol.FrameCodec;
+import dev.assay.exam.protocol.ReplayOrder;
+import dev.assay.exam.protocol.TestOutput;
+import dev.assay.exam.protocol.Traced;
+import dev.assay.simulator.Recording;
+import dev.assay.simulator.Shrinker;
+import dev.assay.simulator.Trace;
+import dev.assay.simulator.Violation;
+import dev.assay.simulator.text.PrintLog;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Makes a failure small and turns it into a frame. Student code runs here as often as for many schedules, and it may be
+ * hostile; so everything is bounded: the runs, their events, and the fuel of all of them together. When one of these is
+ * used up, the smallest failure so far is taken. What comes out is a function of the submission, like the verdict.
+ */
+public final class Tracer {
+    /** How often one failure is run at most, all its variants together. */
+    private static final int MOST_RUNS = 300;
+    /** How many events all these runs have at most. */
+    private static final long MOST_RUN_EVENTS = 120_000;
+    /** How many failing schedules are tried, of which the smallest is taken. */
+    private static final int MOST_FAILURES = 3;
+
+    private static final int MOST_EVENTS = 40;
+
+    private final long fuel;
+    private final Map<Recording, TestOutput> outputs = new HashMap<>();
+    private TestOutput output = TestOutput.NONE;
+
+    /**
+     * @param fuel how much all runs for one failure may use together, and the last one once more; at least 1
+     */
+    public Tracer(long fuel) {
+        this.fuel = fuel;
+    }
+
+    /**
+     * The trace of a failure.
+     *
+     * @param testId the test that failed
+     * @param failed how
+     * @return empty if it does not fail in this way again, if no small failure was found, or if nothing was simulated
+     */
+    public Optional<Traced> trace(String testId, FailedSchedule failed, List<Long> workloadActs) {
+        Optional<Shrinker.Failure> smallest = new FailedSchedule(
+                        failed.exploration(), keepingOutput(failed.body()), failed.schedule(), failed.index(), failed.violation())
+                .smallest(new Shrinker.Limits(MOST_RUNS, MOST_RUN_EVENTS, MOST_FAILURES, fuel));
+        smallest.ifPresent(one -> output = outputs.get(one.recording()));
+        return smallest
+                .flatMap(one -> frame(
+                        testId,
+                        Optional.of(one.violation()),
+                        failed.index(),
+                        one.recording(),
+                        new ReplayOrder(one.seed(), Stream.concat(one.acts().stream(), workloadActs.stream()).toList())));
+    }
+
+    /** What the run of the last {@link #trace} has printed. */
+    public TestOutput output() {
+        return output;
+    }
+
+    private Schedules.ScheduleBody keepingOutput(Schedules.ScheduleBody body) {
+        return schedule -> {
+            PrintLog.beginRun();
+            try {
+                body.run(schedule);
+            } finally {
+                if (schedule.trial().recording() != null) {
+                    outputs.put(schedule.trial().recording(), TestOutputs.current());
+                }
+            }
+        };
+    }
+
+    /**
+     * A recorded run as a frame.
+     *
+     * @param violation how it failed; empty if it did not
+     * @return empty if it cannot be shown: there is too much of it
+     */
+    public static Optional<Traced> frame(
+            String testId, Optional<Violation> violation, int schedule, Recording recording, ReplayOrder replay) {
+        if (!recording.isComplete()
+                || recording.events().isEmpty()
+                || recording.size() > Traced.MOST_LANES
+                || replay.acts().size() > ReplayOrder.MOST_ACTS) {
+            return Optional.empty();
+        }
+        Violation broken = violation.orElseGet(() -> new Violation("", ""));
+        for (int most = MOST_EVENTS; most > 0; most /= 2) {
+            // In a run that passes no event explains more than another, so a short one is shown completely.
+            boolean isWhole = violation.isEmpty() && recording.eventCount() <= 2 * most;
+            TraceExcerpt excerpt = new TraceExcerpt(
+                    recording, isWhole ? Trace.between(recording, 0, recording.eventCount()) : Trace.of(recording, broken, most));
+            Traced traced = excerpt.frame(testId, broken, schedule, replay);
+            if (FrameCodec.size(traced) <= Traced.MOST_BYTES) {
+                return Optional.of(traced.folding(excerpt.folded()).endingIn(excerpt.finalState(broken)));
+            }
+        }
+        return Optional.empty();
+    }
+}

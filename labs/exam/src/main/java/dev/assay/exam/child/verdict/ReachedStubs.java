@@ -1,0 +1,51 @@
+package dev.assay.exam.child.verdict;
+
+import dev.assay.exam.protocol.Finished;
+import dev.assay.simulator.Blame;
+import dev.assay.simulator.fuel.StubLog;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.opentest4j.MultipleFailuresError;
+
+/** Decides which of the stubs that a test has reached can explain its failure. */
+public final class ReachedStubs {
+    private static final int MAX_CAUSES = 16;
+
+    private ReachedStubs() {}
+
+    /**
+     * Closes the log when a test fails. If student code threw the exception, only a stub among its causes explains it.
+     * Otherwise any stub can, because tests, testbeds and threads catch exceptions and report them in their own words.
+     * A stub that threw during the clean-up, such as a {@code close} method, came after the failure.
+     */
+    public static void failedWith(Throwable thrown) {
+        if (StubLog.isEmpty() || thrown instanceof OutOfMemoryError) {
+            StubLog.close();
+            return;
+        }
+        List<String> origins = origins(thrown).toList();
+        List<String> afterwards = thrown instanceof MultipleFailuresError
+                ? List.of()
+                : Stream.of(thrown.getSuppressed())
+                        .flatMap(ReachedStubs::origins)
+                        .toList();
+        boolean isStudents = !(thrown instanceof AssertionError) && !origins.isEmpty();
+        StubLog.close(stub -> origins.contains(stub) || (!isStudents && !afterwards.contains(stub)));
+    }
+
+    /** Adds the recorded stubs to the result of a test that has not passed. */
+    public static Finished addedTo(Finished result) {
+        return result.status() == Finished.Status.PASSED || StubLog.isEmpty()
+                ? result
+                : result.observing(seen -> seen.reaching(
+                        StubLog.stubs().stream().limit(Finished.MAX_STUBS).toList()));
+    }
+
+    private static Stream<String> origins(Throwable thrown) {
+        return Stream.iterate(Optional.of(thrown), Optional::isPresent, outer -> outer.flatMap(Blame::cause))
+                .limit(MAX_CAUSES)
+                .flatMap(cause -> cause.flatMap(FaultAttribution::studentFrame).stream())
+                .map(frame -> Finished.stubId(frame.getClassName(), frame.getMethodName(), frame.getLineNumber()));
+    }
+}
