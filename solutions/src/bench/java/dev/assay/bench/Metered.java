@@ -1,8 +1,8 @@
 package dev.assay.bench;
 
-import dev.assay.grader.weave.ClassPath;
 import dev.assay.grader.weave.Library;
 import dev.assay.grader.weave.Metering;
+import dev.assay.grader.weave.classes.ClassPath;
 import dev.assay.simulator.fuel.Fuel;
 import java.io.File;
 import java.io.IOException;

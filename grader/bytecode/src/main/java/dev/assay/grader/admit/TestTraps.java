@@ -1,7 +1,7 @@
 package dev.assay.grader.admit;
 
 import dev.assay.grader.junit.ClassReferences;
-import dev.assay.grader.weave.JUnitMetering;
+import dev.assay.grader.weave.junit.JUnitRuntime;
 import java.io.ByteArrayInputStream;
 import java.lang.classfile.ClassBuilder;
 import java.lang.classfile.ClassElement;
@@ -30,7 +30,7 @@ import java.lang.constant.MethodTypeDesc;
  * explanation. A declaration that names a missing class is dropped, because JUnit could otherwise not read the class.
  */
 record TestTraps(String testClass, TestLinkage linkage, boolean isOfLibrary) {
-    private static final ClassDesc RUNNING_TEST = ClassDesc.ofInternalName(JUnitMetering.RUNTIME + "RunningTest");
+    private static final ClassDesc RUNNING_TEST = JUnitRuntime.named("RunningTest");
     private static final MethodTypeDesc STOP =
             MethodTypeDesc.of(ClassDesc.of("dev.assay.simulator.fuel.Exhausted"), ConstantDescs.CD_String);
 

@@ -1,6 +1,6 @@
 package dev.assay.grader.admit;
 
-import dev.assay.grader.weave.Checkpoint;
+import dev.assay.grader.weave.classes.Checkpoint;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

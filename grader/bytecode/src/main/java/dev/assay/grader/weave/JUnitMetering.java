@@ -1,5 +1,13 @@
 package dev.assay.grader.weave;
 
+import dev.assay.grader.weave.classes.ClassPath;
+import dev.assay.grader.weave.classes.Hierarchy;
+import dev.assay.grader.weave.junit.DeclaredTimeouts;
+import dev.assay.grader.weave.junit.JUnitRuntime;
+import dev.assay.grader.weave.junit.LibraryCalls;
+import dev.assay.grader.weave.metering.AppendRefunds;
+import dev.assay.grader.weave.relocation.ClassOwnership;
+import dev.assay.grader.weave.relocation.Substitutes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.constant.ConstantDescs;
@@ -7,7 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -16,12 +23,9 @@ import java.util.stream.Stream;
  * internal names. Safe for use by several threads.
  */
 public final class JUnitMetering implements JUnitRewriting {
-    /** The package of what the rewritten code calls. */
-    public static final String RUNTIME = "dev/assay/simulator/fuel/junit/";
-
     private final Hierarchy shared;
-    private final boolean hasThreads;
-    private final boolean isMeasured;
+    private final Pipeline submissionPipeline;
+    private final Pipeline testPipeline;
     private final Substitutes forSubmissions;
     private final Substitutes forTests;
 
@@ -34,21 +38,19 @@ public final class JUnitMetering implements JUnitRewriting {
      */
     public JUnitMetering(
             ClassPath runtime, Function<String, byte[]> libraries, boolean hasThreads, boolean isMeasured) {
-        this.isMeasured = isMeasured;
-        this.hasThreads = hasThreads;
+        submissionPipeline = new Pipeline(CodeOwner.JUNIT_STUDENT, hasThreads, isMeasured);
+        testPipeline = new Pipeline(CodeOwner.JUNIT_TEST, hasThreads, isMeasured);
         ConstantDescs.CD_Object.descriptorString(); // on 25.0.3, MethodTypeDesc fails when it is the first to be used
         shared = new Hierarchy(name -> runtime.bytes(name) != null ? runtime.bytes(name) : libraries.apply(name));
         Substitutes common = LibraryRelocator.substitutes(runtime)
                 .with(parse(runtime, "VirtualClock"))
                 .with(parse(runtime, "TestLoggers"));
-        forSubmissions = common.with(parse(runtime, "StudentSystem"))
-                .with(parse(runtime, "StudentNumberFormats"))
-                .forLab(hasThreads);
-        forTests = common.with(parse(runtime, "TestReflection")).forLab(hasThreads);
+        forSubmissions = common.with(parse(runtime, "StudentSystem")).with(parse(runtime, "StudentNumberFormats"));
+        forTests = common.with(parse(runtime, "TestReflection"));
     }
 
     private static List<ClassModel> parse(ClassPath runtime, String simpleName) {
-        return Stream.of(runtime.bytes(RUNTIME + simpleName))
+        return Stream.of(runtime.bytes(JUnitRuntime.PACKAGE + simpleName))
                 .map(ClassFile.of()::parse)
                 .toList();
     }
@@ -58,7 +60,8 @@ public final class JUnitMetering implements JUnitRewriting {
             Map<String, byte[]> classes, Map<String, byte[]> others, Set<String> unlisted) {
         Map<String, byte[]> all = new HashMap<>(others);
         all.putAll(classes);
-        return weave(AppendRefunds.addTo(classes), all, unlisted, forSubmissions, CodeOwner.JUNIT_STUDENT);
+        ClassOwnership ownership = submissionPipeline.ownership(shared.with(all), forSubmissions, all.keySet());
+        return submissionPipeline.weave(ownership, AppendRefunds.addTo(classes), unlisted);
     }
 
     @Override
@@ -68,27 +71,13 @@ public final class JUnitMetering implements JUnitRewriting {
         Map<String, byte[]> timed = new DeclaredTimeouts(
                         name -> all.containsKey(name) ? all.get(name) : shared.bytes(name))
                 .redirect(tests);
-        return weave(AppendRefunds.addTo(timed), all, unlisted, forTests, CodeOwner.JUNIT_TEST);
-    }
-
-    private Map<String, byte[]> weave(
-            Map<String, byte[]> classes,
-            Map<String, byte[]> all,
-            Set<String> unlisted,
-            Substitutes substitutes,
-            CodeOwner owner) {
-        Hierarchy hierarchy = shared.with(all);
-        Relocation relocation = new Relocation(hierarchy, hasThreads);
-        unlisted.forEach(relocation::keepOriginal);
-        List<ClassModel> models = new TreeMap<>(classes)
-                .values().stream().map(ClassFile.of()::parse).toList();
-        return new Weaver(new ClassOwnership(hierarchy, relocation, substitutes, owner, all.keySet(), isMeasured))
-                .weave(models, owner == CodeOwner.JUNIT_TEST ? Set.of() : unlisted);
+        ClassOwnership ownership = testPipeline.ownership(shared.with(all), forTests, all.keySet());
+        return testPipeline.weave(ownership, AppendRefunds.addTo(timed), unlisted);
     }
 
     /** Whether rewritten code uses a metered copy in place of this class, provided that it is on the allow-list. */
     public boolean hasCopy(String name) {
-        return Hierarchy.isJdk(name) && new Relocation(shared, hasThreads).moves(name);
+        return Hierarchy.isJdk(name) && testPipeline.relocation(shared).moves(name);
     }
 
     /** Whether a test can pass a copy of this class to code that is not rewritten. */

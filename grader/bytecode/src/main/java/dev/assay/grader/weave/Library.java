@@ -1,6 +1,9 @@
 package dev.assay.grader.weave;
 
 import dev.assay.grader.io.Sha256;
+import dev.assay.grader.weave.classes.ClassPath;
+import dev.assay.grader.weave.metering.ActualCostCall;
+import dev.assay.grader.weave.relocation.Relocation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URISyntaxException;

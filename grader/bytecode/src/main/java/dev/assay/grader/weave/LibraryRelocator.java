@@ -1,5 +1,13 @@
 package dev.assay.grader.weave;
 
+import dev.assay.grader.weave.classes.ClassPath;
+import dev.assay.grader.weave.classes.Hierarchy;
+import dev.assay.grader.weave.classes.Lambdas;
+import dev.assay.grader.weave.engine.Weaver;
+import dev.assay.grader.weave.relocation.ClassOwnership;
+import dev.assay.grader.weave.relocation.Relocation;
+import dev.assay.grader.weave.relocation.Substitutes;
+import dev.assay.grader.weave.threads.ThreadClasses;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
@@ -61,15 +69,21 @@ final class LibraryRelocator {
     private final Hierarchy hierarchy;
     private final Relocation relocation;
     private final Weaver weaver;
-    private final List<String> joining;
+    private final List<String> roots = new ArrayList<>(ROOTS);
 
     /** @param runtime where the joining classes are */
     LibraryRelocator(ClassPath runtime, boolean hasThreads) {
-        joining = runtime.names(Relocation.JOINING).stream().filter(name -> !hasThreads || !ThreadClasses.isSingleThreaded(name)).toList();
+        roots.addAll(new TreeSet<>(Relocation.singles()));
+        roots.addAll(runtime.names(Relocation.JOINING));
+        if (hasThreads) {
+            roots.removeIf(ThreadClasses::isSingleThreaded);
+            roots.addAll(ThreadClasses.roots());
+        }
         hierarchy = new Hierarchy(runtime::bytes);
-        relocation = new Relocation(hierarchy, hasThreads);
-        weaver = new Weaver(
-                new ClassOwnership(hierarchy, relocation, substitutes(runtime).forLab(hasThreads), CodeOwner.LIBRARY, Set.of()));
+        Pipeline pipeline = new Pipeline(CodeOwner.LIBRARY, hasThreads, false);
+        ClassOwnership ownership = pipeline.ownership(hierarchy, substitutes(runtime), Set.of());
+        relocation = ownership.relocation();
+        weaver = pipeline.weaver(ownership);
     }
 
     static Substitutes substitutes(ClassPath runtime) {
@@ -84,10 +98,7 @@ final class LibraryRelocator {
     Map<String, byte[]> relocate() {
         Map<String, byte[]> copies = new LinkedHashMap<>();
         Set<String> seen = new HashSet<>();
-        Deque<String> waiting = new ArrayDeque<>(ROOTS);
-        waiting.addAll(new TreeSet<>(Relocation.singles()));
-        waiting.addAll(joining);
-        waiting.addAll(relocation.hasThreads() ? ThreadClasses.roots() : List.of());
+        Deque<String> waiting = new ArrayDeque<>(roots);
         while (!waiting.isEmpty()) {
             String name = waiting.remove();
             if (seen.contains(name) || name.contains(Lambdas.SUFFIX) || hierarchy.type(name) == null) {

@@ -1,10 +1,10 @@
 package dev.assay.grader.weave;
 
-import java.lang.classfile.ClassFile;
-import java.lang.classfile.ClassModel;
+import dev.assay.grader.weave.classes.ClassPath;
+import dev.assay.grader.weave.classes.Hierarchy;
+import dev.assay.grader.weave.relocation.ClassOwnership;
+import dev.assay.grader.weave.relocation.Substitutes;
 import java.lang.constant.ConstantDescs;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -14,6 +14,8 @@ import java.util.TreeMap;
  * harmless here. Safe for use by several threads; what has been learnt of the JDK and the lab is shared.
  */
 public final class Metering {
+    private static final Pipeline PIPELINE = new Pipeline(CodeOwner.STUDENT, false, false);
+
     private final Hierarchy lab;
     private final Substitutes substitutes;
 
@@ -42,14 +44,7 @@ public final class Metering {
      * @param unlisted the internal names of those types; the metered library may have no copy of them
      */
     public Map<String, byte[]> weave(Map<String, byte[]> classes, Set<String> unlisted) {
-        Map<String, byte[]> sorted = new TreeMap<>(classes);
-        Hierarchy hierarchy = lab.with(sorted);
-        Relocation relocation = new Relocation(hierarchy);
-        unlisted.forEach(relocation::keepOriginal);
-        List<ClassModel> models = new ArrayList<>();
-        sorted.forEach((name, bytes) -> models.add(ClassFile.of().parse(bytes)));
-        Weaver weaver = new Weaver(
-                new ClassOwnership(hierarchy, relocation, substitutes, CodeOwner.STUDENT, sorted.keySet()));
-        return new TreeMap<>(weaver.weave(models, unlisted));
+        ClassOwnership ownership = PIPELINE.ownership(lab.with(classes), substitutes, classes.keySet());
+        return new TreeMap<>(PIPELINE.weave(ownership, classes, unlisted));
     }
 }

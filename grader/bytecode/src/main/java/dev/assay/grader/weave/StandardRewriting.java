@@ -1,12 +1,16 @@
 package dev.assay.grader.weave;
 
 import dev.assay.grader.junit.ClassReferences;
-import java.io.ByteArrayInputStream;
+import dev.assay.grader.weave.classes.Hierarchy;
+import dev.assay.grader.weave.classes.Type;
+import dev.assay.grader.weave.junit.DeclaredTimeouts;
+import dev.assay.grader.weave.junit.GuardedEquals;
+import dev.assay.grader.weave.junit.InheritedEquals;
+import dev.assay.grader.weave.junit.JUnitRuntime;
 import java.lang.classfile.Annotation;
 import java.lang.classfile.AnnotationElement;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
-import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
@@ -30,7 +34,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -42,7 +45,7 @@ import java.util.function.Function;
  */
 public record StandardRewriting(Function<String, byte[]> libraries) implements JUnitRewriting {
     private static final String LOGGER = "java/util/logging/Logger";
-    private static final ClassDesc TEST_LOGGERS = ClassDesc.ofInternalName(JUnitMetering.RUNTIME + "TestLoggers");
+    private static final ClassDesc TEST_LOGGERS = JUnitRuntime.named("TestLoggers");
 
     @Override
     public Map<String, byte[]> weaveSubmission(
@@ -56,7 +59,7 @@ public record StandardRewriting(Function<String, byte[]> libraries) implements J
                                                 method.methodName().stringValue() + method.methodType()),
                                 StandardRewriting::guard)
                         .andThen(ClassTransform.endHandler(
-                                type -> GuardedEquals.writeInherited(type, Type.of(model), name -> name))));
+                                type -> InheritedEquals.write(type, Type.of(model), name -> name))));
     }
 
     @Override
@@ -75,7 +78,7 @@ public record StandardRewriting(Function<String, byte[]> libraries) implements J
 
     private Map<String, byte[]> rewrite(
             Map<String, byte[]> classes, Map<String, byte[]> others, Function<ClassModel, ClassTransform> change) {
-        ClassFile files = classFiles(name -> find(name, classes, others));
+        ClassFile files = Hierarchy.classFiles(name -> find(name, classes, others));
         Hierarchy hierarchy = new Hierarchy(name -> find(name, classes, others));
         Map<String, byte[]> rewritten = new HashMap<>(classes);
         rewritten.replaceAll((_, bytes) -> {
@@ -94,15 +97,6 @@ public record StandardRewriting(Function<String, byte[]> libraries) implements J
     private byte[] find(String name, Map<String, byte[]> classes, Map<String, byte[]> others) {
         byte[] own = classes.getOrDefault(name, others.get(name));
         return own != null ? own : libraries.apply(name);
-    }
-
-    /** Computes stack maps from the class files that a function finds by internal name; it returns null for none. */
-    static ClassFile classFiles(Function<String, byte[]> classes) {
-        return ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(ClassHierarchyResolver.ofResourceParsing(
-                type -> Optional.ofNullable(classes.apply(ClassReferences.inDescriptor(type.descriptorString())
-                                .getFirst()))
-                        .map(ByteArrayInputStream::new)
-                        .orElse(null))));
     }
 
     /** A static method can also be called through a subclass, or passed as a method reference. */
@@ -167,7 +161,7 @@ public record StandardRewriting(Function<String, byte[]> libraries) implements J
                 method.transformCode(body, (code, element) -> {
                     if (element instanceof InvokeInstruction call && usesSystemLoader(call)) {
                         code.invokestatic(
-                                ClassDesc.ofInternalName(JUnitMetering.RUNTIME + "TestReflection"),
+                                JUnitRuntime.named("TestReflection"),
                                 call.name().stringValue(),
                                 call.typeSymbol());
                     } else {

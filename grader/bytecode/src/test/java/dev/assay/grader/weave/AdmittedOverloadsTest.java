@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.admit.AdmittedJdk;
-import dev.assay.grader.weave.CallPrices.Price;
+import dev.assay.grader.weave.costs.CallPrices;
+import dev.assay.grader.weave.costs.CallPrices.Price;
+import dev.assay.grader.weave.relocation.ReceiverKind;
 import java.io.IOException;
 import java.lang.constant.ClassDesc;
 import java.lang.reflect.Executable;

@@ -2,7 +2,12 @@ package dev.assay.grader.weave;
 
 import dev.assay.grader.admit.AdmittedJdk;
 import dev.assay.grader.compile.TinyLab;
-import dev.assay.grader.weave.CallPrices.Price;
+import dev.assay.grader.weave.classes.ClassPath;
+import dev.assay.grader.weave.classes.Hierarchy;
+import dev.assay.grader.weave.costs.CallPrices;
+import dev.assay.grader.weave.costs.CallPrices.Price;
+import dev.assay.grader.weave.relocation.ClassOwnership;
+import dev.assay.grader.weave.relocation.ReceiverKind;
 import java.io.IOException;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Modifier;
@@ -16,12 +21,8 @@ final class JdkCalls {
     JdkCalls() throws IOException {
         ClassPath runtime = ClassPath.of(List.of(TinyLab.runtime()));
         Hierarchy hierarchy = new Hierarchy(runtime::bytes);
-        ownership = new ClassOwnership(
-                hierarchy,
-                new Relocation(hierarchy),
-                LibraryRelocator.substitutes(runtime),
-                CodeOwner.STUDENT,
-                Set.of());
+        ownership = new Pipeline(CodeOwner.STUDENT, false, false)
+                .ownership(hierarchy, LibraryRelocator.substitutes(runtime), Set.of());
     }
 
     /** The admitted classes whose own, unmetered code runs. Behind an interface is one of them, or metered code. */

@@ -1,6 +1,8 @@
 package dev.assay.grader.weave;
 
 import dev.assay.grader.admit.AdmittedJdk;
+import dev.assay.grader.weave.classes.Hierarchy;
+import dev.assay.grader.weave.relocation.Relocation;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeElement;

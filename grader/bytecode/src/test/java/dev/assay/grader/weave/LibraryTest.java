@@ -3,7 +3,9 @@ package dev.assay.grader.weave;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.assay.grader.compile.TinyLab;
-import dev.assay.grader.weave.Type.Method;
+import dev.assay.grader.weave.classes.Hierarchy;
+import dev.assay.grader.weave.classes.Type;
+import dev.assay.grader.weave.classes.Type.Method;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.classfile.ClassFile;

@@ -1,6 +1,7 @@
 package dev.assay.grader.weave;
 
 import dev.assay.grader.compile.TinyLab;
+import dev.assay.grader.weave.classes.ClassPath;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package dev.assay.grader.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.assay.grader.weave.ClassPath;
 import dev.assay.grader.weave.Metering;
+import dev.assay.grader.weave.classes.ClassPath;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;

@@ -1,0 +1,177 @@
+package dev.assay.grader.weave;
+
+import dev.assay.grader.weave.classes.Hierarchy;
+import dev.assay.grader.weave.engine.ClassAttributes;
+import dev.assay.grader.weave.engine.ClassHook;
+import dev.assay.grader.weave.engine.DebugInfo;
+import dev.assay.grader.weave.engine.Hooks;
+import dev.assay.grader.weave.engine.MethodHook;
+import dev.assay.grader.weave.engine.MethodPlan;
+import dev.assay.grader.weave.engine.Weaver;
+import dev.assay.grader.weave.junit.Declarations;
+import dev.assay.grader.weave.junit.DisabledAssertions;
+import dev.assay.grader.weave.junit.GuardedEquals;
+import dev.assay.grader.weave.junit.ImplicitArguments;
+import dev.assay.grader.weave.junit.InheritedEquals;
+import dev.assay.grader.weave.junit.InheritedSubstitutes;
+import dev.assay.grader.weave.junit.LibraryCalls;
+import dev.assay.grader.weave.junit.MeasuredClasses;
+import dev.assay.grader.weave.junit.MeasuredLines;
+import dev.assay.grader.weave.junit.MeasuredMethods;
+import dev.assay.grader.weave.library.CompanionCalls;
+import dev.assay.grader.weave.library.InheritedDefaults;
+import dev.assay.grader.weave.library.LabBorder;
+import dev.assay.grader.weave.library.LabResults;
+import dev.assay.grader.weave.library.LibraryThrows;
+import dev.assay.grader.weave.library.MachineCalls;
+import dev.assay.grader.weave.library.NoSerialization;
+import dev.assay.grader.weave.library.SubstitutedMembers;
+import dev.assay.grader.weave.library.TypeParameters;
+import dev.assay.grader.weave.metering.Allocations;
+import dev.assay.grader.weave.metering.BlockCharges;
+import dev.assay.grader.weave.metering.BulkCalls;
+import dev.assay.grader.weave.metering.Clones;
+import dev.assay.grader.weave.metering.ForbiddenValues;
+import dev.assay.grader.weave.metering.FreeInitializers;
+import dev.assay.grader.weave.metering.Handlers;
+import dev.assay.grader.weave.metering.IdentityNumbers;
+import dev.assay.grader.weave.metering.LabCalls;
+import dev.assay.grader.weave.metering.MethodEntryExit;
+import dev.assay.grader.weave.metering.MonitorCalls;
+import dev.assay.grader.weave.metering.Remainders;
+import dev.assay.grader.weave.metering.UnsynchronizedMethods;
+import dev.assay.grader.weave.relocation.ClassOwnership;
+import dev.assay.grader.weave.relocation.Relocation;
+import dev.assay.grader.weave.relocation.Substitutes;
+import dev.assay.grader.weave.threads.ShadowFields;
+import dev.assay.grader.weave.threads.ThreadClasses;
+import dev.assay.grader.weave.threads.ThreadHooks;
+import java.lang.classfile.ClassFile;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Chooses the hooks for one kind of code in one runtime. This is the only place that knows which changes apply where,
+ * and in which order.
+ *
+ * @param isMeasured whether the lab has efficiency assertions
+ */
+record Pipeline(CodeOwner role, boolean hasThreads, boolean isMeasured) {
+    Relocation relocation(Hierarchy hierarchy) {
+        return hasThreads ? new Relocation(hierarchy, ThreadClasses::relocated) : new Relocation(hierarchy);
+    }
+
+    /** @param own the classes that are rewritten together, besides the JDK's */
+    ClassOwnership ownership(Hierarchy hierarchy, Substitutes substitutes, Set<String> own) {
+        boolean isStudent = role != CodeOwner.LIBRARY;
+        return hasThreads
+                ? new ClassOwnership(
+                        hierarchy,
+                        relocation(hierarchy),
+                        ThreadClasses.keep(substitutes),
+                        own,
+                        isStudent,
+                        ThreadClasses.ATOMICS)
+                : new ClassOwnership(hierarchy, relocation(hierarchy), substitutes, own, isStudent, Set.of());
+    }
+
+    Weaver weaver(ClassOwnership ownership) {
+        boolean isPerLine = isMeasured && role == CodeOwner.JUNIT_STUDENT;
+        return new Weaver(
+                ownership,
+                new Hooks(
+                        classHooks(ownership),
+                        methodHooks(ownership),
+                        code -> isPerLine && MeasuredLines.reportsAll(code)));
+    }
+
+    /**
+     * Rewrites a submission or tests.
+     *
+     * @param unlisted the types that they name and that keep their original names
+     */
+    Map<String, byte[]> weave(ClassOwnership ownership, Map<String, byte[]> classes, Set<String> unlisted) {
+        unlisted.forEach(ownership.relocation()::keepOriginal);
+        Weaver weaver = weaver(ownership);
+        Map<String, byte[]> woven = weaver.weave(new TreeMap<>(classes)
+                .values().stream().map(ClassFile.of()::parse).toList());
+        ForbiddenValues values =
+                new ForbiddenValues(weaver.classFile(), role == CodeOwner.JUNIT_TEST ? Set.of() : unlisted);
+        woven.replaceAll((_, bytes) -> values.trapUnverifiable(bytes));
+        return woven;
+    }
+
+    private List<ClassHook> classHooks(ClassOwnership ownership) {
+        boolean library = role == CodeOwner.LIBRARY;
+        boolean junit = role == CodeOwner.JUNIT_STUDENT || role == CodeOwner.JUNIT_TEST;
+        // The test process tells a test's stack frames from the submission's by the folder.
+        Optional<String> folder =
+                library ? Optional.empty() : Optional.of(role == CodeOwner.JUNIT_TEST ? "tests/" : "");
+        List<ClassHook> hooks = new ArrayList<>();
+        add(hooks, library, new NoSerialization());
+        // The flag does no harm in a JUnit lab with one thread, and tests may look for it.
+        add(hooks, !junit || hasThreads, new UnsynchronizedMethods());
+        add(hooks, !library, new IdentityNumbers(ownership));
+        add(hooks, hasThreads, new ShadowFields(ownership));
+        hooks.add(new InheritedDefaults(ownership));
+        add(hooks, role == CodeOwner.JUNIT_STUDENT, new InheritedEquals(ownership.relocation()));
+        add(hooks, role == CodeOwner.JUNIT_STUDENT && isMeasured, new MeasuredClasses());
+        hooks.add(new ClassAttributes(ownership, folder));
+        add(hooks, library, new TypeParameters(ownership.relocation()));
+        add(hooks, junit, new Declarations(ownership));
+        return hooks;
+    }
+
+    private List<Function<MethodPlan, MethodHook>> methodHooks(ClassOwnership ownership) {
+        boolean library = role == CodeOwner.LIBRARY;
+        boolean test = role == CodeOwner.JUNIT_TEST;
+        boolean junit = test || role == CodeOwner.JUNIT_STUDENT;
+        boolean submission = !library && !test;
+        List<Function<MethodPlan, MethodHook>> hooks = new ArrayList<>();
+
+        // These see every instruction, including those that later hooks replace.
+        hooks.add(BlockCharges::new);
+        add(hooks, submission && isMeasured, MeasuredMethods::new);
+        add(hooks, hasThreads, plan -> new ThreadHooks(plan, test));
+        add(hooks, submission && isMeasured, MeasuredLines::new);
+        add(hooks, isMeasured, _ -> new DisabledAssertions(test ? "isInOperation" : "isInAssertion"));
+
+        // The method's frame, and instructions other than calls.
+        add(hooks, !library, DebugInfo::new);
+        add(hooks, library, FreeInitializers::new);
+        hooks.add(MethodEntryExit::new);
+        hooks.add(plan -> new MonitorCalls(plan, hasThreads ? ThreadHooks.locks(plan) : !library));
+        hooks.add(Handlers::new);
+        hooks.add(Allocations::new);
+        hooks.add(_ -> new Remainders());
+        add(hooks, library, _ -> new LibraryThrows());
+
+        // Calls. A substitute is preferred to a metered copy, and a metered copy to a price.
+        hooks.add(Clones::new);
+        add(hooks, library, _ -> new MachineCalls());
+        add(hooks, junit, _ -> new ImplicitArguments());
+        add(hooks, junit, InheritedSubstitutes::new);
+        hooks.add(plan -> new SubstitutedMembers(plan, isMeasured));
+        hooks.add(_ -> new CompanionCalls(ownership));
+        add(hooks, test, LibraryCalls::new);
+        hooks.add(plan -> new BulkCalls(plan, library || isMeasured));
+
+        // Data that passes between student code and the lab.
+        add(hooks, submission, LabBorder::new);
+        add(hooks, !library, _ -> new LabResults(ownership));
+        add(hooks, !library, LabCalls::new);
+        add(hooks, submission && junit, GuardedEquals::new);
+        return hooks;
+    }
+
+    private static <T> void add(List<T> hooks, boolean applies, T hook) {
+        if (applies) {
+            hooks.add(hook);
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package dev.assay.grader.weave.costs;
+
+import dev.assay.grader.weave.relocation.ClassOwnership;
+import java.lang.classfile.Instruction;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.NewObjectInstruction;
+import java.lang.classfile.instruction.ThrowInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
+import java.lang.constant.MethodTypeDesc;
+import java.util.Set;
+
+/**
+ * What single instructions cost in steps, however short their operands are. Calls of what is not rewritten weigh as
+ * much as their kind takes at the worst arguments, so that what the allow-list admits one day has a price already.
+ */
+public record InstructionPrices(ClassOwnership ownership) {
+    private static final int INVOKE = 4;
+    private static final int NEW = 4;
+    private static final int THROW = 50;
+    /** Behind an interface of a lab there is a simulation, which writes down what it is asked for. */
+    private static final int LAB = 50;
+
+    private static final Set<String> MATHS = Set.of("java/lang/Math", "java/lang/StrictMath");
+    /** Functions of floating-point numbers that are an instruction or a few. Others are computed step by step. */
+    private static final Set<String> DIRECT = Set.of("abs", "max", "min", "sqrt", "floor", "ceil", "rint", "round",
+            "signum", "copySign", "getExponent", "ulp", "nextUp", "nextDown", "nextAfter", "clamp", "toRadians",
+            "toDegrees", "scalb");
+    /** Methods of texts that are short programs. */
+    private static final Set<String> PROGRAMS = Set.of("stripIndent", "translateEscapes");
+    /** They take longer than others of their class. */
+    private static final Set<String> UNUSUAL = Set.of("toUnsignedString", "getName");
+    /** What moves bytes moves many at once, and pays for their number. */
+    private static final Set<String> BYTES = Set.of("java/io/", "java/nio/", "java/util/zip/");
+    /** Methods of streams that allocate a scratch buffer of up to 16 KB on every call. */
+    private static final Set<String> BUFFERING =
+            Set.of("transferTo", "readAllBytes", "readNBytes", "skip", "skipNBytes");
+    private static final int SCRATCH_BUFFER = 500;
+    private static final int PARSED_TIME = 2_000;
+    private static final int FUNCTION = 100;
+    /** A buffer of bytes checks its bounds, its order and whether its memory still lives. */
+    private static final int BUFFER = 100;
+    /** A remainder or a quotient that is found bit by bit. */
+    private static final int DIVISION = 1_000;
+    /** A value is read from a text or an array, or becomes one. */
+    private static final int TEXT = 300;
+    private static final int WHOLE_NUMBER = 20;
+    /** Something is printed, through locks and encoders. */
+    private static final int PRINT = 500;
+    private static final int TIME = 40;
+    /** An exception looks where it is made. */
+    private static final int STACK_TRACE = 300;
+
+    public int steps(Instruction instruction) {
+        return switch (instruction) {
+            case InvokeInstruction call -> INVOKE + ofCalled(call);
+            case InvokeDynamicInstruction call -> INVOKE + call.bootstrapArgs().size();
+            case NewObjectInstruction made -> NEW;
+            case ThrowInstruction thrown -> THROW;
+            default -> 1;
+        };
+    }
+
+    /** What an instruction allocates, as far as its operands do not matter. */
+    public int bytes(Instruction instruction) {
+        return switch (instruction) {
+            case NewObjectInstruction made ->
+                ownership.hierarchy().objectBytes(made.className().asInternalName());
+            case InvokeInstruction call when !call.isInterface()
+                    && ownership.isPlainJdk(call.owner().asInternalName()) ->
+                CallPrices.allocates(call.owner().asInternalName(), call.name().stringValue(), call.typeSymbol());
+            default -> 0;
+        };
+    }
+
+    private int ofCalled(InvokeInstruction call) {
+        String owner = CallPrices.pricedClass(ownership, call);
+        if (owner == null) {
+            return call.isInterface() && ownership.isStudent() && ownership.isLab(call.owner().asInternalName())
+                    ? LAB : 0;
+        }
+        if (ownership.hierarchy().isSubtype(owner, "java/lang/Throwable")) {
+            return call.name().equalsString(ConstantDescs.INIT_NAME) ? STACK_TRACE : 0;
+        }
+        if (call.isInterface() && !owner.startsWith("java/time/")) {
+            return 0; // a copy is behind it, or student code, and pays for itself
+        }
+        return ofJdk(owner, call.name().stringValue(), call.typeSymbol());
+    }
+
+    private static int ofJdk(String owner, String name, MethodTypeDesc type) {
+        if (CallPrices.CHEAP_OWNERS.contains(owner) || !owner.startsWith("java/")) {
+            return 0;
+        }
+        boolean isFloating =
+                isFloating(type.returnType()) || type.parameterList().stream().anyMatch(InstructionPrices::isFloating);
+        if (MATHS.contains(owner)) {
+            return !isFloating || DIRECT.contains(name) ? 0 : name.equals("IEEEremainder") ? DIVISION : FUNCTION;
+        }
+        if (CallPrices.TEXTS.contains(owner)) {
+            return isFloating ? FUNCTION : PROGRAMS.contains(name) ? TEXT : 0;
+        }
+        boolean isBulky =
+                CallPrices.isBulky(type.returnType()) || type.parameterList().stream().anyMatch(CallPrices::isBulky);
+        if (CallPrices.NUMBERS.contains(owner) && !CallPrices.DECIMALS.contains(owner)) {
+            return !isBulky ? 0 : UNUSUAL.contains(name) ? TEXT : WHOLE_NUMBER;
+        }
+        if (owner.equals("java/io/PrintStream")) {
+            return PRINT;
+        }
+        if (owner.startsWith("java/nio/") && owner.endsWith("Buffer")) {
+            return BUFFER;
+        }
+        if (owner.startsWith("java/io/") && BUFFERING.contains(name)) {
+            return SCRATCH_BUFFER;
+        }
+        if (owner.startsWith("java/time/") && name.equals("parse")) {
+            return PARSED_TIME;
+        }
+        if (BYTES.stream().anyMatch(owner::startsWith)) {
+            return isBulky ? WHOLE_NUMBER : 0;
+        }
+        if (owner.startsWith("java/time/") && !isBulky) {
+            return name.equals("dividedBy") ? DIVISION : TIME;
+        }
+        return isBulky ? TEXT : 0;
+    }
+
+    private static boolean isFloating(ClassDesc type) {
+        return type.equals(ConstantDescs.CD_double) || type.equals(ConstantDescs.CD_float);
+    }
+}

@@ -1,0 +1,45 @@
+package dev.assay.grader.weave.junit;
+
+import dev.assay.grader.weave.engine.CallHook;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
+import java.lang.constant.MethodTypeDesc;
+import java.util.List;
+
+/**
+ * In a JUnit lab, replaces calls that silently use the real clock or the system class loader by their overloads that
+ * take one: {@code LocalDate.now()} becomes {@code LocalDate.now(virtualClock)}.
+ */
+public record ImplicitArguments() implements CallHook {
+    private static final ClassDesc VIRTUAL_CLOCK = JUnitRuntime.named("VirtualClock");
+    private static final ClassDesc RUNNING_TEST = JUnitRuntime.named("RunningTest");
+    private static final ClassDesc CLOCK = ClassDesc.of("java.time.Clock");
+    private static final ClassDesc LOADER = ClassDesc.of("java.lang.ClassLoader");
+
+    @Override
+    public boolean replace(CodeBuilder code, InvokeInstruction call) {
+        String owner = call.owner().asInternalName();
+        String name = call.name().stringValue();
+        List<ClassDesc> parameters = call.typeSymbol().parameterList();
+        boolean isDefaultConstructor = name.equals(ConstantDescs.INIT_NAME) && parameters.isEmpty();
+        ClassDesc argument;
+        if (owner.startsWith("java/time/") && name.equals("now") && !parameters.contains(CLOCK)) {
+            argument = CLOCK;
+            code.invokestatic(
+                    VIRTUAL_CLOCK, parameters.isEmpty() ? "systemUTC" : "system", MethodTypeDesc.of(CLOCK, parameters));
+        } else if (owner.equals("java/util/Date") && isDefaultConstructor) {
+            argument = ConstantDescs.CD_long;
+            code.invokestatic(VIRTUAL_CLOCK, "currentTimeMillis", MethodTypeDesc.of(argument));
+        } else if (owner.equals("java/lang/ClassLoader") && isDefaultConstructor) {
+            argument = LOADER;
+            code.invokestatic(RUNNING_TEST, "loader", MethodTypeDesc.of(argument));
+        } else {
+            return false;
+        }
+        MethodTypeDesc overload = MethodTypeDesc.of(call.typeSymbol().returnType(), argument);
+        code.invoke(call.opcode(), call.owner().asSymbol(), name, overload, false);
+        return true;
+    }
+}

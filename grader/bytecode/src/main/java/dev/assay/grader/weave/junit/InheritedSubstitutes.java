@@ -1,0 +1,22 @@
+package dev.assay.grader.weave.junit;
+
+import dev.assay.grader.weave.classes.Type.Method;
+import dev.assay.grader.weave.engine.CallHook;
+import dev.assay.grader.weave.engine.MethodPlan;
+import dev.assay.grader.weave.library.SubstitutedMembers;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.InvokeInstruction;
+
+/** Finds the substitute of a static method that is called through a subclass, as {@code Thread.sleep} can be. */
+public record InheritedSubstitutes(MethodPlan plan) implements CallHook {
+    @Override
+    public boolean replace(CodeBuilder code, InvokeInstruction call) {
+        String owner = call.owner().asInternalName();
+        Method inherited = call.opcode() == Opcode.INVOKESTATIC
+                        && plan.ownership().own().contains(owner)
+                ? plan.ownership().hierarchy().inClass(owner, call.name().stringValue() + call.type())
+                : null;
+        return inherited != null && new SubstitutedMembers(plan, false).replace(code, call, inherited.owner());
+    }
+}

@@ -1,0 +1,75 @@
+package dev.assay.grader.weave.library;
+
+import dev.assay.grader.weave.engine.MethodHook;
+import dev.assay.grader.weave.engine.MethodPlan;
+import dev.assay.grader.weave.metering.BulkCalls;
+import dev.assay.grader.weave.relocation.ClassOwnership;
+import dev.assay.grader.weave.relocation.ReceiverKind;
+import dev.assay.grader.weave.relocation.Substitutes;
+import dev.assay.grader.weave.relocation.Substitutes.Substitute;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.MethodTypeDesc;
+
+/** Calls the {@link Substitutes} of the JDK's methods and static fields, except inside the substitute's own class. */
+public record SubstitutedMembers(MethodPlan plan, boolean hasActualCosts) implements MethodHook {
+    @Override
+    public void write(CodeBuilder code, CodeElement element, Next next) {
+        boolean isReplaced = switch (element) {
+            case InvokeInstruction call -> replace(code, call, call.owner().asInternalName());
+            case FieldInstruction field when field.opcode() == Opcode.GETSTATIC -> replace(code, field);
+            default -> false;
+        };
+        if (!isReplaced) {
+            next.write(code, element);
+        }
+    }
+
+    /** Writes the substitute for the called method of {@code owner} and returns true, or returns false if it has none. */
+    public boolean replace(CodeBuilder code, InvokeInstruction call, String owner) {
+        ClassOwnership ownership = plan.ownership();
+        String name = call.name().stringValue();
+        String descriptor = call.type().stringValue();
+        Substitute substitute = call.opcode() == Opcode.INVOKESPECIAL
+                ? Substitutes.ofSuper(ownership.hierarchy(), owner, name, descriptor)
+                : ownership
+                        .substitutes()
+                        .find(
+                                ownership.hierarchy(),
+                                owner,
+                                name,
+                                descriptor,
+                                call.opcode() == Opcode.INVOKESTATIC,
+                                ReceiverKind.of(ownership, owner));
+        if (applies(substitute)) {
+            new BulkCalls(plan, hasActualCosts).writeSubstitute(code, call, out -> invoke(out, substitute));
+        }
+        return applies(substitute);
+    }
+
+    private boolean replace(CodeBuilder code, FieldInstruction field) {
+        Substitute substitute = plan.ownership()
+                .substitutes()
+                .ofField(
+                        field.owner().asInternalName(),
+                        field.name().stringValue(),
+                        field.type().stringValue());
+        if (applies(substitute)) {
+            invoke(code, substitute);
+        }
+        return applies(substitute);
+    }
+
+    private boolean applies(Substitute substitute) {
+        return substitute != null && !substitute.owner().equals(plan.type().name());
+    }
+
+    private void invoke(CodeBuilder code, Substitute substitute) {
+        String descriptor = plan.ownership().mappedDescriptor(substitute.owner(), substitute.descriptor());
+        code.invokestatic(
+                plan.ownership().desc(substitute.owner()), substitute.name(), MethodTypeDesc.ofDescriptor(descriptor));
+    }
+}

@@ -1,0 +1,25 @@
+package dev.assay.grader.weave.metering;
+
+import dev.assay.grader.weave.engine.CallHook;
+import dev.assay.grader.weave.engine.MethodPlan;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.InvokeInstruction;
+
+/** Charges for the memory of a clone. The other methods of arrays need no hook, and are written here too. */
+public record Clones(MethodPlan plan) implements CallHook {
+    @Override
+    public boolean replace(CodeBuilder code, InvokeInstruction call) {
+        String owner = call.owner().asInternalName();
+        boolean isClone = call.name().equalsString("clone");
+        if (!owner.startsWith("[")
+                && !(isClone && call.opcode() == Opcode.INVOKESPECIAL && owner.equals("java/lang/Object"))) {
+            return false;
+        }
+        if (isClone) {
+            BulkCalls.payForClone(code);
+        }
+        plan.ownership().invoke(code, call);
+        return true;
+    }
+}
