@@ -1,2 +1,6 @@
-/** Reads class files, and turns lambdas and the methods of records into ordinary bytecode. Internal. */
+/**
+ * Reads class files, and turns lambdas and the methods of records into ordinary bytecode.
+ *
+ * <p>Internal: not part of the supported API.
+ */
 package dev.assay.grader.weave.classes;

@@ -1,2 +1,6 @@
-/** The hooks for JUnit labs and their efficiency assertions. Internal. */
+/**
+ * The hooks for JUnit labs and their efficiency assertions.
+ *
+ * <p>Internal: not part of the supported API.
+ */
 package dev.assay.grader.weave.junit;

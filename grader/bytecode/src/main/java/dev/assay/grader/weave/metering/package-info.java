@@ -1,2 +1,6 @@
-/** The hooks that charge for instructions, memory and call depth. Internal. */
+/**
+ * The hooks that charge for instructions, memory and call depth.
+ *
+ * <p>Internal: not part of the supported API.
+ */
 package dev.assay.grader.weave.metering;

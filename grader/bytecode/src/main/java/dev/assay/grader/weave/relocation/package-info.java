@@ -1,2 +1,6 @@
-/** Decides which classes and methods of the JDK are replaced, and by what. Internal. */
+/**
+ * Decides which classes and methods of the JDK are replaced, and by what.
+ *
+ * <p>Internal: not part of the supported API.
+ */
 package dev.assay.grader.weave.relocation;

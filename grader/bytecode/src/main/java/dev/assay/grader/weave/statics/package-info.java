@@ -1,2 +1,6 @@
-/** Gives each simulated process its own static fields, before the code is metered. Internal. */
+/**
+ * Gives each simulated process its own static fields, before the code is metered.
+ *
+ * <p>Internal: not part of the supported API.
+ */
 package dev.assay.grader.weave.statics;

@@ -1,2 +1,6 @@
-/** The hooks that report to the scheduler and the race detector in a lab with threads. Internal. */
+/**
+ * The hooks that report to the scheduler and the race detector in a lab with threads.
+ *
+ * <p>Internal: not part of the supported API.
+ */
 package dev.assay.grader.weave.threads;
