@@ -90,7 +90,7 @@ final class ClusterControls<M> implements Controls {
             case "run" -> run(move.number(0, "", LONGEST_RUN_MILLIS), () -> false);
             case "until" -> until(move);
             case "deliver" -> happen(message(move));
-            case "lose" -> recording.fate(take(message(move)).recorded, Recording.Fate.LOST);
+            case "lose" -> new Recorder(recording).fate(take(message(move)).recorded, Recording.Fate.LOST);
             case "double" -> duplicate(message(move));
             case "timer" -> expireFirst(move.among(only(Kind.TIMER), ClusterControls::name, "timer"));
             case "hold" -> held.add(holder(move.among(decidable(), ClusterControls::name, "message or timer")));
@@ -271,7 +271,7 @@ final class ClusterControls<M> implements Controls {
         long delayNanos = Math.max(0, event.timeNanos - timeline.nowNanos());
         M copy = PlainValues.copy(event.message, "the network");
         timeline.deliver(event.from, event.to, copy, delayNanos, event.recorded, ~event.identity);
-        recording.doubled(event.recorded);
+        new Recorder(recording).doubled(event.recorded);
     }
 
     private int node(Move move, int index) {

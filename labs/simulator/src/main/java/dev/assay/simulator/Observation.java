@@ -22,14 +22,14 @@ final class Observation<M> {
     private Monitor<M>[] ofHandling = none();
     private final Timeline<M> timeline;
     /** Null unless somebody wants to know what happened. */
-    private final Recording recording;
+    private final Recorder recorder;
 
     /** A {@link Violation} or a {@link LabCrash}; null until the run has failed. */
     private Error violation;
 
     Observation(Timeline<M> timeline, Recording recording) {
         this.timeline = timeline;
-        this.recording = recording;
+        this.recorder = recording == null ? null : new Recorder(recording);
     }
 
     void watch(Monitor<M> monitor) {
@@ -87,7 +87,7 @@ final class Observation<M> {
      */
     int sent(int from, int to, M message, boolean handling) {
         // First of all, so that a message that breaks a rule is the last thing that is seen.
-        int recorded = recording == null ? 0 : recording.sent(timeline.nowNanos(), from, to, message);
+        int recorded = recorder == null ? 0 : recorder.sent(timeline.nowNanos(), from, to, message);
         for (int i = 0; i < ofSending.length; i++) {
             sent(ofSending[i], from, to, message);
             if (violation != null && handling) {
@@ -121,20 +121,20 @@ final class Observation<M> {
     }
 
     void fate(int recorded, Recording.Fate fate) {
-        if (recording != null) {
-            recording.fate(recorded, fate);
+        if (recorder != null) {
+            recorder.fate(recorded, fate);
         }
     }
 
     void doubled(int recorded) {
-        if (recording != null) {
-            recording.doubled(recorded);
+        if (recorder != null) {
+            recorder.doubled(recorded);
         }
     }
 
     void delivered(int from, int to, M message, int recorded) {
-        if (recording != null) {
-            recording.received(timeline.nowNanos(), to, recorded);
+        if (recorder != null) {
+            recorder.received(timeline.nowNanos(), to, recorded);
         }
         for (int i = 0; i < ofDelivery.length; i++) {
             ofDelivery[i].delivered(from, to, message);
@@ -144,27 +144,27 @@ final class Observation<M> {
     // ------------------------------------------------------------------------------------------------ nodes
 
     void puppet(int id) {
-        if (recording != null) {
-            recording.puppet(id);
+        if (recorder != null) {
+            recorder.puppet(id);
         }
     }
 
     void booted(int id) {
-        if (recording != null) {
-            recording.booted(timeline.nowNanos(), id);
+        if (recorder != null) {
+            recorder.booted(timeline.nowNanos(), id);
         }
         look(monitor -> monitor.booted(id));
     }
 
     void expired(int id, String timer) {
-        if (recording != null) {
-            recording.expired(timeline.nowNanos(), id, timer);
+        if (recorder != null) {
+            recorder.expired(timeline.nowNanos(), id, timer);
         }
     }
 
     void requested(int id, String what) {
-        if (recording != null) {
-            recording.requested(timeline.nowNanos(), id, what);
+        if (recorder != null) {
+            recorder.requested(timeline.nowNanos(), id, what);
         }
     }
 
@@ -173,21 +173,21 @@ final class Observation<M> {
             ofHandling[i].handled(id);
         }
         throwIfBroken();
-        if (recording != null) {
-            recording.ended();
+        if (recorder != null) {
+            recorder.ended();
         }
     }
 
     void crashed(int id) {
-        if (recording != null) {
-            recording.crashed(timeline.nowNanos(), id);
+        if (recorder != null) {
+            recorder.crashed(timeline.nowNanos(), id);
         }
         look(monitor -> monitor.crashed(id));
     }
 
     void effect(int id, Object what) {
-        if (recording != null) {
-            recording.effect(what);
+        if (recorder != null) {
+            recorder.effect(what);
         }
         try {
             look(monitor -> monitor.effect(id, what));
@@ -198,28 +198,28 @@ final class Observation<M> {
     }
 
     void remarked(int id, String text) {
-        if (recording != null) {
-            recording.remarked(text);
+        if (recorder != null) {
+            recorder.remarked(text);
         }
         look(monitor -> monitor.remarked(id, text));
         stopIfBroken();
     }
 
     void armed(String timer, long delayMillis) {
-        if (recording != null) {
-            recording.armed(timer, delayMillis);
+        if (recorder != null) {
+            recorder.armed(timer, delayMillis);
         }
     }
 
     void asked(int id) {
-        if (recording != null) {
-            recording.asked(id);
+        if (recorder != null) {
+            recorder.asked(id);
         }
     }
 
     void state(int id, Object state) {
-        if (recording != null) {
-            recording.state(id, state);
+        if (recorder != null) {
+            recorder.state(id, state);
         }
     }
 
@@ -230,9 +230,9 @@ final class Observation<M> {
     void showAgain(int id) {
         Error first = violation;
         violation = null;
-        recording.reviseState(id, () -> {
+        recorder.reviseState(id, () -> {
             try {
-                for (int i = 0; i < ofHandling.length && recording.stateOf(id).isEmpty(); i++) {
+                for (int i = 0; i < ofHandling.length && recorder.recording().stateOf(id).isEmpty(); i++) {
                     ofHandling[i].handled(id);
                 }
                 return true;
@@ -245,8 +245,8 @@ final class Observation<M> {
     }
 
     void fault(String what) {
-        if (recording != null) {
-            recording.fault(timeline.nowNanos(), what);
+        if (recorder != null) {
+            recorder.fault(timeline.nowNanos(), what);
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.assay.simulator;
 
-import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.text.DifferingText;
 import dev.assay.simulator.text.EventOutput;
 import java.util.ArrayList;
@@ -12,22 +11,14 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
  * Everything that happened in one run of a cluster, as plain data. No student code is called to print a
- * message, so a recording is the same whatever a student's {@code toString} says.
+ * message, so a recording is the same whatever a student's {@code toString} says. Only a {@code Recorder} changes it.
  */
 public final class Recording {
-    private static final int NOBODY = -1;
-    private static final int NOTHING = -1;
-    private static final int MOST_REMARK_CHARS = 200;
-    private static final int MAX_DETAILS = 24;
-    private static final int MOST_JOURNAL_LINES = 100;
-    private static final int MOST_ROWS = 1_000;
-    /** A run with more events or messages is not recorded to its end: nobody would read it, and memory is finite. */
-    private static final int MOST = 50_000;
+    static final int NOTHING = -1;
 
     /** What kind of event it is. */
     public enum Kind {
@@ -88,18 +79,18 @@ public final class Recording {
         private final List<Field> body;
         private final int sentBy;
         private final long sentNanos;
-        private List<Field> shown;
-        private Fate fate = Fate.UNDER_WAY;
-        private boolean doubled;
-        private boolean late;
+        private final List<Field> shown;
+        Fate fate = Fate.UNDER_WAY;
+        boolean doubled;
+        boolean late;
 
-        private Message(int id, int from, int to, String type, List<Field> body, int sentBy, long sentNanos) {
+        Message(int id, int from, int to, String type, List<Field> body, List<Field> shown, int sentBy, long sentNanos) {
             this.id = id;
             this.from = from;
             this.to = to;
             this.type = type;
             this.body = body;
-            this.shown = body;
+            this.shown = shown;
             this.sentBy = sentBy;
             this.sentNanos = sentNanos;
         }
@@ -168,26 +159,26 @@ public final class Recording {
         private final Kind kind;
         private final int message;
         private final String what;
-        private final List<String> effects = new ArrayList<>();
-        private final List<String> journal = new ArrayList<>();
-        private final List<String> shown = new ArrayList<>();
-        private final List<Action> actions = new ArrayList<>();
-        private final List<Field> written = new ArrayList<>();
-        private final List<Field> writtenAsCompared = new ArrayList<>();
-        private final Set<String> rowsRead = new LinkedHashSet<>();
-        private final Set<String> rowsWritten = new LinkedHashSet<>();
+        final List<String> effects = new ArrayList<>();
+        final List<String> journal = new ArrayList<>();
+        final List<String> shown = new ArrayList<>();
+        final List<Action> actions = new ArrayList<>();
+        final List<Field> written = new ArrayList<>();
+        final List<Field> writtenAsCompared = new ArrayList<>();
+        final Set<String> rowsRead = new LinkedHashSet<>();
+        final Set<String> rowsWritten = new LinkedHashSet<>();
         /** Null until something is printed. */
-        private EventOutput output;
+        EventOutput output;
 
-        private int continued = NOTHING;
-        private boolean unanswered;
-        private List<Field> changes = List.of();
-        private List<Field> shownChanges = List.of();
-        private List<Field> stateBefore = List.of();
-        private boolean hasState;
-        private boolean struck;
+        int continued = NOTHING;
+        boolean unanswered;
+        List<Field> changes = List.of();
+        List<Field> shownChanges = List.of();
+        List<Field> stateBefore = List.of();
+        boolean hasState;
+        boolean struck;
 
-        private Event(int id, long timeNanos, int node, Kind kind, int message, String what) {
+        Event(int id, long timeNanos, int node, Kind kind, int message, String what) {
             this.id = id;
             this.timeNanos = timeNanos;
             this.node = node;
@@ -322,23 +313,23 @@ public final class Recording {
 
     private final List<String> names = new ArrayList<>();
     private final Set<Integer> outside = new TreeSet<>();
-    private final List<Message> messages = new ArrayList<>();
-    private final List<Event> events = new ArrayList<>();
-    private final List<List<Field>> states = new ArrayList<>();
-    private final Set<Integer> puppets = new TreeSet<>();
-    private final Set<String> rowsAskedFor = new LinkedHashSet<>();
+    final List<Message> messages = new ArrayList<>();
+    final List<Event> events = new ArrayList<>();
+    final List<List<Field>> states = new ArrayList<>();
+    final Set<Integer> puppets = new TreeSet<>();
+    final Set<String> rowsAskedFor = new LinkedHashSet<>();
     /** The rows of all services, in the order of their last change. Only those that are reported are put into words. */
-    private final Map<String, Supplier<String>> rows = new LinkedHashMap<>();
+    final Map<String, Supplier<String>> rows = new LinkedHashMap<>();
     /** Services that do not report single rows. */
-    private final List<Supplier<List<Field>>> tables = new ArrayList<>();
+    final List<Supplier<List<Field>>> tables = new ArrayList<>();
     /** By the name of the instance whose calls the test has counted; the empty name stands for all. */
-    private final Map<String, Counted> counts = new HashMap<>();
+    final Map<String, Counted> counts = new HashMap<>();
 
-    private Event current;
-    private boolean complete = true;
+    Event current;
+    boolean complete = true;
 
     /** How many messages had been sent at the last two counts of calls, and how many events there were at the last. */
-    private record Counted(int messagesBefore, int messages, int events) {}
+    record Counted(int messagesBefore, int messages, int events) {}
 
     /** Of a cluster: so many nodes. */
     Recording(int size) {
@@ -446,278 +437,8 @@ public final class Recording {
         return all;
     }
 
-    // ------------------------------------------------------------------------------------------------ written by the
-    // cluster
-
-    void puppet(int node) {
-        puppets.add(node);
-    }
-
-    void booted(long timeNanos, int node) {
-        states.set(node, List.of());
-        begin(new Event(events.size(), timeNanos, node, Kind.BOOT, NOTHING, ""));
-    }
-
-    void received(long timeNanos, int node, int message) {
-        fate(message, Fate.ARRIVED);
-        begin(new Event(events.size(), timeNanos, node, Kind.RECEIVE, message, ""));
-    }
-
-    void expired(long timeNanos, int node, String timer) {
-        begin(new Event(events.size(), timeNanos, node, Kind.TIMER, NOTHING, shortened(timer)));
-    }
-
-    void requested(long timeNanos, int node, String what) {
-        begin(new Event(events.size(), timeNanos, node, Kind.REQUEST, NOTHING, shortened(what)));
-    }
-
-    void crashed(long timeNanos, int node) {
-        if (current != null && current.node == node) {
-            current.struck = true;
-        }
-        begin(new Event(events.size(), timeNanos, node, Kind.CRASH, NOTHING, ""));
-        current = null;
-    }
-
-    void fault(long timeNanos, String what) {
-        begin(new Event(events.size(), timeNanos, NOBODY, Kind.FAULT, NOTHING, what));
-        current = null;
-    }
-
-    /** The last event goes on with what another one began, after a sleep or because a call was not answered. */
-    void continues(int event, boolean isUnanswered) {
-        if (current != null) {
-            current.continued = event;
-            current.unanswered = isUnanswered;
-        }
-    }
-
-    /**
-     * Something in a service was read.
-     *
-     * @param event in which; -1: the test looked at it
-     */
-    void read(int event, String row) {
-        Set<String> read = event == NOTHING ? rowsAskedFor : events.get(event).rowsRead;
-        if (read.size() < MOST_ROWS) {
-            read.add(row);
-        }
-    }
-
-    /** A row has a new value, or is gone if {@code text} is null. */
-    void holds(String row, Supplier<String> text) {
-        rows.remove(row);
-        if (text != null) {
-            rows.put(row, text);
-        }
-    }
-
-    void holds(Supplier<List<Field>> table) {
-        tables.add(table);
-    }
-
-    /** The test has counted the calls of an instance, or of all if the name is empty. */
-    void counted(String instance) {
-        Counted last = counts.getOrDefault(instance, new Counted(0, 0, 0));
-        if (last.events() != events.size()) {
-            counts.put(instance, new Counted(last.messages(), messages.size(), events.size()));
-        }
-    }
-
-    /** Student code does something within the current event by which runs are not compared. */
-    void detailed(String text) {
-        if (current != null && current.actions.size() < MAX_DETAILS) {
-            current.actions.add(new Action(text, Fuel.hereInSubmission()));
-        } else if (current != null && current.actions.size() == MAX_DETAILS) {
-            current.actions.add(new Action("and more", ""));
-        }
-    }
-
-    /** Something in a service was written in an event. */
-    void wrote(int event, String row, List<Field> changes, List<Field> compared) {
-        if (event != NOTHING) {
-            events.get(event).rowsWritten.add(row);
-            if (events.get(event).written.size() < MOST_JOURNAL_LINES) {
-                events.get(event).written.addAll(changes);
-            }
-            if (events.get(event).writtenAsCompared.size() < MOST_JOURNAL_LINES) {
-                events.get(event).writtenAsCompared.addAll(compared);
-            }
-        }
-    }
-
-    /** A call or an answer of a service's world. */
-    int sent(long timeNanos, int from, int to, String type, List<Field> body, List<Field> shown, int sentBy) {
-        if (messages.size() == MOST) {
-            complete = false;
-            return NOTHING;
-        }
-        messages.add(new Message(messages.size(), from, to, type, body, sentBy, timeNanos));
-        messages.getLast().shown = shown;
-        return messages.size() - 1;
-    }
-
-    /** The event that goes on from now on: one whose fiber runs again. */
-    void resumed(int event) {
-        current = event == NOTHING ? null : events.get(event);
-    }
-
-    /** The event that goes on, or -1. */
-    int current() {
-        return current == null ? NOTHING : current.id;
-    }
-
-    /** Something that the event that goes on does, in words. */
-    void noted(String line) {
-        noted(line, line);
-    }
-
-    /** @param shown the same as people read it */
-    void noted(String line, String shown) {
-        if (current != null) {
-            journal(line, shown);
-        }
-    }
-
-    int sent(long timeNanos, int from, int to, Object message) {
-        int sentBy = current == null || current.node != from ? NOTHING : current.id;
-        if (messages.size() == MOST) {
-            complete = false;
-            return NOTHING;
-        }
-        String type = message.getClass().getSimpleName();
-        messages.add(new Message(messages.size(), from, to, type, Components.of(message), sentBy, timeNanos));
-        if (sentBy != NOTHING) {
-            journal("send to S" + to + ": " + Components.inWords(message));
-        }
-        return messages.size() - 1;
-    }
-
-    void fate(int message, Fate fate) {
-        if (message != NOTHING) {
-            messages.get(message).fate = fate;
-        }
-    }
-
-    void late(int message) {
-        if (message != NOTHING) {
-            messages.get(message).late = true;
-        }
-    }
-
-    void doubled(int message) {
-        if (message != NOTHING) {
-            messages.get(message).doubled = true;
-        }
-    }
-
-    void effect(Object what) {
-        if (current != null) {
-            String words = Components.inWords(what);
-            if (current.effects.size() < MOST_JOURNAL_LINES) {
-                current.effects.add(words);
-            }
-            journal(words);
-        }
-    }
-
-    void armed(String timer, long delayMillis) {
-        if (current != null && current.actions.size() < MOST_JOURNAL_LINES) {
-            current.actions.add(
-                    new Action("set timer " + shortened(timer) + " to " + delayMillis + " ms", Fuel.hereInSubmission()));
-        }
-    }
-
-    void asked(int node) {
-        if (current != null && current.node == node) {
-            journal("asked by the tests");
-        }
-    }
-
-    void remarked(String text) {
-        if (text != null) {
-            printed(text);
-            printed("\n");
-        }
-    }
-
-    /** Output between two events belongs to no process, so only the run's own output has it. */
-    void printed(String text) {
-        if (current != null) {
-            if (current.output == null) {
-                current.output = new EventOutput();
-            }
-            current.output.append(text);
-        }
-    }
-
-    void state(int node, Object state) {
-        List<Field> after = Components.of(state);
-        List<Field> before = states.set(node, after);
-        if (current != null && current.node == node) {
-            current.changes = after.stream().filter(field -> !before.contains(field)).toList();
-            current.shownChanges = current.changes;
-            current.stateBefore = before;
-            current.hasState = true;
-        }
-    }
-
     /** Whether a handler of this node has begun, and the node's state has not been shown since. */
     boolean isStateStale(int node) {
         return current != null && current.node == node && !current.hasState;
-    }
-
-    /**
-     * Replaces a stale state with the one that {@code show} shows. Nothing changes that runs are compared by.
-     *
-     * @param show returns whether it has succeeded; if it has and shows nothing, the lab shows states at other times
-     */
-    void reviseState(int node, BooleanSupplier show) {
-        Event interrupted = current;
-        List<Field> before = states.set(node, List.of());
-        current = null;
-        if (show.getAsBoolean() && states.get(node).isEmpty()) {
-            states.set(node, before);
-        }
-        current = interrupted;
-        current.shownChanges = states.get(node).stream().filter(field -> !before.contains(field)).toList();
-        current.hasState = true;
-    }
-
-    void ended() {
-        current = null;
-    }
-
-    private void begin(Event event) {
-        if (events.size() == MOST) {
-            complete = false;
-            current = null;
-            return;
-        }
-        events.add(event);
-        current = event;
-        rowsAskedFor.clear();
-    }
-
-    /** The line after the last one that is kept says that there were more. */
-    private void journal(String line) {
-        journal(line, line);
-    }
-
-    private void journal(String line, String shown) {
-        if (current.journal.size() < MOST_JOURNAL_LINES) {
-            current.journal.add(line);
-            current.shown.add(shown);
-            // A service answers on its caller's stack.
-            current.actions.add(new Action(shown, isOutside(current.node) ? "" : Fuel.hereInSubmission()));
-        } else if (current.journal.size() == MOST_JOURNAL_LINES) {
-            current.journal.add("and more");
-            current.shown.add("and more");
-            current.actions.add(new Action("and more", ""));
-        }
-    }
-
-    private static String shortened(String text) {
-        return text.length() <= MOST_REMARK_CHARS ? text : text.substring(0, MOST_REMARK_CHARS) + "...";
     }
 }

@@ -25,11 +25,11 @@ public final class ServiceRecording {
         }
     }
 
-    private final Recording recording;
+    private final Recorder recorder;
     private final Map<String, Integer> lanes = new HashMap<>();
 
     private ServiceRecording(Recording recording) {
-        this.recording = recording;
+        this.recorder = new Recorder(recording);
     }
 
     /** For a new world under a trial; null if nobody wants one. */
@@ -39,13 +39,13 @@ public final class ServiceRecording {
     }
 
     private int lane(String name, boolean isOutside) {
-        return lanes.computeIfAbsent(name, any -> recording.join(name, isOutside));
+        return lanes.computeIfAbsent(name, any -> recorder.recording().join(name, isOutside));
     }
 
     /** An instance takes a request. */
     public int requested(long timeNanos, String instance, String what) {
-        recording.requested(timeNanos, lane(instance, false), what);
-        return recording.current();
+        recorder.requested(timeNanos, lane(instance, false), what);
+        return recorder.current();
     }
 
     /**
@@ -69,14 +69,14 @@ public final class ServiceRecording {
     /** @deprecated use {@link #slept} or {@link #unanswered} */
     @Deprecated
     public int expired(long timeNanos, String instance, String why) {
-        recording.expired(timeNanos, lane(instance, false), why);
-        return recording.current();
+        recorder.expired(timeNanos, lane(instance, false), why);
+        return recorder.current();
     }
 
     private int expired(long timeNanos, String instance, String why, int before, boolean isUnanswered) {
-        recording.expired(timeNanos, lane(instance, false), why);
-        recording.continues(before, isUnanswered);
-        return recording.current();
+        recorder.expired(timeNanos, lane(instance, false), why);
+        recorder.continues(before, isUnanswered);
+        return recorder.current();
     }
 
     /**
@@ -89,7 +89,7 @@ public final class ServiceRecording {
      */
     public int sent(long timeNanos, String from, String to, boolean isCall, String type, Words words, int sentBy) {
         List<Recording.Field> body = body(words.brief());
-        return recording.sent(
+        return recorder.sent(
                 timeNanos, lane(from, !isCall), lane(to, isCall), type, body, body(words.full()), sentBy);
     }
 
@@ -105,35 +105,35 @@ public final class ServiceRecording {
 
     /** A message arrives at an instance or a service. */
     public int arrived(long timeNanos, String at, boolean isService, int message) {
-        recording.received(timeNanos, lane(at, isService), message);
-        return recording.current();
+        recorder.received(timeNanos, lane(at, isService), message);
+        return recorder.current();
     }
 
     /** A message never arrives. */
     public void lost(int message) {
-        recording.fate(message, Recording.Fate.LOST);
+        recorder.fate(message, Recording.Fate.LOST);
     }
 
     /** A call will arrive after its caller has given up. */
     public void late(int message) {
-        recording.late(message);
+        recorder.late(message);
     }
 
     /** A process has died. */
     public void crashed(long timeNanos, String instance) {
-        recording.crashed(timeNanos, lane(instance, false));
+        recorder.crashed(timeNanos, lane(instance, false));
     }
 
     /** The outside world does something to a process. */
     public void fault(long timeNanos, String what) {
-        int before = recording.current();
-        recording.fault(timeNanos, what);
-        recording.resumed(before);
+        int before = recorder.current();
+        recorder.fault(timeNanos, what);
+        recorder.resumed(before);
     }
 
     /** What the event that goes on does. */
     public void noted(Words line) {
-        recording.noted(line.brief(), line.full());
+        recorder.noted(line.brief(), line.full());
     }
 
     /** @deprecated pass {@link Words} */
@@ -149,7 +149,7 @@ public final class ServiceRecording {
      * @param row its name, unique among all services
      */
     public void read(int event, String row) {
-        recording.read(event, row);
+        recorder.read(event, row);
     }
 
     /**
@@ -165,7 +165,7 @@ public final class ServiceRecording {
 
     /** The same, where saved explore sessions are compared by other words than people read. */
     public void wrote(int event, String row, Map<String, String> changes, Map<String, String> compared) {
-        recording.wrote(event, row, fields(changes), fields(compared));
+        recorder.wrote(event, row, fields(changes), fields(compared));
     }
 
     private static List<Recording.Field> fields(Map<String, String> values) {
@@ -180,36 +180,36 @@ public final class ServiceRecording {
      * @param text null if the row is gone
      */
     public void holds(String row, Supplier<String> text) {
-        recording.holds(row, text);
+        recorder.holds(row, text);
     }
 
     /** Adds a service whose rows, by name, are asked for only when the run has ended. */
     public void holds(Supplier<Map<String, String>> table) {
-        recording.holds(() -> fields(table.get()));
+        recorder.holds(() -> fields(table.get()));
     }
 
     /** Notes that the test has counted the port calls of an instance, or of all instances if the name is empty. */
     public void counted(String instance) {
-        recording.counted(instance);
+        recorder.counted(instance);
     }
 
     /** Adds a line about what student code does within the current event. Runs are not compared by it. */
     public void detailed(String line) {
-        recording.detailed(line);
+        recorder.detailed(line);
     }
 
     /** The event that goes on, or -1. */
     public int current() {
-        return recording.current();
+        return recorder.current();
     }
 
     /** A fiber runs again, in this event of its. */
     public void resumed(int event) {
-        recording.resumed(event);
+        recorder.resumed(event);
     }
 
     /** No fiber runs. */
     public void ended() {
-        recording.ended();
+        recorder.ended();
     }
 }

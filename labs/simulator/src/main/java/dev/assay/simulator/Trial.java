@@ -195,7 +195,7 @@ public final class Trial {
         if (next != null) {
             recording = next;
         }
-        PrintLog.beginSystem(next == null ? PrintLog.NO_LISTENER : next::printed);
+        PrintLog.beginSystem(next == null ? PrintLog.NO_LISTENER : new Recorder(next)::printed);
         return next;
     }
 

@@ -30,13 +30,13 @@ final class Chronicle {
         return nowNanos.getAsLong();
     }
 
-    void begins(World.Task task) {
+    void begins(Task task) {
         if (!isOff()) {
             task.event = recording.requested(now(), task.name(), task.what());
         }
     }
 
-    void resumes(World.Task task) {
+    void resumes(Task task) {
         if (!isOff() && task.event != NOTHING) {
             recording.resumed(task.event);
         }
@@ -50,7 +50,7 @@ final class Chronicle {
     }
 
     /** A call leaves; gives the message. */
-    int calls(World.Task task, PortCall call) {
+    int calls(Task task, PortCall call) {
         if (isOff()) {
             return NOTHING;
         }
@@ -68,7 +68,7 @@ final class Chronicle {
     }
 
     /** A service answers; gives the message. */
-    int answers(World.Task task, String port, int event, Object answer) {
+    int answers(Task task, String port, int event, Object answer) {
         if (isOff()) {
             return NOTHING;
         }
@@ -92,7 +92,7 @@ final class Chronicle {
      *
      * @param task for whom; null if no request runs
      */
-    void reads(World.Task task, String place, String id) {
+    void reads(Task task, String place, String id) {
         if (!isOff()) {
             recording.read(eventAtService(task), place + "/" + id);
         }
@@ -105,7 +105,7 @@ final class Chronicle {
      * @param before what was there; null if nothing was
      * @param after what is there now; null if nothing is
      */
-    void writes(World.Task task, String place, String id, Object before, Object after) {
+    void writes(Task task, String place, String id, Object before, Object after) {
         if (!isOff()) {
             String name = place + "/" + id;
             recording.wrote(
@@ -122,7 +122,7 @@ final class Chronicle {
      * @param task for whom; null if no request runs
      * @param draft null for a row that is not part of those fingerprints
      */
-    void creates(World.Task task, String place, String id, Object draft, Object row) {
+    void creates(Task task, String place, String id, Object draft, Object row) {
         if (!isOff()) {
             String name = place + "/" + id;
             recording.wrote(
@@ -166,18 +166,18 @@ final class Chronicle {
     }
 
     /** The same, without saying what has changed. */
-    void writes(World.Task task, String place, String id) {
+    void writes(Task task, String place, String id) {
         if (!isOff()) {
             recording.wrote(eventAtService(task), place + "/" + id, Map.of());
         }
     }
 
-    private int eventAtService(World.Task task) {
+    private int eventAtService(Task task) {
         return task == null ? recording.current() : task.served;
     }
 
     /** An answer reaches who has called. */
-    void answered(World.Task task, int message) {
+    void answered(Task task, int message) {
         if (!isOff()) {
             task.event = recording.arrived(now(), task.name(), false, message);
         }
@@ -198,20 +198,20 @@ final class Chronicle {
     }
 
     /** Who has slept goes on. */
-    void slept(World.Task task) {
+    void slept(Task task) {
         if (!isOff()) {
             task.event = recording.slept(now(), task.name(), task.event);
         }
     }
 
     /** Who has called goes on without an answer. */
-    void goesOn(World.Task task, String why) {
+    void goesOn(Task task, String why) {
         if (!isOff()) {
             task.event = recording.unanswered(now(), task.name(), why, task.event);
         }
     }
 
-    void pauses(World.Task task) {
+    void pauses(Task task) {
         if (!isOff()) {
             recording.fault(now(), task.name() + " stands still");
         }
@@ -238,7 +238,7 @@ final class Chronicle {
     }
 
     /** A request ends. */
-    void ends(World.Task task, Object result, Throwable failure) {
+    void ends(Task task, Object result, Throwable failure) {
         if (!isOff()) {
             recording.resumed(task.event);
             Words words = ValueText.words(result);

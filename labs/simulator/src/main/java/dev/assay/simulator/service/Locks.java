@@ -14,15 +14,15 @@ import java.util.Map;
  */
 final class Locks implements Monitors.Locks {
     private static final class Lock {
-        private World.Task owner;
+        private Task owner;
         private int holds;
-        private final Deque<World.Task> waiting = new ArrayDeque<>();
-        private final Deque<World.Task> sleeping = new ArrayDeque<>();
+        private final Deque<Task> waiting = new ArrayDeque<>();
+        private final Deque<Task> sleeping = new ArrayDeque<>();
     }
 
     private final World world;
     private final Map<Instance, Map<Object, Lock>> locks = new IdentityHashMap<>();
-    private final Deque<World.Task> everybodyWaiting = new ArrayDeque<>();
+    private final Deque<Task> everybodyWaiting = new ArrayDeque<>();
 
     Locks(World world) {
         this.world = world;
@@ -30,7 +30,7 @@ final class Locks implements Monitors.Locks {
 
     @Override
     public void enter(Object object) {
-        World.Task task = world.current();
+        Task task = world.current();
         if (task == null) {
             return; // the test itself runs alone
         }
@@ -52,7 +52,7 @@ final class Locks implements Monitors.Locks {
 
     @Override
     public void exit(Object object) {
-        World.Task task = world.current();
+        Task task = world.current();
         Lock lock = task == null ? null : locksOf(task).get(object);
         if (lock != null && lock.owner == task && --lock.holds == 0) {
             release(lock);
@@ -65,7 +65,7 @@ final class Locks implements Monitors.Locks {
     @Override
     public void await(Object object, long millis) {
         Lock lock = requireOwned(object);
-        World.Task task = lock.owner;
+        Task task = lock.owner;
         int holds = lock.holds;
         lock.sleeping.add(task);
         everybodyWaiting.add(task);
@@ -90,12 +90,12 @@ final class Locks implements Monitors.Locks {
         return world.nowNanos();
     }
 
-    private Map<Object, Lock> locksOf(World.Task task) {
+    private Map<Object, Lock> locksOf(Task task) {
         return locks.computeIfAbsent(task.instance(), any -> new IdentityHashMap<>());
     }
 
     private Lock requireOwned(Object object) {
-        World.Task task = world.current();
+        Task task = world.current();
         Lock lock = task == null ? null : locksOf(task).get(object);
         if (lock == null || lock.owner != task) {
             throw new IllegalMonitorStateException(
@@ -105,7 +105,7 @@ final class Locks implements Monitors.Locks {
     }
 
     /** It need not sleep any longer, and wants the lock. */
-    private void rouse(Lock lock, World.Task task) {
+    private void rouse(Lock lock, Task task) {
         if (!lock.sleeping.remove(task) || !task.isAlive()) {
             return;
         }
@@ -122,7 +122,7 @@ final class Locks implements Monitors.Locks {
     private void release(Lock lock) {
         lock.owner = null;
         while (!lock.waiting.isEmpty() && lock.owner == null) {
-            World.Task next = lock.waiting.remove();
+            Task next = lock.waiting.remove();
             everybodyWaiting.remove(next);
             if (next.isAlive()) {
                 lock.owner = next;
@@ -133,7 +133,7 @@ final class Locks implements Monitors.Locks {
     }
 
     void requireNobodyWaits() {
-        for (World.Task task : everybodyWaiting) {
+        for (Task task : everybodyWaiting) {
             if (task.isAlive()) {
                 throw Violation.of(
                             "deadlock",

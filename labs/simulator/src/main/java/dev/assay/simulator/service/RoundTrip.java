@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  */
 record RoundTrip<R>(
         World world,
-        World.Task task,
+        Task task,
         Service port,
         PortCall call,
         int message,

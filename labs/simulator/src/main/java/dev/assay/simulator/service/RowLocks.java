@@ -48,7 +48,7 @@ final class RowLocks {
             take(lock, transaction, key);
             return;
         }
-        World.Task task = world.current();
+        Task task = world.current();
         if (task == null) {
             throw new Transaction.Cut(); // a statement that came late, and whose sender has gone: nobody waits for it
         }

@@ -13,7 +13,7 @@ import java.util.Deque;
 public final class SimulatedFibers implements Fibers {
     private final World world;
     private final Instance instance;
-    private final Deque<World.Task> everybodyWaiting = new ArrayDeque<>();
+    private final Deque<Task> everybodyWaiting = new ArrayDeque<>();
 
     /**
      * Fibers.
@@ -26,7 +26,7 @@ public final class SimulatedFibers implements Fibers {
         world.watch(new World.Watcher() {
             @Override
             public void atRest() {
-                for (World.Task task : everybodyWaiting) {
+                for (Task task : everybodyWaiting) {
                     if (task.isAlive()) {
                         throw Violation.of(
                             "deadlock",
@@ -65,32 +65,32 @@ public final class SimulatedFibers implements Fibers {
 
     /** What a request makes dies with its process; what was made before any request is the testbed's to make anew. */
     private Lease lifeOfMaker() {
-        World.Task task = world.current();
+        Task task = world.current();
         return task == null ? new Lease(instance.name()) : task.lease();
     }
 
-    private World.Task caller(String what) {
-        World.Task task = world.current();
+    private Task caller(String what) {
+        Task task = world.current();
         if (task == null) {
             throw new IllegalStateException(what + " was called outside a request; a constructor must not call ports");
         }
         return task;
     }
 
-    private void waitIn(Deque<World.Task> line, World.Task task) {
+    private void waitIn(Deque<Task> line, Task task) {
         line.add(task);
         everybodyWaiting.add(task);
         world.waitFor(task);
     }
 
-    private void wake(World.Task task) {
+    private void wake(Task task) {
         everybodyWaiting.remove(task);
         world.wake(task);
     }
 
     private final class Later<T> implements Promise<T> {
         private final Lease process = lifeOfMaker();
-        private final Deque<World.Task> waiting = new ArrayDeque<>();
+        private final Deque<Task> waiting = new ArrayDeque<>();
         private boolean isDone;
         private T value;
         private RuntimeException failure;
@@ -98,7 +98,7 @@ public final class SimulatedFibers implements Fibers {
         @Override
         public T await() {
             process.require();
-            World.Task task = caller("Promise.await");
+            Task task = caller("Promise.await");
             if (!isDone) {
                 waitIn(waiting, task);
             }
@@ -144,13 +144,13 @@ public final class SimulatedFibers implements Fibers {
 
     private final class Turns implements Mutex {
         private final Lease process = lifeOfMaker();
-        private final Deque<World.Task> waiting = new ArrayDeque<>();
-        private World.Task owner;
+        private final Deque<Task> waiting = new ArrayDeque<>();
+        private Task owner;
 
         @Override
         public void lock() {
             process.require();
-            World.Task task = caller("Mutex.lock");
+            Task task = caller("Mutex.lock");
             if (owner == null || !owner.isAlive()) {
                 owner = task;
             } else {

@@ -23,7 +23,7 @@ public final class SimulatedLog implements Log {
     private final Map<String, Stored<?>> topics = new HashMap<>();
 
     /** Somebody who waits for an entry of a partition. */
-    private record Waiting(World.Task task) {}
+    private record Waiting(Task task) {}
 
     private static final class Partition<V> {
         private final List<LogEntry<V>> entries = new ArrayList<>();

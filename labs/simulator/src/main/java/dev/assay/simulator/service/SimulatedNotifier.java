@@ -45,7 +45,7 @@ public final class SimulatedNotifier implements Notifier {
         private final Set<String> topics;
         private final Queue<Wake> waiting = new ArrayDeque<>();
         private boolean isConnected = true;
-        private World.Task listener;
+        private Task listener;
 
         Line(Set<String> topics) {
             this.topics = topics;
@@ -54,7 +54,7 @@ public final class SimulatedNotifier implements Notifier {
         void tell(Wake wake) {
             waiting.add(wake);
             if (listener != null) {
-                World.Task woken = listener;
+                Task woken = listener;
                 listener = null;
                 world.wake(woken);
             }
@@ -65,7 +65,7 @@ public final class SimulatedNotifier implements Notifier {
             if (timeoutMs < 0) {
                 throw new IllegalArgumentException("the timeout must not be negative, but is " + timeoutMs + " ms");
             }
-            World.Task task = world.current();
+            Task task = world.current();
             if (task == null) {
                 throw new IllegalStateException(
                         "await was called outside a request; a constructor must not call ports");

@@ -69,7 +69,7 @@ public final class SimulatedStore implements Store {
             }
 
             @Override
-            public void ended(World.Task task) {
+            public void ended(Task task) {
                 for (Transaction transaction : open) {
                     if (transaction.task() == task) {
                         throw Violation.of(
@@ -290,7 +290,7 @@ public final class SimulatedStore implements Store {
         if (isolation == null) {
             throw new IllegalArgumentException("the isolation level is null");
         }
-        World.Task task = world.current();
+        Task task = world.current();
         if (task == null) {
             throw new IllegalStateException("begin was called outside a request; a constructor must not call ports");
         }

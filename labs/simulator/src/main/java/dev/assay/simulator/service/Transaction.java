@@ -50,7 +50,7 @@ final class Transaction {
 
     private final SimulatedStore store;
     private final Isolation isolation;
-    private final World.Task task;
+    private final Task task;
     private final Map<RowLocks.Key, Relation.Version> writes = new LinkedHashMap<>();
     private final Set<RowLocks.Key> held = new LinkedHashSet<>();
     private final Set<RowLocks.Key> read = new HashSet<>();
@@ -60,7 +60,7 @@ final class Transaction {
     private State state = State.OPEN;
     private RowLocks.Key waitsFor;
 
-    Transaction(SimulatedStore store, Isolation isolation, World.Task task) {
+    Transaction(SimulatedStore store, Isolation isolation, Task task) {
         this.store = store;
         this.isolation = isolation;
         this.task = task;
@@ -76,7 +76,7 @@ final class Transaction {
         return begin == null ? "" : new CallPath(CallPath::isSubmitted).of(begin.getStackTrace());
     }
 
-    World.Task task() {
+    Task task() {
         return task;
     }
 

@@ -5,14 +5,10 @@ import dev.assay.kit.port.TxAborted;
 import dev.assay.simulator.Blame;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.LabCrash;
-import dev.assay.simulator.Lease;
-import dev.assay.simulator.Mix;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Trial;
 import dev.assay.simulator.Violation;
-import dev.assay.simulator.fiber.Fiber;
 import dev.assay.simulator.fiber.Fibers;
-import dev.assay.simulator.fuel.CallPath;
 import dev.assay.simulator.fuel.Chance;
 import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
@@ -22,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.PriorityQueue;
 import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -82,18 +77,17 @@ public final class World {
     private final Setup setup;
     private final Fibers fibers;
     private final Locks locks = new Locks(this);
-    private final PriorityQueue<Step> queue = new PriorityQueue<>();
+    private final StepQueue queue = new StepQueue();
     private final List<PortCall> calls = new ArrayList<>();
     private final List<Fault> injected = new ArrayList<>();
     private final List<Watcher> watchers = new ArrayList<>();
     private final Trial trial;
-    private final int number;
+    private final FaultInjector injector;
     private final Chronicle chronicle;
     /** Null unless somebody plays. */
     private final WorldControls controls;
 
     private long nowNanos;
-    private long nextOrder;
     private int steps;
     private Task current;
     private boolean isInScript;
@@ -101,16 +95,6 @@ public final class World {
 
     /** What the latest script threw. A script belongs to the calling process, so this needs no copy. */
     private Throwable scriptFailure;
-
-    /** Something that will happen: an action of the world, or a fiber that goes on. */
-    private record Step(long timeNanos, long order, Task task, Runnable action) implements Comparable<Step> {
-        @Override
-        public int compareTo(Step other) {
-            return timeNanos != other.timeNanos
-                    ? Long.compare(timeNanos, other.timeNanos)
-                    : Long.compare(order, other.order);
-        }
-    }
 
     /** A world without instances, at time 0. */
     public World(Setup setup) {
@@ -123,9 +107,10 @@ public final class World {
         this.setup = setup;
         this.fibers = fibers;
         this.trial = setup.schedule().trial();
-        this.number = trial.worldBegins();
+        int number = trial.worldBegins();
         this.chronicle = new Chronicle(trial, () -> nowNanos);
         this.controls = trial.listener() == null ? null : new WorldControls(this, trial);
+        this.injector = new FaultInjector(setup, trial, number, controls);
     }
 
     // -------------------------------------------------------------------------------------------------- for tests
@@ -214,7 +199,7 @@ public final class World {
     }
 
     void afterNanos(long nanos, Runnable action) {
-        queue.add(new Step(nowNanos + nanos, nextOrder++, null, action));
+        queue.add(nowNanos + nanos, null, action);
     }
 
     /**
@@ -284,11 +269,11 @@ public final class World {
         }
         Monitors.use(locks);
         try {
-            while (!holds.getAsBoolean() && !queue.isEmpty() && queue.peek().timeNanos() <= untilNanos) {
+            while (!holds.getAsBoolean() && queue.hasStepUntil(untilNanos)) {
                 if (controls != null) {
                     controls.beforeStep();
                 }
-                step(chosen());
+                step(queue.removeNext(setup.chooser()));
                 if (++steps > MOST_STEPS) {
                     throw Violation.of(
                             "livelock",
@@ -302,25 +287,7 @@ public final class World {
         }
     }
 
-    private Step chosen() {
-        Step first = queue.remove();
-        if (setup.chooser() == Chooser.FIFO || queue.isEmpty() || queue.peek().timeNanos() != first.timeNanos()) {
-            return first;
-        }
-        List<Step> options = new ArrayList<>();
-        options.add(first);
-        while (!queue.isEmpty() && queue.peek().timeNanos() == first.timeNanos()) {
-            Step option = queue.remove();
-            if (option.task() == null || option.task().isAlive()) {
-                options.add(option);
-            }
-        }
-        Step chosen = options.size() == 1 ? first : options.remove(setup.chooser().choose(options.size()));
-        options.stream().filter(option -> option != chosen).forEach(queue::add);
-        return chosen;
-    }
-
-    private void step(Step step) {
+    private void step(StepQueue.Step step) {
         trial.stepHappens();
         if (step.task() != null && step.timeNanos() < nowNanos) {
             throw new IllegalStateException(step.task().inWords() + " goes on in the past");
@@ -371,7 +338,7 @@ public final class World {
             }
         });
         instance.began(request);
-        queue.add(new Step(nowNanos, nextOrder++, task, null));
+        queue.add(nowNanos, task, null);
         return request;
     }
 
@@ -389,11 +356,7 @@ public final class World {
             return;
         } catch (Throwable thrown) {
             Optional<LabCrash> crash = LabCrash.of(thrown, setup.studentPackage());
-            end = crash.isPresent() ? crash.get() : Violation.of(
-                    "API",
-                    FixedText.of("Your code threw ", Blame.kind(thrown), " while it served a request."),
-                    "A request to " + task.name() + " (" + request.what() + ") threw "
-                    + Blame.describe(thrown, setup.studentPackage()) + ".");
+            end = crash.isPresent() ? crash.get() : threw(thrown, "A request to " + task.inWords(), "");
             return;
         }
         if (!task.isAlive()) {
@@ -412,6 +375,13 @@ public final class World {
         } else {
             request.failed(failure, nowNanos);
         }
+    }
+
+    private Violation threw(Throwable thrown, String subject, String advice) {
+        return Violation.of(
+                "API",
+                FixedText.of("Your code threw ", Blame.kind(thrown), " while it served a request."),
+                subject + " threw " + Blame.describe(thrown, setup.studentPackage()) + "." + advice);
     }
 
     /** Called by student code through its clock. */
@@ -435,7 +405,7 @@ public final class World {
 
     /** Other requests run, until so much time has passed. */
     void pause(Task task, long nanos) {
-        queue.add(new Step(nowNanos + nanos, nextOrder++, task, null));
+        queue.add(nowNanos + nanos, task, null);
         waitFor(task);
     }
 
@@ -479,7 +449,7 @@ public final class World {
                 new PortCall(calls.size(), task.name(), task.instance().nextCall(), port.name(), operation);
         calls.add(call);
         int message = chronicle.calls(task, call);
-        Fault fault = faultAt(task, port, call, timeoutMillis);
+        Fault fault = injector.faultAt(task, port, call, timeoutMillis);
         if (!(fault instanceof Fault.None)) {
             injected.add(fault);
         }
@@ -490,34 +460,12 @@ public final class World {
                         port,
                         call,
                         message,
-                        latencyNanos(port, call, 0),
-                        latencyNanos(port, call, 1),
+                        injector.latencyNanos(port, call, 0),
+                        injector.latencyNanos(port, call, 1),
                         timeoutMillis * NANOS_PER_MILLI,
                         Statics.atService(effect),
                         damaged)
                 .under(fault);
-    }
-
-    private Fault faultAt(Task task, Service port, PortCall call, long timeoutMillis) {
-        if (controls != null && controls.isTakenOver()) {
-            Fault chosen = controls.faultAt(task, port, call, timeoutMillis);
-            return port.isSilent() ? silent(chosen) : chosen;
-        }
-        Fault drawn = setup.faults().at(call);
-        if (drawn instanceof Fault.None || !trial.allowsFault(number, call.instance(), call.index(), call)) {
-            return Faults.NONE;
-        }
-        return port.isSilent() ? silent(drawn) : drawn;
-    }
-
-    /** Who sends at most once and waits for no answer does not learn that something was lost. */
-    private static Fault silent(Fault fault) {
-        return switch (fault) {
-            case Fault.LostRequest lost -> new Fault.Dropped();
-            case Fault.LateEffect late -> new Fault.Dropped();
-            case Fault.LostReply lost -> Faults.NONE;
-            default -> fault;
-        };
     }
 
     /** Whether somebody wants to know what happens. */
@@ -594,11 +542,8 @@ public final class World {
         });
         Optional<Throwable> copy = thrown == scriptFailure ? Optional.of(thrown) : ExceptionCopies.of(thrown);
         if (copy.isEmpty()) {
-            end = Violation.of(
-                    "API",
-                    FixedText.of("Your code threw ", Blame.kind(thrown), " while it served a request."),
-                    "A call to " + port.name() + " threw " + Blame.describe(thrown, setup.studentPackage())
-                            + ". Errors and your own exception classes cannot be sent to another process.");
+            end = threw(thrown, "A call to " + port.name(),
+                    " Errors and your own exception classes cannot be sent to another process.");
             waitFor(task);
         }
         throw World.<RuntimeException>asIs(copy.orElse(end));
@@ -611,10 +556,9 @@ public final class World {
             pause(task, pause.millis() * NANOS_PER_MILLI);
         } else if (fault instanceof Fault.PauseFor pause) {
             chronicle.pauses(task);
-            Step atLast = new Step(nowNanos + pause.mostMillis() * NANOS_PER_MILLI, nextOrder++, task, null);
-            queue.add(atLast);
+            StepQueue.Step atLast = queue.add(nowNanos + pause.mostMillis() * NANOS_PER_MILLI, task, null);
             Statics.runInTest(() -> pause.other().get().whenEnded(() -> {
-                if (queue.remove(atLast)) {
+                if (queue.cancel(atLast)) {
                     wake(task);
                 }
             }));
@@ -627,17 +571,6 @@ public final class World {
         task.instance().crash();
         waitFor(task);
         throw new IllegalStateException(task.inWords() + " goes on although its process has died");
-    }
-
-    /** How long a call's way takes, out (0) or back (1). */
-    private long latencyNanos(Service port, PortCall call, int way) {
-        Latency latency = port.latencyOr(setup.latency());
-        if (!latency.varies()) {
-            return latency.leastNanos();
-        }
-        return trial.allowsDelay(number, call.instance(), call.index(), way)
-                ? latency.of(Mix.of(setup.schedule().seed(), "latency " + call.instance(), call.index(), way))
-                : latency.average();
     }
 
     // ------------------------------------------------------------------------------- for locks, and services that wait
@@ -670,72 +603,10 @@ public final class World {
 
     /** Whether a request will go on by itself, without being woken. */
     boolean isScheduled(Task task) {
-        return queue.stream().anyMatch(step -> step.task() == task);
+        return queue.hasStepOf(task);
     }
 
     void wake(Task task) {
-        queue.add(new Step(nowNanos, nextOrder++, task, null));
-    }
-
-    /** A fiber of an instance's life. */
-    static final class Task {
-        private final Instance instance;
-        private final int life;
-        private final Request<?> request;
-        private final Lease lease;
-        private Fiber fiber;
-        private int depth;
-        /** Whose static fields it sees: its instance's, or those of the object whose method it is in. */
-        private Statics statics;
-        private boolean isWithin;
-        /** What it is doing, in the recording. */
-        int event = Chronicle.NOTHING;
-        /** Which event at a service its last call is, in the recording. */
-        int served = Chronicle.NOTHING;
-
-        Task(Instance instance, int life, Request<?> request) {
-            this.instance = instance;
-            this.life = life;
-            this.request = request;
-            this.lease = instance.lease();
-            this.statics = instance.statics();
-        }
-
-        /** As long as its process lives. */
-        Lease lease() {
-            return lease;
-        }
-
-        boolean isAlive() {
-            return instance.life() == life;
-        }
-
-        /** Where it runs. */
-        Instance instance() {
-            return instance;
-        }
-
-        /** The name of the instance. */
-        String name() {
-            return instance.name();
-        }
-
-        /** From now on a service works for it, in this event of the recording. */
-        void isServedIn(int eventAtService) {
-            served = eventAtService;
-        }
-
-        String what() {
-            return request.what();
-        }
-
-        String inWords() {
-            return instance.name() + " (" + request.what() + ")";
-        }
-
-        /** The student's calls that led to where it waits. */
-        String path() {
-            return new CallPath(CallPath::isSubmitted).of(fiber.stack());
-        }
+        queue.add(nowNanos, task, null);
     }
 }

@@ -52,14 +52,14 @@ final class WorldControls implements Controls {
 
     /** A call before which its request stands still. */
     private static final class Undecided {
-        private final World.Task task;
+        private final Task task;
         private final Service port;
         private final PortCall call;
         private final long timeoutMillis;
         private boolean isHeld;
         private Fault fault;
 
-        Undecided(World.Task task, Service port, PortCall call, long timeoutMillis) {
+        Undecided(Task task, Service port, PortCall call, long timeoutMillis) {
             this.task = task;
             this.port = port;
             this.call = call;
@@ -131,7 +131,7 @@ final class WorldControls implements Controls {
     }
 
     /** On the request's fiber, which waits here for the player. */
-    Fault faultAt(World.Task task, Service port, PortCall call, long timeoutMillis) {
+    Fault faultAt(Task task, Service port, PortCall call, long timeoutMillis) {
         Undecided one = new Undecided(task, port, call, timeoutMillis);
         if (!stops.test(one)) {
             return Faults.NONE;
@@ -253,7 +253,7 @@ final class WorldControls implements Controls {
         if (!call.allows(outcome)) {
             throw new ImpossibleMove("In this lab, \"%s\" cannot happen to that call.".formatted(outcome.verb()));
         }
-        World.Task task = call.task;
+        Task task = call.task;
         int calledIn = task.event;
         decide(call, switch (outcome) {
             case PASS -> Faults.NONE;

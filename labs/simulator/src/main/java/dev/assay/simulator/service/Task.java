@@ -1,0 +1,69 @@
+package dev.assay.simulator.service;
+
+import dev.assay.simulator.Lease;
+import dev.assay.simulator.fiber.Fiber;
+import dev.assay.simulator.fuel.CallPath;
+import dev.assay.simulator.fuel.Statics;
+
+/** One request while it runs on a fiber. It ends when its instance crashes. */
+final class Task {
+    private final Instance instance;
+    private final int life;
+    private final Request<?> request;
+    private final Lease lease;
+    Fiber fiber;
+    int depth;
+    /** Whose static fields it sees: its instance's, or those of the object whose method it is in. */
+    Statics statics;
+
+    boolean isWithin;
+    /** What it is doing, in the recording. */
+    int event = Chronicle.NOTHING;
+    /** Which event at a service its last call is, in the recording. */
+    int served = Chronicle.NOTHING;
+
+    Task(Instance instance, int life, Request<?> request) {
+        this.instance = instance;
+        this.life = life;
+        this.request = request;
+        this.lease = instance.lease();
+        this.statics = instance.statics();
+    }
+
+    /** As long as its process lives. */
+    Lease lease() {
+        return lease;
+    }
+
+    boolean isAlive() {
+        return instance.life() == life;
+    }
+
+    /** Where it runs. */
+    Instance instance() {
+        return instance;
+    }
+
+    /** The name of the instance. */
+    String name() {
+        return instance.name();
+    }
+
+    /** From now on a service works for it, in this event of the recording. */
+    void isServedIn(int eventAtService) {
+        served = eventAtService;
+    }
+
+    String what() {
+        return request.what();
+    }
+
+    String inWords() {
+        return instance.name() + " (" + request.what() + ")";
+    }
+
+    /** The student's calls that led to where it waits. */
+    String path() {
+        return new CallPath(CallPath::isSubmitted).of(fiber.stack());
+    }
+}
