@@ -21,27 +21,18 @@ class GradebookLayersTest {
     private static final int MAX_ROOT_FILES = 10;
 
     /** What each layer may use besides itself, the model and the root package. */
-    private static final Map<String, Set<String>> LAYERS = Map.of(
-            "model",
-            Set.of(),
-            "people",
-            Set.of(),
-            "read",
-            Set.of("people"),
-            "store",
-            Set.of("people", "read"),
-            "calculate",
-            Set.of("people"),
-            "write",
-            Set.of("people", "read", "store", "calculate"),
-            "grading",
-            Set.of("store"),
-            "similarity",
-            Set.of("read"),
-            "update",
-            Set.of("people", "read", "store", "calculate", "write", "grading"),
-            "github",
-            Set.of("store", "calculate", "grading", "update"));
+    private static final Map<String, Set<String>> LAYERS = Map.ofEntries(
+            Map.entry("model", Set.of()),
+            Map.entry("people", Set.of()),
+            Map.entry("read", Set.of("people")),
+            Map.entry("store", Set.of("people", "read")),
+            Map.entry("calculate", Set.of("people")),
+            Map.entry("write", Set.of("people", "read", "store", "calculate")),
+            Map.entry("grading", Set.of("store")),
+            Map.entry("similarity", Set.of("read")),
+            Map.entry("update", Set.of("people", "read", "store", "calculate", "write", "grading")),
+            Map.entry("github", Set.of("store", "calculate", "grading", "update")),
+            Map.entry("workflow", Set.of("store", "calculate", "write", "grading", "update", "github")));
 
     private static final JavaClasses MODULE =
             HouseTest.GRADER.that(describe("are in the gradebook", GradebookLayersTest::isInModule));
@@ -100,7 +91,7 @@ class GradebookLayersTest {
                 .dependOnClassesThat()
                 .haveNameMatching(
                         "java\\.(net\\..*|nio\\.channels\\..*|nio\\.file\\.(?!Path$).*|io\\.(?!File$|Serializable$).*|lang\\.(System|Process.*|Runtime))"
-                                + "|dev\\.assay\\.grader\\.io\\.(TextFile|Folders|Bundle)")
+                                + "|dev\\.assay\\.grader\\.(lab\\.TextFile|io\\.Folders|publish\\..*)")
                 .check(MODULE);
     }
 

@@ -44,9 +44,6 @@ import picocli.CommandLine.Option;
         },
         footer = "  assay class feedback --lab raft-election --submissions submissions.zip --out feedback")
 final class ClassFeedbackCommand extends LabCommand {
-    /** Names the files of the last time, so that what is no longer true goes. */
-    static final String LIST = ".assay-feedback";
-
     @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id.")
     private String labId;
 
@@ -82,7 +79,7 @@ final class ClassFeedbackCommand extends LabCommand {
 
     @Override
     public Integer call() throws IOException {
-        PublishedFolder folder = new PublishedFolder(out, LIST);
+        PublishedFolder folder = new PublishedFolder(out, ClassFeedback.LIST);
         Optional<String> objection = folder.objection();
         if (objection.isPresent()) {
             throw usage("--out: " + objection.get());

@@ -19,6 +19,7 @@ import dev.assay.grader.course.read.submissions.UploadFinder;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.course.update.Imports;
+import dev.assay.grader.course.workflow.ClassUpdate;
 import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.lab.Installation;
@@ -150,7 +151,7 @@ final class ClassGradeCommand extends LabCommand {
                 Ledger before = grades.ledger();
                 GradeEffect effect = new GradeEffect(store, grades);
                 prepare(grades, finder);
-                GradingOptions.recordSettings(store, grades, lab, grader, program);
+                ClassUpdate.recordSettings(store.course(), grades, lab, grader, program, store::say);
                 Imports.Added added = imports.add(finder, store.name(submissions), zone(grades));
                 List<Result> results = execution.grade(grading, added.work(), atOnce, isAnew, line);
                 effect.print();

@@ -11,6 +11,7 @@ import dev.assay.grader.course.grading.Regrading.Change;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.update.GradingSettings;
+import dev.assay.grader.course.workflow.ClassUpdate;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.lab.Capability;
@@ -69,7 +70,7 @@ final class ClassRegradeCommand extends LabCommand {
             }
             settings.differences(grades, labId).forEach(one -> store.say(labId + ": " + one));
             GradeEffect effect = new GradeEffect(store, grades);
-            GradingOptions.recordSettings(store, grades, lab, grader, program);
+            ClassUpdate.recordSettings(store.course(), grades, lab, grader, program, store::say);
             AtomicInteger troubles = new AtomicInteger();
             List<Change> changes = new Regrading(lab, grader, grades.store())
                     .run(

@@ -1,20 +1,12 @@
 package dev.assay.grader.cli.course;
 
-import dev.assay.grader.Grader;
 import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.course.grading.ClassGrading;
 import dev.assay.grader.course.grading.ClassGrading.Result;
 import dev.assay.grader.course.grading.ClassGrading.Status;
 import dev.assay.grader.course.model.Identifier;
 import dev.assay.grader.course.model.Student;
-import dev.assay.grader.course.update.CourseFolder;
-import dev.assay.grader.course.update.Gradebook;
-import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.intake.PrintableText;
-import dev.assay.grader.lab.Installation;
-import dev.assay.grader.lab.Lab;
-import dev.assay.grader.lab.LabPack;
-import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.Option;
@@ -33,20 +25,6 @@ final class GradingOptions {
 
     @Option(names = "--verbose", description = "Print each submission on standard error as it is graded.")
     boolean isVerbose;
-
-    /** Records the overrides and the key under which a lab is graded from now on. */
-    static void recordSettings(StoreOption options, Gradebook store, Lab lab, Grader grader, Installation program)
-            throws IOException {
-        String labId = lab.manifest().id();
-        GradingSettings.of(lab).record(store, labId, grader.identity(lab).labDigest());
-        if (options.lab(labId).isPresent()) {
-            new CourseFolder(options.course().orElseThrow(), store, options::say)
-                    .settingFiles(labId)
-                    .record(program.packOf(labId)
-                            .flatMap(LabPack::sources)
-                            .map(pack -> pack.resolve("labs").resolve(labId)));
-        }
-    }
 
     /** Grades submissions and shows the progress; see {@link ClassGrading#grade}. */
     List<Result> grade(ClassGrading grading, List<Result> submissions, int threads, boolean isAnew, ProgressLine line)

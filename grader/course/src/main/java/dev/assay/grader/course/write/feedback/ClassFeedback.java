@@ -25,6 +25,9 @@ import java.util.Optional;
  */
 public record ClassFeedback(
         Bundle files, int students, List<Student> silent, int canvas, int moodle, List<Student> unreturned) {
+    /** The file in a feedback folder that lists what was written, so that outdated files can be removed. */
+    public static final String LIST = ".assay-feedback";
+
     /** The package for Canvas. */
     public static final String CANVAS = "canvas.zip";
     /** The package for Moodle. */

@@ -1,4 +1,4 @@
-package dev.assay.grader.cli.course;
+package dev.assay.grader.course.workflow;
 
 import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.model.Attempt;
@@ -39,12 +39,12 @@ record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
         String stamp = stamp(marks);
         if (Files.isRegularFile(out.resolve(STAMP))
                 && Files.readString(out.resolve(STAMP)).equals(stamp)
-                && Files.readAllLines(out.resolve(ClassFeedbackCommand.LIST)).stream()
+                && Files.readAllLines(out.resolve(ClassFeedback.LIST)).stream()
                         .map(out::resolve)
                         .allMatch(Files::exists)) {
             return true;
         }
-        PublishedFolder folder = new PublishedFolder(out, ClassFeedbackCommand.LIST);
+        PublishedFolder folder = new PublishedFolder(out, ClassFeedback.LIST);
         Optional<String> objection = folder.objection();
         if (objection.isPresent()) {
             say.accept("no feedback was written: " + objection.get());
@@ -52,7 +52,7 @@ record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
         }
         if (!Files.exists(top)) {
             // This is also the default folder of `class feedback`, which refuses a folder without its list.
-            Files.createFile(Files.createDirectories(top).resolve(ClassFeedbackCommand.LIST));
+            Files.createFile(Files.createDirectories(top).resolve(ClassFeedback.LIST));
         }
         Files.deleteIfExists(out.resolve(STAMP));
         ClassFeedback feedback = ClassFeedback.of(

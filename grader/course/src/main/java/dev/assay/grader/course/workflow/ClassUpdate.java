@@ -1,0 +1,271 @@
+package dev.assay.grader.course.workflow;
+
+import dev.assay.grader.Grader;
+import dev.assay.grader.course.TemporaryFolder;
+import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.calculate.Problem;
+import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.github.GitHub;
+import dev.assay.grader.course.github.LabRepositories;
+import dev.assay.grader.course.github.PushCollector;
+import dev.assay.grader.course.github.ResultPoster;
+import dev.assay.grader.course.grading.ClassGrading;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.store.ClassStore;
+import dev.assay.grader.course.store.StoreCopy;
+import dev.assay.grader.course.store.StoreLock;
+import dev.assay.grader.course.update.CourseFolder;
+import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.course.update.GradingSettings;
+import dev.assay.grader.course.update.Imports;
+import dev.assay.grader.course.update.UpdateReport;
+import dev.assay.grader.intake.Intake;
+import dev.assay.grader.intake.Wording;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabPack;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** One run of {@code class update}: reads the course's files, grades what is new, and reports what has changed. */
+public final class ClassUpdate {
+    /**
+     * What to update.
+     *
+     * @param repositories by lab id, for the labs whose pushes are fetched from GitHub
+     * @param accepted the ids of the problems that the instructor accepts for {@code reason}
+     */
+    public record Request(
+            CourseFile course,
+            List<Lab> labs,
+            Map<String, LabRepositories> repositories,
+            boolean postsNothing,
+            boolean isDryRun,
+            int threads,
+            List<String> accepted,
+            String reason) {}
+
+    /** How an update ended. If several apply, the last one counts. */
+    public enum Outcome {
+        UP_TO_DATE,
+        BLOCKED,
+        INVALID_INPUT,
+        INCOMPLETE
+    }
+
+    /** Grades stored submissions, here or on workers. */
+    public interface Grading {
+        List<ClassGrading.Result> grade(ClassGrading lab, List<ClassGrading.Result> work) throws InterruptedException;
+    }
+
+    private final Request request;
+    private final Installation program;
+    private final Grader grader;
+    private final Grading execution;
+    private final Consumer<String> say;
+    private final Consumer<String> print;
+    private final GitHub github = new GitHub(System.getenv());
+    private Outcome outcome = Outcome.UP_TO_DATE;
+
+    /** {@code say} receives warnings and progress, and {@code print} the lines of the result. */
+    public ClassUpdate(
+            Request request,
+            Installation program,
+            Grader grader,
+            Grading execution,
+            Consumer<String> say,
+            Consumer<String> print) {
+        this.request = request;
+        this.program = program;
+        this.grader = grader;
+        this.execution = execution;
+        this.say = say;
+        this.print = print;
+    }
+
+    /**
+     * Updates the grade database at {@code place}, or a temporary copy of it in a dry run.
+     *
+     * @throws UnusableDataException if the course file cannot be used; the message does not name the file
+     */
+    public Outcome run(String place, Function<String, Gradebook> connect)
+            throws IOException, InterruptedException, UnusableDataException {
+        if (request.isDryRun()) {
+            try (TemporaryFolder temporary = new TemporaryFolder()) {
+                Path copy = temporary.folder().resolve("class.db");
+                StoreCopy.write(place, copy);
+                return update(copy.toString(), connect);
+            }
+        }
+        if (request.repositories().isEmpty()) {
+            return update(place, connect);
+        }
+        // Two runs at once would both post a result that neither has seen on GitHub yet.
+        ClassStore.open(place).close();
+        Optional<StoreLock> lock = StoreLock.tryTake(place);
+        if (lock.isEmpty()) {
+            say.accept("another `assay class update --github` is using this grade database, so this one does nothing");
+            return outcome;
+        }
+        try (StoreLock _ = lock.get()) {
+            return update(place, connect);
+        }
+    }
+
+    private Outcome update(String place, Function<String, Gradebook> connect)
+            throws IOException, InterruptedException, UnusableDataException {
+        try (Gradebook grades = connect.apply(place)) {
+            CourseFolder folder = new CourseFolder(request.course(), grades, say);
+            folder.recordFirstCourseFile();
+            UpdateReport report = new UpdateReport(grades, program.labFolders().ids());
+            folder.recordStatements(() -> {});
+            for (Lab lab : request.labs()) {
+                grade(lab, folder, grades);
+                post(lab, grades);
+            }
+            Term found = report.term();
+            request.accepted().forEach(id -> accept(id, found, grades));
+            Term term = report.term();
+            print.accept(Wording.count(report.printChanges(print), "final grade")
+                    + (request.isDryRun() ? " would change; nothing was stored" : " changed"));
+            FeedbackFolder feedback = new FeedbackFolder(request.course(), grades, say);
+            for (String id : term.labs()) {
+                for (Lab lab : request.labs()) {
+                    if (!request.isDryRun() && lab.manifest().id().equals(id)) {
+                        failIf(!feedback.update(lab.manifest(), term.releasedMarks(id)), Outcome.INVALID_INPUT);
+                    }
+                }
+            }
+            report.printNotes(note -> print.accept("note: " + note));
+            printProblems(term);
+            failIf(folder.hasInvalidFile(), Outcome.INVALID_INPUT);
+            return outcome;
+        }
+    }
+
+    private void grade(Lab lab, CourseFolder folder, Gradebook grades)
+            throws IOException, InterruptedException, UnusableDataException {
+        String labId = lab.manifest().id();
+        GradingSettings settings = GradingSettings.of(lab);
+        Optional<String> forgotten = folder.settingFiles(labId).forgottenField(settings);
+        if (forgotten.isPresent()) {
+            throw new UnusableDataException(
+                    ("%s was graded with a setting that the course file does not have; add %s to it, or run"
+                                    + " `assay class regrade --lab %s` to grade without it")
+                            .formatted(labId, forgotten.get(), labId));
+        }
+        settings.differences(grades, labId)
+                .forEach(one -> say.accept("regrading %s, because %s".formatted(labId, one)));
+        recordSettings(Optional.of(request.course()), grades, lab, grader, program, say);
+        ClassGrading grading = new ClassGrading(lab, grader, grades.store());
+        Imports imports = new Imports(
+                grades,
+                labId,
+                new Intake().forLab(lab.manifest()),
+                uploads -> grading.receive(uploads, request.threads()));
+        folder.submissions(labId).read(imports);
+        LabRepositories repositories = request.repositories().get(labId);
+        if (repositories != null) {
+            var pushes = new PushCollector(github, repositories, grades.store(), one -> grading.receive(one, 1), say);
+            failIf(!pushes.collect(), Outcome.INCOMPLETE);
+        }
+        List<ClassGrading.Result> work = imports.needingScore();
+        if (!work.isEmpty()) {
+            say.accept("%s: grading %s".formatted(labId, Wording.count(work.size(), "submission")));
+            for (ClassGrading.Result result : execution.grade(grading, work)) {
+                failIf(result.status() == ClassGrading.Status.TROUBLE, Outcome.INCOMPLETE);
+                failIf(result.status() == ClassGrading.Status.DIFFERENT, Outcome.INCOMPLETE);
+            }
+        }
+    }
+
+    /** Records the overrides and the key under which a lab is graded from now on. */
+    public static void recordSettings(
+            Optional<CourseFile> course,
+            Gradebook grades,
+            Lab lab,
+            Grader grader,
+            Installation program,
+            Consumer<String> say)
+            throws IOException {
+        String labId = lab.manifest().id();
+        GradingSettings.of(lab).record(grades, labId, grader.identity(lab).labDigest());
+        if (course.flatMap(file -> file.lab(labId)).isPresent()) {
+            Optional<Path> pack = program.packOf(labId).flatMap(LabPack::sources);
+            new CourseFolder(course.get(), grades, say)
+                    .settingFiles(labId)
+                    .record(pack.map(root -> root.resolve("labs").resolve(labId)));
+        }
+    }
+
+    private void post(Lab lab, Gradebook grades) {
+        String labId = lab.manifest().id();
+        LabRepositories repositories = request.repositories().get(labId);
+        if (repositories != null && !request.postsNothing() && !request.isDryRun()) {
+            var posts = new ResultPoster(github, repositories, lab.manifest(), request.course(), grades).post(say);
+            String retries = posts.failed() == 0 ? "" : "; the next run will retry " + posts.failed();
+            say.accept("%s: posted %s%s".formatted(labId, Wording.count(posts.posted(), "result"), retries));
+            failIf(posts.failed() > 0, Outcome.INCOMPLETE);
+        }
+    }
+
+    private void accept(String id, Term term, Gradebook grades) {
+        Optional<Problem> problem =
+                term.problems().stream().filter(one -> one.id().equals(id)).findFirst();
+        boolean isAcceptable = problem.filter(one -> one.type().isAcceptable()).isPresent();
+        if (isAcceptable) {
+            long number = grades.history()
+                    .add(problem.get().acceptance(), request.reason().strip());
+            print.accept("problem " + id
+                    + (request.isDryRun()
+                            ? " would be accepted"
+                            : " is accepted (`assay class undo %d` reverts this)".formatted(number)));
+        } else {
+            say.accept("--accept %s: %s"
+                    .formatted(
+                            id,
+                            problem.isEmpty()
+                                    ? "no open problem has this id; an id changes when the problem's facts do"
+                                    : "work that was not read or graded cannot be accepted"));
+        }
+        failIf(!isAcceptable, Outcome.INVALID_INPUT);
+    }
+
+    private void printProblems(Term term) {
+        List<Problem> blocking =
+                term.problems().stream().filter(Problem::isBlocking).toList();
+        blocking.forEach(problem -> print.accept("problem: " + problem.describe()));
+        if (!blocking.isEmpty()) {
+            print.accept("%s withheld from exports and feedback. Fix each problem and run `assay class update` again."
+                    .formatted(Wording.count(
+                            term.marks().stream().filter(term::isWithheld).count(), "grade")));
+            String indirect = term.marks().stream()
+                    .filter(term::isWithheld)
+                    .filter(mark -> blocking.stream()
+                            .noneMatch(problem ->
+                                    problem.labId().isEmpty() || problem.labId().equals(mark.labId())))
+                    .map(mark -> mark.student().id() + " in " + mark.labId())
+                    .collect(Collectors.joining(", "));
+            if (!indirect.isEmpty()) {
+                print.accept("That includes later grades whose free late days could change: " + indirect);
+            }
+            blocking.stream()
+                    .filter(problem -> problem.type().isAcceptable())
+                    .findFirst()
+                    .ifPresent(problem -> print.accept(
+                            "If the grades are right as they are, accept the problem: assay class update --accept %s --reason \"...\""
+                                    .formatted(problem.id())));
+        }
+        failIf(!blocking.isEmpty(), Outcome.BLOCKED);
+    }
+
+    private void failIf(boolean hasFailed, Outcome failure) {
+        outcome = hasFailed && failure.compareTo(outcome) > 0 ? failure : outcome;
+    }
+}

@@ -1,0 +1,2 @@
+/** Runs the steps of a course update in order. Internal: not part of the supported API. */
+package dev.assay.grader.course.workflow;
