@@ -8,6 +8,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -16,8 +17,12 @@ import com.tngtech.archunit.library.GeneralCodingRules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -196,12 +201,30 @@ class HouseTest {
     void circles() {
         slices().matching("dev.assay.grader.(*)..").should().beFreeOfCycles().check(GRADER);
         slices().matching("dev.assay.(*)..").should().beFreeOfCycles().check(LABS);
-        // "(**)" makes a slice of every package, at any depth.
-        slices().matching("dev.assay.(**)").should().beFreeOfCycles().check(GRADER);
         // These two packages are released API, so their classes cannot move.
-        slices().matching("dev.assay.(**)").should().beFreeOfCycles()
-                .ignoreDependency(resideInAPackage("dev.assay.simulator"), resideInAPackage("dev.assay.simulator.play"))
-                .check(LABS);
+        assertEquals(
+                Set.of("dev.assay.simulator -> dev.assay.simulator.play", "dev.assay.simulator.play -> dev.assay.simulator"),
+                dependenciesInCycles(LABS));
+        assertEquals(Set.of(), dependenciesInCycles(GRADER));
+    }
+
+    /** Treats every package by itself, at any depth. With such slices, ArchUnit's rule reports only some of the cycles. */
+    private static Set<String> dependenciesInCycles(JavaClasses classes) {
+        Map<String, Set<String>> uses = new HashMap<>();
+        classes.forEach(type -> type.getDirectDependenciesFromSelf().stream()
+                .map(use -> use.getTargetClass().getBaseComponentType().getPackageName())
+                .filter(used -> !used.equals(type.getPackageName()))
+                .forEach(uses.computeIfAbsent(type.getPackageName(), name -> new HashSet<>())::add));
+        Set<String> found = new TreeSet<>();
+        uses.forEach((from, targets) -> targets.stream()
+                .filter(to -> reaches(uses, to, from, new HashSet<>()))
+                .forEach(to -> found.add(from + " -> " + to)));
+        return found;
+    }
+
+    private static boolean reaches(Map<String, Set<String>> uses, String from, String to, Set<String> visited) {
+        return from.equals(to) || visited.add(from)
+                && uses.getOrDefault(from, Set.of()).stream().anyMatch(next -> reaches(uses, next, to, visited));
     }
 
     @Test
