@@ -11,6 +11,7 @@ import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
@@ -77,7 +78,7 @@ class CoverageTest {
         Lab lab = new Lab(
                 new LabManifest("tiny", "Tiny", "1", "dev.assay.labs.tiny", "tiny", "tiny.Solution",
                         "dev.assay.labs.tiny.TinySolution", 0, 1_000, List.of(new LabManifest.Part("A", "All", 100_00)),
-                        List.of(test("A1"), test("A2"), test("A3", "A2"), test("A4", "A3"), test("A5"))),
+                        List.of(test("A1"), test("A2"), test("A3", "A2"), test("A4", "A3"), test("A5")), List.of(), Guidance.NONE),
                 home.resolve("labs/tiny"));
         whole = new SolutionExaminer(new Installation(home, Optional.empty()), lab, compiler, CoverageTest::examine);
         coverage = whole.coverage(program(SOURCE), all -> all, 2);

@@ -8,6 +8,7 @@ import dev.assay.grader.coverage.TinyExamination;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
@@ -81,7 +82,7 @@ class MutantCheckTest {
         lab = new Lab(
                 new LabManifest("tiny", "Tiny", "1", "dev.assay.labs.tiny", "tiny", "tiny.Solution",
                         "dev.assay.labs.tiny.TinySolution", 0, 1_000,
-                        List.of(new LabManifest.Part("A", "All", 100_00)), List.of(one, other)),
+                        List.of(new LabManifest.Part("A", "All", 100_00)), List.of(one, other), List.of(), Guidance.NONE),
                 home.resolve("labs/tiny"));
     }
 

@@ -80,7 +80,7 @@ class VerifierTest {
                 "tiny", "Tiny", "1", "dev.assay.labs.tiny", "tiny", "tiny.Solution", "dev.assay.labs.tiny.TinySolution",
                 0, 1_000, List.of(new LabManifest.Part("A", "All", 100_00)),
                 List.of(test("P1", LabManifest.Visibility.PUBLIC, 0), test("A1", LabManifest.Visibility.HIDDEN, 60_00),
-                        test("A2", LabManifest.Visibility.HIDDEN, 40_00, "A1")));
+                        test("A2", LabManifest.Visibility.HIDDEN, 40_00, "A1")), List.of(), Guidance.NONE);
         Files.writeString(shared.resolve("labs/tiny/lab.json"), manifest.json());
         discovery = new DiscoveredTests(manifest.tests(), Map.of("A", "All"), Map.of(), List.of());
         write("solutions/tiny/reference/src/main/java/tiny/Solution.java", TinyLab.SOLUTION);
@@ -513,7 +513,7 @@ class VerifierTest {
     void a_renamed_solution_interface_is_reported_before_anything_is_compiled() {
         manifest = new LabManifest(
                 "tiny", "Tiny", "1", "dev.assay.labs.tiny", "tiny", "tiny.Solution", "dev.assay.labs.tiny.Old",
-                0, 1_000, manifest.parts(), manifest.tests());
+                0, 1_000, manifest.parts(), manifest.tests(), List.of(), Guidance.NONE);
         assertEquals(
                 List.of("labs/tiny/lab.json: \"solution\" is dev.assay.labs.tiny.Old, but the contract has no such"
                         + " interface; set it to the interface that has the @Entry annotation"),

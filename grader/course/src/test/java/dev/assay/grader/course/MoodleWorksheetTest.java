@@ -12,6 +12,7 @@ import dev.assay.grader.course.read.table.DelimitedTable;
 import dev.assay.grader.course.write.FilledWorksheet;
 import dev.assay.grader.course.write.feedback.ClassFeedback;
 import dev.assay.grader.course.write.feedback.UploadPackages;
+import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.score.Audience;
 import java.io.ByteArrayInputStream;
@@ -183,7 +184,8 @@ class MoodleWorksheetTest {
                 1,
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                Guidance.NONE);
 
         ClassFeedback feedback = ClassFeedback.of(
                 course.store,

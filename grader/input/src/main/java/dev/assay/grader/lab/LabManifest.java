@@ -1,7 +1,5 @@
 package dev.assay.grader.lab;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Iterator;
@@ -90,7 +88,16 @@ public record LabManifest(
         return (lacksPart ? lab.withPart(ofRules) : lab).withSummedParts();
     }
 
-    private LabManifest withSummedParts() {
+    /** This lab with other contents, unchecked. */
+    LabManifest copy(
+            List<Part> parts, List<Test> tests, List<DesignRule> design, Guidance guidance, Optional<JUnitSettings> junit,
+            List<CodeRule> rules) {
+        return new LabManifest(
+                id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts, tests, design,
+                guidance, junit, rules);
+    }
+
+    LabManifest withSummedParts() {
         return withParts(parts.stream()
                 .map(part -> new Part(part.id(), part.title(), testsOf(part).stream().mapToInt(Test::points).sum()))
                 .toList());
@@ -120,23 +127,18 @@ public record LabManifest(
 
     /** This manifest with only the code rules of these ids, unchecked. */
     public LabManifest withRulesOf(Collection<String> ids) {
-        return new LabManifest(
-                id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts, tests, design,
-                guidance, junit, rules.stream().filter(rule -> ids.contains(rule.id())).toList());
+        return copy(parts, tests, design, guidance, junit, rules.stream().filter(rule -> ids.contains(rule.id())).toList());
     }
 
     /** This JUnit lab with other settings. */
     public LabManifest with(JUnitSettings settings) {
-        return new LabManifest(
-                id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts, tests, design,
-                guidance, Optional.of(settings), rules);
+        return copy(parts, tests, design, guidance, Optional.of(settings), rules);
     }
 
     /** This manifest with other hints by rule and other steps, unchecked. */
     public LabManifest withRulesAndSteps(List<Guidance.Rule> hints, List<Step> steps) {
-        return new LabManifest(
-                id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts, tests, design,
-                new Guidance(hints, guidance.closed(), guidance.stress(), steps), junit, rules);
+        return copy(
+                parts, tests, design, new Guidance(hints, guidance.closed(), guidance.stress(), steps), junit, rules);
     }
 
     /** Whether the lab's tests are ordinary JUnit tests, without a contract and without simulation. */
@@ -162,44 +164,6 @@ public record LabManifest(
         this(
                 id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts, tests, design,
                 guidance, Optional.empty(), List.of());
-    }
-
-    /** A lab without guidance. */
-    public LabManifest(
-            String id, String title, String version, String contract, String studentPackage, String entry,
-            String solution, int skeletonFloor, long fuelPerTest, List<Part> parts, List<Test> tests,
-            List<DesignRule> design) {
-        this(
-                id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts,
-                tests, design, Guidance.NONE);
-    }
-
-    /** A lab without rules about how a submission is built. */
-    public LabManifest(
-            String id,
-            String title,
-            String version,
-            String contract,
-            String studentPackage,
-            String entry,
-            String solution,
-            int skeletonFloor,
-            long fuelPerTest,
-            List<Part> parts,
-            List<Test> tests) {
-        this(
-                id,
-                title,
-                version,
-                contract,
-                studentPackage,
-                entry,
-                solution,
-                skeletonFloor,
-                fuelPerTest,
-                parts,
-                tests,
-                List.of());
     }
 
     /**
@@ -315,7 +279,7 @@ public record LabManifest(
             return method.substring(0, method.indexOf('#'));
         }
 
-        private Test forStudents(String nowhere) {
+        Test placeholder(String nowhere) {
             return new Test(id, part, title, visibility, points, 1, hint, feedback, needs, nowhere, hintFor);
         }
 
@@ -373,7 +337,7 @@ public record LabManifest(
      * @throws InvalidLab if the file cannot be read, or anything in it is wrong; names all problems
      */
     public static LabManifest read(Path file) {
-        return ManifestReader.read(file, text(file), true);
+        return ManifestReader.read(file, true);
     }
 
     /**
@@ -385,30 +349,19 @@ public record LabManifest(
      * @throws InvalidLab if the file cannot be read, or anything but its tests is wrong
      */
     public static LabManifest readHead(Path file) {
-        return ManifestReader.read(file, text(file), false);
-    }
-
-    private static String text(Path file) {
-        try {
-            return Files.readString(file);
-        } catch (IOException e) {
-            throw new InvalidLab(List.of("%s: cannot be read as UTF-8 text (%s)".formatted(file, e.getMessage())));
-        }
+        return ManifestReader.read(file, false);
     }
 
     /** This manifest with other tests, unchecked; {@link #problems} checks it. */
     public LabManifest withTests(List<Test> others) {
-        return new LabManifest(
-                id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts, others, design, guidance, junit, rules);
+        return copy(parts, others, design, guidance, junit, rules);
     }
 
     /** This manifest with the tests that a lab's classes declare, stress tests among them; unchecked. */
     public LabManifest withDeclaredTests(List<Test> declared) {
         Map<Boolean, List<Test>> byStress = declared.stream()
                 .collect(Collectors.partitioningBy(test -> test.part().equals(Guidance.STRESS.id())));
-        return new LabManifest(
-                id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts,
-                byStress.get(false), design, guidance.withStressTests(byStress.get(true)), junit, rules);
+        return copy(parts, byStress.get(false), design, guidance.withStressTests(byStress.get(true)), junit, rules);
     }
 
     /** This manifest with one more part, unchecked. */
@@ -418,42 +371,22 @@ public record LabManifest(
 
     /** This manifest with other parts, unchecked. */
     public LabManifest withParts(List<Part> others) {
-        return new LabManifest(
-                id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest,
-                others, tests, design, guidance, junit, rules);
+        return copy(others, tests, design, guidance, junit, rules);
     }
 
     /** This manifest without its stress tests. */
     public LabManifest withoutStressTests() {
-        return new LabManifest(
-                id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts, tests, design,
-                guidance.withoutStressTests(), junit, rules);
+        return copy(parts, tests, design, guidance.withoutStressTests(), junit, rules);
     }
 
     /** This manifest with its stress tests in place of all others. There are no points in it. */
     public LabManifest withStressTests() {
-        if (has(Capability.SIMULATED_THREADS)) {
-            LabManifest open = withPublicTests();
-            return new LabManifest(
-                    id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest,
-                    open.parts, open.tests, List.of(), guidance, junit.map(settings -> settings.with(setup().threads().forStress())),
-                    List.of()).withSummedParts();
-        }
-        return new LabManifest(
-                id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest,
-                List.of(Guidance.STRESS), guidance.stress(), List.of(), guidance, junit, List.of());
+        return StudentManifests.stressTests(this);
     }
 
     /** This manifest with the tests that students have, and the parts that they are in. Only open tests have points. */
     public LabManifest withPublicTests() {
-        List<Test> open = tests.stream()
-                .filter(test -> !test.isHidden())
-                .map(test -> test.withNeeds(test.needs().stream().filter(need -> !isHidden(need)).toList()))
-                .toList();
-        LabManifest theirs = new LabManifest(
-                id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts, open,
-                designForStudents(), guidance, junit, rules);
-        return theirs.withParts(parts.stream().filter(part -> !theirs.testsOf(part).isEmpty()).toList()).withSummedParts();
+        return StudentManifests.publicTests(this);
     }
 
     /**
@@ -461,18 +394,7 @@ public record LabManifest(
      * points, hints, and what they need. It holds as this one does, but there is nothing to run hidden tests by.
      */
     public LabManifest forStudents() {
-        List<Test> told = tests.stream()
-                .map(test -> test.isHidden() ? test.forStudents((has(Capability.CONTRACT) ? contract + "." : "") + "NotHere#hidden") : test)
-                .toList();
-        return new LabManifest(
-                id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts, told,
-                designForStudents(), guidance, junit.map(JUnitSettings::forStudents), rules);
-    }
-
-    private List<DesignRule> designForStudents() {
-        return design.stream()
-                .filter(rule -> rule.test().isEmpty() || test(rule.test().get()).filter(Test::isOpen).isPresent())
-                .toList();
+        return StudentManifests.published(this);
     }
 
     /** This manifest with these hidden tests {@linkplain Visibility#OPEN opened}. */
@@ -489,10 +411,6 @@ public record LabManifest(
      */
     public List<String> problems(String place) {
         return new ManifestRules(this, place).problems();
-    }
-
-    private boolean isHidden(String testId) {
-        return test(testId).filter(Test::isHidden).isPresent();
     }
 
     /** The tests and then the stress tests. */

@@ -3,6 +3,8 @@ package dev.assay.grader.lab;
 import dev.assay.grader.io.InvalidJson;
 import dev.assay.grader.io.JsonSyntax;
 import dev.assay.grader.io.JsonValue;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
@@ -19,16 +21,24 @@ final class ManifestReader {
 
     private ManifestReader() {}
 
-    static LabManifest read(Path file, String text, boolean withTests) {
+    static LabManifest read(Path file, boolean withTests) {
         String place = placeOf(file);
         // The rules speak of values; with missing or mistyped values they would only repeat what has been said.
-        LabManifest manifest = parse(place, text, lab -> manifest(lab, withTests));
+        LabManifest manifest = parse(place, text(file), lab -> manifest(lab, withTests));
         ManifestRules rules = new ManifestRules(manifest, place);
         List<String> problems = withTests ? rules.problems() : rules.problemsOfHead();
         if (!problems.isEmpty()) {
             throw new InvalidLab(problems);
         }
         return manifest;
+    }
+
+    private static String text(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new InvalidLab(List.of("%s: cannot be read as UTF-8 text (%s)".formatted(file, e.getMessage())));
+        }
     }
 
     /** The file of an instructor's overrides, whose values are checked against each other elsewhere. */

@@ -25,7 +25,7 @@ class LabFoldersTest {
                 id, "Tiny", "1", "dev.assay.labs.tiny", "tiny", "tiny.Solution", "dev.assay.labs.tiny.TinySolution",
                 0, 1000, List.of(new LabManifest.Part("A", "All", 100_00)),
                 List.of(new LabManifest.Test("A1", "A", "adds", LabManifest.Visibility.HIDDEN, 100_00, 1, "",
-                        LabManifest.Feedback.HINT, List.of(), "dev.assay.labs.tiny.hidden.Adds#a1")));
+                        LabManifest.Feedback.HINT, List.of(), "dev.assay.labs.tiny.hidden.Adds#a1")), List.of(), Guidance.NONE);
         Files.writeString(home.resolve("lab.json"), manifest.json());
         for (String jar : List.of("contract.jar", "public.jar", "hidden.jar")) {
             jar(home.resolve(jar), 1, "a/A.class", "b/B.class");

@@ -24,7 +24,7 @@ class OverridesTest {
             List.of(new Part("P", "Public", 0), new Part("A", "First", 60_00), new Part("B", "Second", 40_00)),
             List.of(test("P1", "P", 0), test("A1", "A", 10_00), test("A2", "A", 20_00, "A1"), test("A3", "A", 30_00),
                     test("B1", "B", 40_00, "A2", "P1")),
-            List.of(new DesignRule(DesignRule.Kind.NO_CYCLES, List.of(), "No circles.", Optional.of("A3"))));
+            List.of(new DesignRule(DesignRule.Kind.NO_CYCLES, List.of(), "No circles.", Optional.of("A3"))), Guidance.NONE);
 
     @TempDir
     Path temp;

@@ -28,7 +28,7 @@ public final class SampleLab {
                     test("A1", "A", "Takes a step", Visibility.HIDDEN, 35_00, 10, Feedback.HINT, List.of()),
                     test("A2", "A", "Takes two steps", Visibility.HIDDEN, 25_00, 20, Feedback.RULE, List.of("A1")),
                     test("B1", "B", "Walks far", Visibility.HIDDEN, 37_00, 100, Feedback.TRACE, List.of()),
-                    test("B2", "B", "Walks farther", Visibility.HIDDEN, 3_00, 100, Feedback.SCORE, List.of())));
+                    test("B2", "B", "Walks farther", Visibility.HIDDEN, 3_00, 100, Feedback.SCORE, List.of())), List.of(), Guidance.NONE);
 
     /** The lab; there are no jars. */
     public static final Lab LAB = new Lab(MANIFEST, Path.of("nowhere"));

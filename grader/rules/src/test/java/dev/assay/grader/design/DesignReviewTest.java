@@ -10,6 +10,7 @@ import dev.assay.grader.compile.TinyLab;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.intake.Diagnostic;
+import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.LabManifest.DesignRule;
 import dev.assay.grader.lab.LabManifest.DesignRule.Kind;
@@ -91,7 +92,7 @@ class DesignReviewTest {
                 sample.fuelPerTest(),
                 sample.parts(),
                 sample.tests(),
-                List.of(new DesignRule(kind, classes, "Mend it.", test)));
+                List.of(new DesignRule(kind, classes, "Mend it.", test)), Guidance.NONE);
     }
 
     private static DesignReview review(LabManifest lab, String... sources) {

@@ -9,11 +9,13 @@ import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
+import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.SampleLab;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -87,7 +89,7 @@ class ReusedChildrenTest {
                 sample.fuelPerTest(),
                 sample.parts(),
                 sample.tests(),
-                sample.design());
+                sample.design(), Guidance.NONE);
         return new Lab(manifest, Path.of("other"));
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.lab.LabManifest;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,7 +21,8 @@ class CourseCalendarTest {
     private static final String DUE = "2026-10-09T23:59+02:00[Europe/Berlin]";
 
     private static Optional<String> calendar(String title, Optional<String> due) {
-        LabManifest lab = new LabManifest("clocks", "Clocks", "1", "c", "s", "e", "x", 0, 1, List.of(), List.of());
+        LabManifest lab = new LabManifest(
+                "clocks", "Clocks", "1", "c", "s", "e", "x", 0, 1, List.of(), List.of(), List.of(), Guidance.NONE);
         return CourseCalendar.of(new Course(
                 title,
                 new Course.LateRules(true, Duration.ZERO, 0, 0, 0, Optional.empty()),

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.publish.Bundle;
 import java.io.IOException;
@@ -35,7 +36,7 @@ class HandoutSiteTest {
     private static LabManifest lab(String id, String title) {
         return new LabManifest(
                 id, title, "1", "dev.assay.labs." + id, id, id + ".Solution", "x.Solution", 0, 1,
-                List.of(new LabManifest.Part("A", "Ticking", 100_00)), List.of());
+                List.of(new LabManifest.Part("A", "Ticking", 100_00)), List.of(), List.of(), Guidance.NONE);
     }
 
     @BeforeEach

@@ -16,6 +16,7 @@ import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.LabManifest.Feedback;
 import dev.assay.grader.lab.LabManifest.Visibility;
@@ -55,7 +56,7 @@ class ClassFeedbackTest {
             LAB, "Raft", "1", "dev.assay.labs.raft", "raft", "raft.Solution", "dev.assay.labs.raft.RaftSolution", 0,
             1, List.of(new LabManifest.Part("A", "One server", 100)),
             List.of(test("P1", Visibility.PUBLIC, Feedback.HINT), test("A1", Visibility.HIDDEN, Feedback.SCORE)),
-            List.of());
+            List.of(), Guidance.NONE);
 
     @TempDir
     private Path folder;
