@@ -7,6 +7,7 @@ import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.SandboxLevelOption;
 import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.github.GitHub;
 import dev.assay.grader.course.github.LabRepositories;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.workflow.ClassUpdate;
@@ -100,7 +101,15 @@ final class ClassUpdateCommand extends LabCommand {
         int threads = jobs.count(spec);
         execution.isForWorkers &= !isDryRun;
         var request = new ClassUpdate.Request(
-                course, labs, repositories, github.postsNothing, isDryRun, threads, accepted, reason);
+                course,
+                labs,
+                new GitHub(System.getenv()),
+                repositories,
+                github.postsNothing,
+                isDryRun,
+                threads,
+                accepted,
+                reason);
         ProgressLine line = new ProgressLine(terminal, execution.isVerbose);
         try (Grader grader = new Grader(program, line::announce)) {
             Optional<String> tooLow = level.shortfall(grader::sandboxStatus);

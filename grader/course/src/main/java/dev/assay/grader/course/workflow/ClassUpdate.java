@@ -10,6 +10,8 @@ import dev.assay.grader.course.github.LabRepositories;
 import dev.assay.grader.course.github.PushCollector;
 import dev.assay.grader.course.github.ResultPoster;
 import dev.assay.grader.course.grading.ClassGrading;
+import dev.assay.grader.course.grading.ClassGrading.Result;
+import dev.assay.grader.course.grading.ClassGrading.Status;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.course.store.StoreCopy;
@@ -23,18 +25,29 @@ import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.LabPack;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** One run of {@code class update}: reads the course's files, grades what is new, and reports what has changed. */
-public final class ClassUpdate {
+/**
+ * One run of {@code class update}: reads the course's files, grades what is new, and reports what has changed.
+ * {@code say} receives warnings and progress, and {@code print} the lines of the result.
+ */
+public record ClassUpdate(
+        Request request,
+        Installation program,
+        Grader grader,
+        Grading execution,
+        Consumer<String> say,
+        Consumer<String> print) {
     /**
      * What to update.
      *
@@ -44,6 +57,7 @@ public final class ClassUpdate {
     public record Request(
             CourseFile course,
             List<Lab> labs,
+            GitHub github,
             Map<String, LabRepositories> repositories,
             boolean postsNothing,
             boolean isDryRun,
@@ -61,32 +75,7 @@ public final class ClassUpdate {
 
     /** Grades stored submissions, here or on workers. */
     public interface Grading {
-        List<ClassGrading.Result> grade(ClassGrading lab, List<ClassGrading.Result> work) throws InterruptedException;
-    }
-
-    private final Request request;
-    private final Installation program;
-    private final Grader grader;
-    private final Grading execution;
-    private final Consumer<String> say;
-    private final Consumer<String> print;
-    private final GitHub github = new GitHub(System.getenv());
-    private Outcome outcome = Outcome.UP_TO_DATE;
-
-    /** {@code say} receives warnings and progress, and {@code print} the lines of the result. */
-    public ClassUpdate(
-            Request request,
-            Installation program,
-            Grader grader,
-            Grading execution,
-            Consumer<String> say,
-            Consumer<String> print) {
-        this.request = request;
-        this.program = program;
-        this.grader = grader;
-        this.execution = execution;
-        this.say = say;
-        this.print = print;
+        List<Result> grade(ClassGrading lab, List<Result> work) throws InterruptedException;
     }
 
     /**
@@ -111,7 +100,7 @@ public final class ClassUpdate {
         Optional<StoreLock> lock = StoreLock.tryTake(place);
         if (lock.isEmpty()) {
             say.accept("another `assay class update --github` is using this grade database, so this one does nothing");
-            return outcome;
+            return Outcome.UP_TO_DATE;
         }
         try (StoreLock _ = lock.get()) {
             return update(place, connect);
@@ -125,12 +114,16 @@ public final class ClassUpdate {
             folder.recordFirstCourseFile();
             UpdateReport report = new UpdateReport(grades, program.labFolders().ids());
             folder.recordStatements(() -> {});
+            boolean isComplete = true;
             for (Lab lab : request.labs()) {
-                grade(lab, folder, grades);
-                post(lab, grades);
+                isComplete &= grade(lab, folder, grades);
+                isComplete &= post(lab.manifest(), grades);
             }
             Term found = report.term();
-            request.accepted().forEach(id -> accept(id, found, grades));
+            boolean isValid = true;
+            for (String id : request.accepted()) {
+                isValid &= accept(id, found, grades);
+            }
             Term term = report.term();
             print.accept(Wording.count(report.printChanges(print), "final grade")
                     + (request.isDryRun() ? " would change; nothing was stored" : " changed"));
@@ -138,18 +131,20 @@ public final class ClassUpdate {
             for (String id : term.labs()) {
                 for (Lab lab : request.labs()) {
                     if (!request.isDryRun() && lab.manifest().id().equals(id)) {
-                        failIf(!feedback.update(lab.manifest(), term.releasedMarks(id)), Outcome.INVALID_INPUT);
+                        isValid &= feedback.update(lab.manifest(), term.releasedMarks(id));
                     }
                 }
             }
             report.printNotes(note -> print.accept("note: " + note));
-            printProblems(term);
-            failIf(folder.hasInvalidFile(), Outcome.INVALID_INPUT);
-            return outcome;
+            Outcome ofGrades = printProblems(term) ? Outcome.BLOCKED : Outcome.UP_TO_DATE;
+            return !isComplete
+                    ? Outcome.INCOMPLETE
+                    : isValid && !folder.hasInvalidFile() ? ofGrades : Outcome.INVALID_INPUT;
         }
     }
 
-    private void grade(Lab lab, CourseFolder folder, Gradebook grades)
+    /** Returns whether every push was fetched and every submission has a result. */
+    private boolean grade(Lab lab, CourseFolder folder, Gradebook grades)
             throws IOException, InterruptedException, UnusableDataException {
         String labId = lab.manifest().id();
         GradingSettings settings = GradingSettings.of(lab);
@@ -171,18 +166,17 @@ public final class ClassUpdate {
                 uploads -> grading.receive(uploads, request.threads()));
         folder.submissions(labId).read(imports);
         LabRepositories repositories = request.repositories().get(labId);
-        if (repositories != null) {
-            var pushes = new PushCollector(github, repositories, grades.store(), one -> grading.receive(one, 1), say);
-            failIf(!pushes.collect(), Outcome.INCOMPLETE);
+        boolean isFetched = repositories == null
+                || new PushCollector(
+                                request.github(), repositories, grades.store(), one -> grading.receive(one, 1), say)
+                        .collect();
+        List<Result> work = imports.needingScore();
+        if (work.isEmpty()) {
+            return isFetched;
         }
-        List<ClassGrading.Result> work = imports.needingScore();
-        if (!work.isEmpty()) {
-            say.accept("%s: grading %s".formatted(labId, Wording.count(work.size(), "submission")));
-            for (ClassGrading.Result result : execution.grade(grading, work)) {
-                failIf(result.status() == ClassGrading.Status.TROUBLE, Outcome.INCOMPLETE);
-                failIf(result.status() == ClassGrading.Status.DIFFERENT, Outcome.INCOMPLETE);
-            }
-        }
+        say.accept("%s: grading %s".formatted(labId, Wording.count(work.size(), "submission")));
+        Set<Status> failures = Set.of(Status.TROUBLE, Status.DIFFERENT);
+        return execution.grade(grading, work).stream().map(Result::status).noneMatch(failures::contains) && isFetched;
     }
 
     /** Records the overrides and the key under which a lab is graded from now on. */
@@ -204,18 +198,19 @@ public final class ClassUpdate {
         }
     }
 
-    private void post(Lab lab, Gradebook grades) {
-        String labId = lab.manifest().id();
-        LabRepositories repositories = request.repositories().get(labId);
-        if (repositories != null && !request.postsNothing() && !request.isDryRun()) {
-            var posts = new ResultPoster(github, repositories, lab.manifest(), request.course(), grades).post(say);
-            String retries = posts.failed() == 0 ? "" : "; the next run will retry " + posts.failed();
-            say.accept("%s: posted %s%s".formatted(labId, Wording.count(posts.posted(), "result"), retries));
-            failIf(posts.failed() > 0, Outcome.INCOMPLETE);
+    /** Returns false if a request failed. */
+    private boolean post(LabManifest lab, Gradebook grades) {
+        LabRepositories repositories = request.repositories().get(lab.id());
+        if (repositories == null || request.postsNothing() || request.isDryRun()) {
+            return true;
         }
+        var posts = new ResultPoster(request.github(), repositories, lab, request.course(), grades).post(say);
+        String retries = posts.failed() == 0 ? "" : "; the next run will retry " + posts.failed();
+        say.accept("%s: posted %s%s".formatted(lab.id(), Wording.count(posts.posted(), "result"), retries));
+        return posts.failed() == 0;
     }
 
-    private void accept(String id, Term term, Gradebook grades) {
+    private boolean accept(String id, Term term, Gradebook grades) {
         Optional<Problem> problem =
                 term.problems().stream().filter(one -> one.id().equals(id)).findFirst();
         boolean isAcceptable = problem.filter(one -> one.type().isAcceptable()).isPresent();
@@ -234,10 +229,11 @@ public final class ClassUpdate {
                                     ? "no open problem has this id; an id changes when the problem's facts do"
                                     : "work that was not read or graded cannot be accepted"));
         }
-        failIf(!isAcceptable, Outcome.INVALID_INPUT);
+        return isAcceptable;
     }
 
-    private void printProblems(Term term) {
+    /** Returns whether a problem blocks a grade. */
+    private boolean printProblems(Term term) {
         List<Problem> blocking =
                 term.problems().stream().filter(Problem::isBlocking).toList();
         blocking.forEach(problem -> print.accept("problem: " + problem.describe()));
@@ -262,10 +258,6 @@ public final class ClassUpdate {
                             "If the grades are right as they are, accept the problem: assay class update --accept %s --reason \"...\""
                                     .formatted(problem.id())));
         }
-        failIf(!blocking.isEmpty(), Outcome.BLOCKED);
-    }
-
-    private void failIf(boolean hasFailed, Outcome failure) {
-        outcome = hasFailed && failure.compareTo(outcome) > 0 ? failure : outcome;
+        return !blocking.isEmpty();
     }
 }
