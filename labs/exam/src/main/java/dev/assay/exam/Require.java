@@ -42,11 +42,21 @@ public final class Require {
      */
     public static void equal(String rule, String subject, String what, Object expected, Object actual) {
         if (!Objects.equals(expected, actual)) {
-            // The statement does not say "too high" or "too low": repeated submissions could then find a hidden value.
-            throw Violation.of(
-                    rule,
-                    FixedText.of(subject, " did not have the expected value."),
-                    Difference.sentence(what, expected, actual));
+            matches(rule, FixedText.of(subject, " did not have the expected value."), what, expected, actual);
+        }
+    }
+
+    /**
+     * Requires a value, with a statement of its own. Prefer this to {@code equal} in a hidden test, where students see
+     * neither value. Do not say "too high" or "too low": repeated submissions could then find a hidden value.
+     *
+     * @param statement names the method and the rule that its result broke:
+     *     {@code "rank() did not return 1 plus the number of higher scores."}
+     * @param what what is compared, as the start of a sentence in the details: {@code "The rank of " + player}
+     */
+    public static void matches(String rule, String statement, String what, Object expected, Object actual) {
+        if (!Objects.equals(expected, actual)) {
+            throw Violation.of(rule, statement, Difference.sentence(what, expected, actual));
         }
     }
 

@@ -22,6 +22,16 @@ class RequireTest {
     }
 
     @Test
+    void aComparisonCanStateItsRule() {
+        String statement = "rank() did not return 1 plus the number of higher scores.";
+        Require.matches("rank", statement, "The rank of " + hidden, 1, 1);
+        Violation violation =
+                assertThrows(Violation.class, () -> Require.matches("rank", statement, "The rank of " + hidden, 1, 2));
+        assertEquals(statement, violation.statement());
+        assertEquals("The rank of 4711 must be 1, but is 2.", violation.sentence());
+    }
+
+    @Test
     void computedTextIsNeverAStatementOrAHint() {
         String computed = "Key " + hidden;
         assertEquals("", Violation.of("rule", computed).statement());
