@@ -1,9 +1,8 @@
 package dev.assay.grader.weave;
 
+import dev.assay.grader.io.JarDigest;
 import dev.assay.grader.io.Sha256;
 import dev.assay.grader.weave.classes.ClassPath;
-import dev.assay.grader.weave.metering.ActualCostCall;
-import dev.assay.grader.weave.relocation.Relocation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URISyntaxException;
@@ -48,12 +47,11 @@ public record Library(Path jar, List<String> exports) {
 
     /** The same, optionally for a lab with threads. Its copies have the same names, but report to the scheduler. */
     public static Library in(Path cache, Path runtime, boolean hasThreads, Consumer<String> announce) throws IOException {
-        ClassPath classes = ClassPath.of(List.of(runtime));
         Files.createDirectories(cache);
-        Path jar = cache.resolve((hasThreads ? "threads-" : "library-") + key(classes) + ".jar");
+        Path jar = cache.resolve((hasThreads ? "threads-" : "library-") + key(runtime) + ".jar");
         if (!Files.exists(jar)) {
             announce.accept("preparing the JDK's classes for the sandbox (needed only once)");
-            write(jar, new LibraryRelocator(classes, hasThreads).relocate());
+            write(jar, new LibraryRelocator(ClassPath.of(List.of(runtime)), hasThreads).relocate());
         }
         return open(jar);
     }
@@ -95,17 +93,15 @@ public record Library(Path jar, List<String> exports) {
         }
     }
 
-    /** Digest of all that the copies depend on: the JDK's build, this package, the joining classes, the actual costs. */
-    private static String key(ClassPath runtime) throws IOException {
+    /** Digest of all that the copies depend on: the JDK's build, this package and the fuel package. */
+    private static String key(Path runtime) throws IOException {
         MessageDigest digest = Sha256.newDigest();
         Path modules = Path.of(System.getProperty("java.home"), "lib", "modules");
         String jdk = System.getProperty("java.runtime.version") + System.getProperty("java.vendor")
                 + System.getProperty("os.arch") + (Files.exists(modules) ? Files.size(modules) : 0);
         digest.update(jdk.getBytes(StandardCharsets.UTF_8));
-        ClassPath own = ClassPath.of(List.of(ownPlace()));
-        own.names(PACKAGE).forEach(name -> digest.update(own.bytes(name)));
-        runtime.names(Relocation.JOINING).forEach(name -> digest.update(runtime.bytes(name)));
-        runtime.names(ActualCostCall.COSTS).forEach(name -> digest.update(runtime.bytes(name)));
+        JarDigest.update(digest, ownPlace(), PACKAGE);
+        JarDigest.update(digest, runtime, "dev/assay/simulator/fuel/");
         return HexFormat.of().formatHex(digest.digest(), 0, 8);
     }
 

@@ -1,6 +1,7 @@
 package dev.assay.grader.score;
 
 import dev.assay.grader.examine.ExaminationRequest;
+import dev.assay.grader.io.JarDigest;
 import dev.assay.grader.io.Sha256;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
@@ -17,8 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 
 /**
  * What a grade depends on besides the submission. The same submission under the same identity gets the same score.json,
@@ -95,7 +94,7 @@ public record GradeInputs(String labDigest, String graderVersion, String jdk, Op
             for (Path jar : jars.values()) {
                 update(digest, name(jar).getBytes(StandardCharsets.UTF_8));
                 if (name(jar).startsWith(OURS)) {
-                    updateWithClasses(digest, jar);
+                    JarDigest.update(digest, jar, "");
                 }
                 if (name(jar).startsWith(CORE + "-")) {
                     release = name(jar).substring(CORE.length() + 1).replaceFirst("\\.jar$", "");
@@ -124,21 +123,6 @@ public record GradeInputs(String labDigest, String graderVersion, String jdk, Op
 
     private static String name(Path jar) {
         return jar.getFileName().toString();
-    }
-
-    private static void updateWithClasses(MessageDigest digest, Path jar) throws IOException {
-        TreeMap<String, byte[]> contents = new TreeMap<>();
-        try (ZipFile zip = new ZipFile(jar.toFile())) {
-            for (ZipEntry entry : (Iterable<ZipEntry>) zip.stream().map(ZipEntry.class::cast)::iterator) {
-                if (!entry.isDirectory() && !entry.getName().startsWith("META-INF/")) {
-                    contents.put(entry.getName(), zip.getInputStream(entry).readAllBytes());
-                }
-            }
-        }
-        contents.forEach((name, bytes) -> {
-            update(digest, name.getBytes(StandardCharsets.UTF_8));
-            update(digest, bytes);
-        });
     }
 
     /** Feeds the length first, so that moving a byte from one thing to the next changes the digest. */

@@ -1,14 +1,15 @@
 package dev.assay.grader.weave.classes;
 
 import java.io.IOException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 
 /** Class files from jars and folders, in memory and never loaded. Safe for use by several threads. */
 public final class ClassPath {
@@ -31,12 +32,22 @@ public final class ClassPath {
             if (Files.isDirectory(place)) {
                 read(place, classes);
             } else {
-                try (FileSystem jar = FileSystems.newFileSystem(place)) {
-                    read(jar.getPath("/"), classes);
-                }
+                readJar(place, classes);
             }
         }
         return new ClassPath(classes);
+    }
+
+    /** A zip file system is much slower in a JVM that has just started. */
+    private static void readJar(Path place, Map<String, byte[]> to) throws IOException {
+        try (ZipFile jar = new ZipFile(place.toFile())) {
+            for (ZipEntry entry : jar.stream().filter(one -> one.getName().endsWith(SUFFIX)).toList()) {
+                try (InputStream in = jar.getInputStream(entry)) {
+                    String name = entry.getName();
+                    to.putIfAbsent(name.substring(0, name.length() - SUFFIX.length()), in.readAllBytes());
+                }
+            }
+        }
     }
 
     private static void read(Path root, Map<String, byte[]> to) throws IOException {
