@@ -96,7 +96,7 @@ set "ASSAY_CACHE="
 for %%F in ("%ASSAY_CACHE_DIR%\grader-*.aot") do (
     set ASSAY_CACHE="-XX:AOTCache=%%~fF" -XX:+UnlockDiagnosticVMOptions -XX:+VerifySharedSpaces
 )
-"%ASSAY_JDK%\bin\java.exe" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED %ASSAY_CACHE% ^
+"%ASSAY_JDK%\bin\java.exe" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10 -XX:Tier3BackEdgeThreshold=6000 --enable-native-access=ALL-UNNAMED %ASSAY_CACHE% ^
     -Xlog:disable -Dassay.launched=yes "-Dassay.name=%ASSAY_NAME%" ^
     "-Dassay.home=%ASSAY_STAGE%" "%ASSAY_PLACE%" -cp "%ASSAY_STAGE%\lib\*" dev.assay.grader.cli.Assay %*
 exit /b %ERRORLEVEL%

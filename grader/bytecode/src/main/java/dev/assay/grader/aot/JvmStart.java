@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * How a JVM of the JDK that we run on is started, as far as its cache depends on it.
@@ -15,11 +16,19 @@ import java.util.stream.Collectors;
  */
 public record JvmStart(List<String> flags, List<Path> classPath, String main) {
     /**
+     * With the usual thresholds, a short-lived JVM spends a third of its CPU time on compiling methods that will hardly
+     * run again. Here a method needs ten times as many calls. The last flag is scaled too, so loops keep their threshold.
+     */
+    public static final List<String> LATE_JIT = List.of("-XX:CompileThresholdScaling=10", "-XX:Tier3BackEdgeThreshold=6000");
+
+    /**
      * Flags, to follow all others, for a JVM that works for many seconds. The optimising compiler is on, at ten times its
      * usual thresholds: it is to spend no time on a solution's classes, most of which are soon dropped.
      */
     public static final List<String> LONG_RUN = List.of(
             "-XX:TieredStopAtLevel=4",
+            "-XX:CompileThresholdScaling=1",
+            "-XX:Tier3BackEdgeThreshold=60000",
             "-XX:Tier4InvocationThreshold=50000",
             "-XX:Tier4MinInvocationThreshold=6000",
             "-XX:Tier4CompileThreshold=150000",
@@ -28,6 +37,12 @@ public record JvmStart(List<String> flags, List<Path> classPath, String main) {
             "-XX:MetaspaceSize=192m",
             "-Xms192m",
             "-Xmn64m");
+
+    /** The flags for a JVM that may live for only a second, followed by more flags. */
+    public static List<String> shortRun(String... more) {
+        return Stream.of(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"), LATE_JIT, List.of(more))
+                .flatMap(List::stream).toList();
+    }
 
     /** Copies the lists. */
     public JvmStart {

@@ -43,9 +43,8 @@ public final class Compiler implements AutoCloseable {
     private static final int MOST_WAITING = 10;
 
     private static final JvmStart START = new JvmStart(
-            List.of(
-                    // Compiling one submission is over before the optimising compiler would pay.
-                    "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx512m", "-XX:-UsePerfData",
+            JvmStart.shortRun(
+                    "-Xmx512m", "-XX:-UsePerfData",
                     "-XX:+DisableAttachMechanism", "-XX:+DisplayVMOutputToStderr", "-Xlog:disable",
                     "-Duser.language=en", "-Duser.country=US", "-Dfile.encoding=UTF-8"),
             List.of(locationOf(CompilerMain.class), locationOf(SourceFile.class)),

@@ -189,6 +189,10 @@ final class ChildFactory implements ChildProcess.Source {
             // JUnit 4 runs a test with a Timeout rule on a thread of its own, which needs a deep stack too.
             flags.add("-Xss64m");
             flags.add("-Dassay.depth=25000");
+            if (!lab.manifest().has(Capability.SIMULATED_THREADS)) {
+                // Not for tests that run many schedules: they keep the process busy long enough for compiling to pay.
+                flags.addAll(JvmStart.LATE_JIT);
+            }
             if (!System.lineSeparator().equals("\n")) {
                 flags.add("-Dline.separator=\n");
             }

@@ -91,7 +91,7 @@ final class SandboxProbe {
         Path classPath = ownClassPath();
         List<String> command = new ArrayList<>(List.of(
                 ReadableFiles.java(home).toString(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xshare:auto", "-Xmx64m",
-                "-XX:-UsePerfData", SandboxProbeMain.OPENS,
+                "-XX:CompileThresholdScaling=10", "-XX:-UsePerfData", SandboxProbeMain.OPENS,
                 "-cp", classPath.toString(), SandboxProbeMain.class.getName()));
         try (ProbeTargets traps = new ProbeTargets()) {
             command.addAll(traps.arguments());

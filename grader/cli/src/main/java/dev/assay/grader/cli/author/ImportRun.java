@@ -100,6 +100,9 @@ record ImportRun(Installation program, Terminal terminal, Path pack) {
         if (!report.holds()) {
             return report.problems().isEmpty() ? ExitCode.TROUBLE : ExitCode.DOES_NOT_HOLD;
         }
+        // An imported lab is graded far more often than it is verified, so a grading is the first choice for training.
+        Path reference = pack.resolve("solutions").resolve(id).resolve("reference");
+        OwnStart.prepare(withPack, lab, reference.toString(), line::announce);
         OwnStart.prepareAfterVerify(withPack, id, line::announce);
         return ExitCode.HOLDS;
     }

@@ -51,7 +51,7 @@ public final class BackgroundPreparation {
         }
         String labId = lab.manifest().id();
         String sample = sample(program, labId).orElse(path);
-        if (!isLabCacheMissing && !OwnStart.isMissing(program, labId, sample)) {
+        if (!isLabCacheMissing && !OwnStart.isMissing(program, lab, sample)) {
             return;
         }
         if (!isWanted()) {
@@ -74,10 +74,11 @@ public final class BackgroundPreparation {
     }
 
     private static void prepare(Installation program, String labId, String sample, Consumer<String> announce) {
+        Lab lab = program.labFolders().lab(labId);
         try (Grader grader = new Grader(program, announce)) {
-            grader.buildCaches(program.labFolders().lab(labId));
+            grader.buildCaches(lab);
         }
-        OwnStart.prepare(program, labId, sample, announce);
+        OwnStart.prepare(program, lab, sample, announce);
     }
 
     private static void start(Installation program, String labId, String sample) throws IOException {

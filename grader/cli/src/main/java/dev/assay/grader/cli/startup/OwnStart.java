@@ -4,7 +4,9 @@ import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.aot.JvmStart;
 import dev.assay.grader.aot.TrainingRun;
 import dev.assay.grader.io.Folders;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabPack;
 import java.io.File;
 import java.io.IOException;
@@ -23,8 +25,7 @@ import java.util.stream.Stream;
  */
 public final class OwnStart {
     /** With what the launcher starts the grader, as far as a cache may depend on it. */
-    public static final List<String> FLAGS =
-            List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED");
+    public static final List<String> FLAGS = JvmStart.shortRun("--enable-native-access=ALL-UNNAMED");
 
     /** Set by the launcher, which is the only one that uses the cache. */
     static final String LAUNCHED = "assay.launched";
@@ -39,14 +40,14 @@ public final class OwnStart {
      * @param path a submission to train with; a git revision is skipped
      * @param announce told, in a sentence, when it has to be made
      */
-    static void prepare(Installation installation, String labId, String path, Consumer<String> announce) {
-        use(AotCaches.in(installation.cache(), announce), installation, labId, path);
+    public static void prepare(Installation installation, Lab lab, String path, Consumer<String> announce) {
+        use(AotCaches.in(installation.cache(), announce), installation, lab, path);
     }
 
     /** Whether {@link #prepare} has anything to make. */
-    static boolean isMissing(Installation installation, String labId, String path) {
+    static boolean isMissing(Installation installation, Lab lab, String path) {
         AotCaches caches = AotCaches.postponedIn(installation.cache(), text -> {});
-        use(caches, installation, labId, path);
+        use(caches, installation, lab, path);
         return caches.hasMissing();
     }
 
@@ -59,11 +60,12 @@ public final class OwnStart {
                         installation.home(), labId, pack))));
     }
 
-    private static void use(AotCaches caches, Installation installation, String labId, String path) {
-        if (!path.startsWith("git:") && Files.exists(Path.of(path))
-                && Files.exists(installation.labs().resolve(labId))) {
-            String command = installation.hasHiddenTests() ? "grade" : "check";
-            use(caches, installation, rehearsal(installation.home(), command, labId, Path.of(path)));
+    private static void use(AotCaches caches, Installation installation, Lab lab, String path) {
+        // A machine that can check a lab of the standard runtime may still refuse to grade it.
+        boolean mayBeRefused = lab.manifest().has(Capability.PRIVATE_FOLDER)
+                && installation.packOf(lab.manifest().id()).isPresent();
+        if (!mayBeRefused && !path.startsWith("git:") && Files.exists(Path.of(path))) {
+            use(caches, installation, rehearsal(installation, lab, Path.of(path)));
         }
     }
 
@@ -88,12 +90,16 @@ public final class OwnStart {
         caches.use("grader", start, rehearsal);
     }
 
-    private static TrainingRun rehearsal(Path home, String command, String labId, Path path) {
+    private static TrainingRun rehearsal(Installation installation, Lab lab, Path path) {
+        String labId = lab.manifest().id();
+        String command = installation.hasHiddenTests() && !lab.lacksHiddenTests() ? "grade" : "check";
+        // The built labs, so that a rehearsal in the background never rebuilds a pack that is being edited.
+        String labs = installation.packOf(labId).map(pack -> "--labs\n%s\n".formatted(pack.built())).orElse("");
         return process -> {
             Path out = Files.createTempDirectory("assay-rehearsal");
             try {
-                String words = "%s\n%s\n%s\n%s\n--out\n%s\n%s".formatted(
-                        home, command, labId, path.toAbsolutePath().normalize(), out,
+                String words = "%s\n%s\n%s\n%s\n--out\n%s\n%s%s".formatted(
+                        installation.home(), command, labId, path.toAbsolutePath().normalize(), out, labs,
                         command.equals("check") ? "--no-own-tests\n" : "");
                 rehearse(process, words);
             } finally {

@@ -8,7 +8,8 @@ java=$home/jdk/bin/java
 [ "$(locale charmap 2> /dev/null)" = UTF-8 ] || export LC_ALL=C.UTF-8
 for cache in "$home"/cache/grader-*.aot; do [ -r "$cache" ] || cache=''; done
 
-exec "$java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED \
+exec "$java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10 -XX:Tier3BackEdgeThreshold=6000 \
+    --enable-native-access=ALL-UNNAMED \
     ${cache:+"-XX:AOTCache=$cache"} ${cache:+-XX:+UnlockDiagnosticVMOptions -XX:+VerifySharedSpaces} \
     ${ASSAY_ONCE:+-Dassay.aot=off} -Xlog:disable -Dassay.launched=yes -Dassay.home="$home" \
     -cp "$home/lib/*" dev.assay.grader.cli.Assay "$@"

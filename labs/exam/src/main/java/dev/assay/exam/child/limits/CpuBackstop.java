@@ -69,7 +69,8 @@ public final class CpuBackstop implements AutoCloseable {
 
     private void watch(Duration allowance) {
         try {
-            Thread.sleep(allowance.dividedBy(QUIET_FRACTION));
+            // Duration.dividedBy would initialize BigDecimal, which costs a short test process several percent.
+            Thread.sleep(allowance.toMillis() / QUIET_FRACTION);
             OperatingSystemMXBean system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
             CpuAllowance bucket = new CpuAllowance(
                     allowance, MachineSpeed.slowdown(), system.getProcessCpuTime(), CountedWork.steps());
