@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A project built as a lab for one runtime, in a scratch folder. */
@@ -56,6 +57,9 @@ final class Candidate {
 
     /** What was done about the data races of the reference solution and its tests. */
     final List<String> raceNotes = new ArrayList<>();
+
+    /** One line for each of the course's files and library classes with parts that cannot run. */
+    final List<String> unsupportedCourseCode = new ArrayList<>();
 
     /** Builds the lab. Throws {@link InvalidLab} if it does not compile or has no tests. */
     Candidate(
@@ -145,6 +149,19 @@ final class Candidate {
         if (!(admission instanceof Admission.Admitted admitted)) {
             return Optional.empty();
         }
+        admitted.excused().stream()
+                .collect(Collectors.groupingBy(Refusal::file, TreeMap::new, Collectors.toList()))
+                .forEach((file, all) -> unsupportedCourseCode.add("%s:%d: %s%s"
+                        .formatted(
+                                file,
+                                all.getFirst().line(),
+                                all.getFirst().message(),
+                                all.size() > 1 ? " (and %d more in this file)".formatted(all.size() - 1) : "")));
+        linker.unsupportedLibraryMethods()
+                .forEach((type, methods) -> unsupportedCourseCode.add(type + ": "
+                        + Notes.list(methods)
+                                .replace("<clinit>", "the static initializer")
+                                .replace("<init>", "a constructor")));
         if (Math.max(admitted.classes().size(), tests.methods().size()) > MAX_CLASSES_AND_TESTS) {
             obstacles.addFirst(
                     "The project has more than %d tests, or classes and lambdas. Import a part of it, for example with --tests 'sorting/**'"

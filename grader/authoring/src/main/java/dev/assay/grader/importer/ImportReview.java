@@ -47,6 +47,12 @@ record ImportReview(RuntimeChoice.Tried tried, List<String> notes) {
         list(
                 "Student code may use these parts of the libraries; see `libraryClasses` in lab.json:",
                 lab.sources.setup().libraryClasses());
+        if (!lab.unsupportedCourseCode.isEmpty()) {
+            notes.add(
+                    "Warning: these parts of the course's code cannot run in this runtime, so a test fails if a student's code"
+                            + " reaches them. Change them, tell students to avoid them, or use --runtime standard:\n"
+                            + String.join("\n", lab.unsupportedCourseCode));
+        }
         list(
                 "Warning: these library classes use reflection, so a student might forge a result or read hidden tests through them:",
                 lab.access.reflective());

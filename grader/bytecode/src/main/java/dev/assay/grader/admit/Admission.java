@@ -13,19 +13,21 @@ public sealed interface Admission {
      * @param classes rewritten class files by binary name, sorted
      * @param unmetered the same program before metering, for a debugger
      * @param trapped the forbidden places, sorted; a test that reaches one of them fails
+     * @param excused the forbidden places in the course's own sources, which students are not shown
      */
-    record Admitted(SortedMap<String, byte[]> classes, SortedMap<String, byte[]> unmetered, List<Refusal> trapped)
-            implements Admission {
+    record Admitted(SortedMap<String, byte[]> classes, SortedMap<String, byte[]> unmetered, List<Refusal> trapped,
+            List<Refusal> excused) implements Admission {
         /** Copies the collections, not the class files. */
         public Admitted {
             classes = Collections.unmodifiableSortedMap(new TreeMap<>(classes));
             unmetered = Collections.unmodifiableSortedMap(new TreeMap<>(unmetered));
             trapped = List.copyOf(trapped);
+            excused = List.copyOf(excused);
         }
 
         /** Classes without forbidden places, which a debugger gets as they are. */
         public Admitted(SortedMap<String, byte[]> classes) {
-            this(classes, classes, List.of());
+            this(classes, classes, List.of(), List.of());
         }
     }
 

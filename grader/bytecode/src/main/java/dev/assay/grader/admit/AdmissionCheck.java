@@ -125,7 +125,7 @@ public final class AdmissionCheck {
             Map<String, byte[]> unmetered = ProcessStatics.rewrite(trapped, ClassNameForms.internal(entry), writer);
             return new Admission.Admitted(
                     byBinaryName(metering.weave(unmetered, findings.unlistedTypes())), byBinaryName(unmetered),
-                    findings.sorted());
+                    findings.sorted(), List.of());
         };
     }
 
@@ -210,7 +210,8 @@ public final class AdmissionCheck {
         ClassFile writer = ClassFileCheck.writer(here);
         Map<String, byte[]> trapped = new HashMap<>();
         compiled.bytes().forEach((name, bytes) -> trapped.put(
-                ClassNameForms.internal(name), traps.get(name).isEmpty() ? bytes : traps.get(name).write(writer)));
+                ClassNameForms.internal(name),
+                traps.get(name).isEmpty() ? bytes : traps.get(name).write(writer, compiled.isGiven(name))));
         return rewriting.rewrite(compiled, trapped, writer, findings);
     }
 

@@ -192,7 +192,7 @@ final class AllowList {
 
     /** The classes that are listed one by one, with the members that are named, in or out. */
     Map<String, Set<String>> namedMembers() {
-        Map<String, Set<String>> named = new HashMap<>();
+        Map<String, Set<String>> named = base == null ? new HashMap<>() : base.namedMembers();
         classes.forEach((name, members) -> named.put(name, members.names()));
         return named;
     }

@@ -46,6 +46,13 @@ final class CourseCode {
         return library.containsKey(name);
     }
 
+    /** The library classes that student code may use, and that are rewritten with it. */
+    Map<String, byte[]> offered() {
+        Map<String, byte[]> offered = new TreeMap<>(library);
+        offered.keySet().removeIf(name -> setup.has(Capability.UNMODIFIED_LIBRARIES) || !allows(name));
+        return offered;
+    }
+
     /** Whether students have to write this top-level class. */
     boolean isForStudents(String name) {
         return studentClasses.contains(ClassNameForms.binary(name));

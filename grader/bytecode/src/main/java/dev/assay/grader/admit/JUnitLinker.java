@@ -105,6 +105,25 @@ public final class JUnitLinker {
                 .toList();
     }
 
+    /** By binary name, the library classes that students may use, each with its methods that cannot run in full. */
+    public SortedMap<String, List<String>> unsupportedLibraryMethods() {
+        Map<String, byte[]> offered = course.offered();
+        Map<String, byte[]> all = new HashMap<>(course.rewrittenWith(offered.values()));
+        all.putAll(offered);
+        TestLinkage linkage = linkage(Map.of(), all);
+        SortedMap<String, List<String>> found = new TreeMap<>();
+        offered.keySet()
+                .forEach(name -> found.put(
+                        ClassNameForms.binary(name),
+                        linkage.obstacles(name).stream()
+                                .filter(place -> place.obstacle().cause() == TestLinkage.Cause.UNSUPPORTED_BY_RUNTIME)
+                                .map(TestLinkage.Place::method)
+                                .distinct()
+                                .toList()));
+        found.values().removeIf(List::isEmpty);
+        return found;
+    }
+
     /** Compiles a student's own tests against the student's program and the lab's public tests. */
     public Compiled compileOwnTests(List<SourceFile> sources, Compiled.Classes program) {
         SortedMap<String, byte[]> visible = AdmissionCheck.byBinaryName(tests.classes());
@@ -174,7 +193,7 @@ public final class JUnitLinker {
                                         + path,
                                 bytes));
                 addProjectSettings(compiled, entries);
-                return new Admission.Admitted(entries, entries, findings.sorted());
+                return new Admission.Admitted(entries, entries, findings.sorted(), findings.excused());
             }
         };
     }
@@ -279,7 +298,7 @@ public final class JUnitLinker {
     }
 
     private TestLinkage linkage(Map<String, byte[]> submission, Map<String, byte[]> testClasses) {
-        return new TestLinkage(submission, testClasses, libraries, new UnsupportedCalls(allowed, metering));
+        return new TestLinkage(submission, testClasses, libraries, new UnsupportedCalls(allowed, metering, course));
     }
 
     private static Map<String, byte[]> byInternalName(Map<String, byte[]> classes) {

@@ -18,6 +18,7 @@ final class RefusalCollector {
     private final Map<String, String> sources;
     private final Map<Place, Refusal> refusals = new LinkedHashMap<>();
     private final Set<String> unlistedTypes = new HashSet<>();
+    private final List<Refusal> excusedRefusals = new ArrayList<>();
     private Set<String> excused = Set.of();
     private boolean isFatal;
 
@@ -40,7 +41,13 @@ final class RefusalCollector {
     void addTrapped(String className, int line, Refusal.Rule rule, String message, String instead) {
         if (!excused.contains(sources.getOrDefault(className, ""))) {
             report(className, line, rule, message, instead);
+        } else {
+            excusedRefusals.add(new Refusal(sources.get(className), line, rule, message, instead));
         }
+    }
+
+    List<Refusal> excused() {
+        return excusedRefusals;
     }
 
     /** Keeps quiet about the traps in these files, which the student did not write. */

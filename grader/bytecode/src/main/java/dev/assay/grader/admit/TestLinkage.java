@@ -65,8 +65,8 @@ final class TestLinkage {
         UNSUPPORTED_BY_RUNTIME
     }
 
-    /** An obstacle and the line of the test's source in which it is. */
-    record Place(int line, Obstacle obstacle) {}
+    /** An obstacle and the method and line of the test's source in which it is. */
+    record Place(String method, int line, Obstacle obstacle) {}
 
     TestLinkage(
             Map<String, byte[]> submission,
@@ -132,7 +132,9 @@ final class TestLinkage {
                         line = number.line();
                     }
                     int at = line;
-                    obstacle(testClass, element).ifPresent(obstacle -> found.add(new Place(at, obstacle)));
+                    obstacle(testClass, element)
+                            .ifPresent(obstacle ->
+                                    found.add(new Place(method.methodName().stringValue(), at, obstacle)));
                 }
             }
             return found;
@@ -315,7 +317,7 @@ final class TestLinkage {
                         .map(Declared::owner)
                         .filter(owner -> !submission.containsKey(owner) && !tests.containsKey(owner))
                         .flatMap(owner -> unsupported.reason(
-                                owner, member.name(), MethodTypeDesc.ofDescriptor(member.descriptor())))
+                                member.user(), owner, member.name(), MethodTypeDesc.ofDescriptor(member.descriptor())))
                         .map(reason -> new Obstacle(Cause.UNSUPPORTED_BY_RUNTIME, reason, false)));
     }
 

@@ -30,8 +30,8 @@ import java.lang.constant.MethodTypeDesc;
  * explanation. A declaration that names a missing class is dropped, because JUnit could otherwise not read the class.
  */
 record TestTraps(String testClass, TestLinkage linkage, boolean isOfLibrary) {
-    private static final ClassDesc RUNNING_TEST = JUnitRuntime.named("RunningTest");
-    private static final MethodTypeDesc STOP =
+    static final ClassDesc RUNNING_TEST = JUnitRuntime.named("RunningTest");
+    static final MethodTypeDesc STOP =
             MethodTypeDesc.of(ClassDesc.of("dev.assay.simulator.fuel.Exhausted"), ConstantDescs.CD_String);
 
     /** The class file of a usable test class, with its traps. */

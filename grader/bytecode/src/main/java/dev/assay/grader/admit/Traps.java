@@ -43,6 +43,9 @@ final class Traps {
     /** The source line of each method that becomes a trap as a whole. */
     private final IdentityHashMap<MethodModel, Integer> replaced = new IdentityHashMap<>();
 
+    /** Whether the course wrote this class, so that a report does not list its forbidden places. */
+    private boolean isGiven;
+
     Traps(ClassModel model) {
         this.model = model;
     }
@@ -66,8 +69,9 @@ final class Traps {
         return places.isEmpty() && removed.isEmpty() && replaced.isEmpty();
     }
 
-    /** The class file with its traps. */
-    byte[] write(ClassFile writer) {
+    /** The class file with its traps. Those of a given class of a JUnit lab say that the student is not at fault. */
+    byte[] write(ClassFile writer, boolean isGivenClass) {
+        isGiven = isGivenClass;
         return writer.transformClass(model, (builder, element) -> {
             if (element instanceof MethodModel method
                     && (places.containsKey(method) || replaced.containsKey(method))
@@ -120,7 +124,7 @@ final class Traps {
      * javac fills the tables of all enum switches of a class at once, so a trap here would fail tests that never reach
      * the forbidden switch. Its table gets one unused entry instead. The switch itself has its own trap.
      */
-    private static void skipEnum(CodeBuilder code, CodeElement element) {
+    private void skipEnum(CodeBuilder code, CodeElement element) {
         switch (element) {
             case InvokeInstruction call
             when call.name().equalsString("values") -> code.iconst_1().newarray(TypeKind.INT);
@@ -131,7 +135,13 @@ final class Traps {
         }
     }
 
-    private static void trap(CodeBuilder code) {
-        code.invokestatic(FUEL, "forbidden", FORBIDDEN).athrow();
+    private void trap(CodeBuilder code) {
+        if (isGiven) {
+            code.loadConstant(UnsupportedCalls.inCourseCode(model.thisClass().asInternalName(), "a part of the JDK"))
+                    .invokestatic(TestTraps.RUNNING_TEST, "forbidden", TestTraps.STOP);
+        } else {
+            code.invokestatic(FUEL, "forbidden", FORBIDDEN);
+        }
+        code.athrow();
     }
 }

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * What the tests of a JUnit lab cannot call. Tests are trusted, so unlike submissions they may use all of the JDK except
  * what would make a grade irreproducible or cannot work in the sandbox.
  */
-record UnsupportedCalls(AllowList allowed, JUnitRewriting rewriting) {
+record UnsupportedCalls(AllowList allowed, JUnitRewriting rewriting, CourseCode course) {
     private static final List<Rule> RULES = List.of(
             new Rule(
                     "java/lang/Thread#(?!.*ContextClassLoader|getStackTrace).*|java/util/Timer#.*",
@@ -40,9 +40,10 @@ record UnsupportedCalls(AllowList allowed, JUnitRewriting rewriting) {
     /**
      * Why a test cannot call a method of the JDK or of a test library; empty if it can.
      *
+     * @param user the internal name of the class that calls it
      * @param owner the internal name of the class that declares the method
      */
-    Optional<String> reason(String owner, String name, MethodTypeDesc type) {
+    Optional<String> reason(String user, String owner, String name, MethodTypeDesc type) {
         String binary = ClassNameForms.binary(owner);
         List<String> parameters = ClassReferences.inDescriptor(
                 type.descriptorString().substring(0, type.descriptorString().indexOf(')')));
@@ -68,7 +69,16 @@ record UnsupportedCalls(AllowList allowed, JUnitRewriting rewriting) {
                                 .findFirst())
                         .map(each -> "Assay cannot pass a %s between a test and this method"
                                 .formatted(ClassNameForms.shown(ClassNameForms.binary(each)))))
-                .map(why -> "The test uses %s, but %s.".formatted(called, why));
+                .map(why -> course.has(user)
+                        ? inCourseCode(user, "a call to " + called)
+                        : "The test uses %s, but %s.".formatted(called, why));
+    }
+
+    /** The message for a class of the course, by internal name, that has reached something that cannot run. */
+    static String inCourseCode(String user, String what) {
+        return ("The course's class %s uses %s that this lab does not support. If your code does not need that class"
+                        + " here, remove the call. Otherwise, tell your instructor.")
+                .formatted(ClassNameForms.shown(ClassNameForms.binary(user)), what);
     }
 
     private boolean isCopied(String name) {

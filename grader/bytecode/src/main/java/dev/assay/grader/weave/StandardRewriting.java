@@ -39,13 +39,14 @@ import java.util.function.Function;
 
 /**
  * The few changes that the standard runtime makes. It guards the submission's {@code equals} methods, marks the frames of
- * tests, redirects their timeouts, seeds their properties, and gives each test its own loggers.
+ * tests, redirects their timeouts, seeds their properties, and gives each test its own loggers and console input.
  *
  * @param libraries the class file of a class of a library or of the JDK, or null if there is none
  */
 public record StandardRewriting(Function<String, byte[]> libraries) implements JUnitRewriting {
     private static final String LOGGER = "java/util/logging/Logger";
     private static final ClassDesc TEST_LOGGERS = JUnitRuntime.named("TestLoggers");
+    private static final ClassDesc STUDENT_SYSTEM = JUnitRuntime.named("StudentSystem");
 
     @Override
     public Map<String, byte[]> weaveSubmission(
@@ -84,11 +85,12 @@ public record StandardRewriting(Function<String, byte[]> libraries) implements J
         rewritten.replaceAll((_, bytes) -> {
             ClassModel model = files.parse(bytes);
             byte[] changed = files.transformClass(model, change.apply(model));
-            return new String(bytes, StandardCharsets.ISO_8859_1).contains(LOGGER)
+            String text = new String(bytes, StandardCharsets.ISO_8859_1);
+            return text.contains(LOGGER) || text.contains("readln")
                     ? files.transformClass(
                             files.parse(changed),
                             ClassTransform.transformingMethodBodies(
-                                    (code, element) -> ownLoggers(code, element, hierarchy)))
+                                    (code, element) -> ownState(code, element, hierarchy)))
                     : changed;
         });
         return rewritten;
@@ -100,24 +102,25 @@ public record StandardRewriting(Function<String, byte[]> libraries) implements J
     }
 
     /** A static method can also be called through a subclass, or passed as a method reference. */
-    private static void ownLoggers(CodeBuilder code, CodeElement element, Hierarchy hierarchy) {
+    private static void ownState(CodeBuilder code, CodeElement element, Hierarchy hierarchy) {
         switch (element) {
             case InvokeInstruction call
-            when findsLogger(hierarchy, call.owner().asSymbol(), call.name().stringValue(), call.typeSymbol()) ->
-                code.invokestatic(TEST_LOGGERS, call.name().stringValue(), call.typeSymbol());
+            when usesSharedState(hierarchy, call.owner().asSymbol(), call.name().stringValue(), call.typeSymbol()) ->
+                code.invokestatic(
+                        substitute(call.name().stringValue()), call.name().stringValue(), call.typeSymbol());
             case InvokeDynamicInstruction site ->
                 code.invokedynamic(site.invokedynamic()
                         .asSymbol()
                         .withArgs(site.bootstrapArgs().stream()
                                 .map(argument -> argument instanceof DirectMethodHandleDesc handle
-                                                && findsLogger(
+                                                && usesSharedState(
                                                         hierarchy,
                                                         handle.owner(),
                                                         handle.methodName(),
                                                         handle.invocationType())
                                         ? MethodHandleDesc.ofMethod(
                                                 handle.kind(),
-                                                TEST_LOGGERS,
+                                                substitute(handle.methodName()),
                                                 handle.methodName(),
                                                 handle.invocationType())
                                         : argument)
@@ -126,7 +129,15 @@ public record StandardRewriting(Function<String, byte[]> libraries) implements J
         }
     }
 
-    private static boolean findsLogger(Hierarchy hierarchy, ClassDesc owner, String name, MethodTypeDesc type) {
+    private static ClassDesc substitute(String method) {
+        return method.equals("readln") ? STUDENT_SYSTEM : TEST_LOGGERS;
+    }
+
+    /** Whether a method finds a logger or the console's reader, which the JDK would keep from one test to the next. */
+    private static boolean usesSharedState(Hierarchy hierarchy, ClassDesc owner, String name, MethodTypeDesc type) {
+        if (owner.descriptorString().equals("Ljava/lang/IO;")) {
+            return name.equals("readln");
+        }
         if (!(type.parameterCount() == 0
                 ? name.matches("get(Global|AnonymousLogger)")
                 : name.equals("getLogger") && type.parameterCount() == 1)) {

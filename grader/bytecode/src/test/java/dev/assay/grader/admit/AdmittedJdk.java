@@ -14,7 +14,16 @@ import java.util.stream.Stream;
 
 /** Enumerates the JDK classes and overloads that the allow-list admits, for tests that must cover all of them. */
 public final class AdmittedJdk {
-    private final AllowList allowed = AllowList.forContractLabs();
+    private final AllowList allowed;
+
+    /** For labs with a contract. */
+    public AdmittedJdk() {
+        this(AllowList.forContractLabs());
+    }
+
+    AdmittedJdk(AllowList allowed) {
+        this.allowed = allowed;
+    }
 
     /** The classes that the allow-list names, sorted by name. */
     public List<Class<?>> classes() throws ClassNotFoundException {

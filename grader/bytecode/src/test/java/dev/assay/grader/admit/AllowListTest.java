@@ -59,7 +59,7 @@ class AllowListTest {
         "java.lang.Thread#<init>", "java.lang.Thread#start",
         "java.lang.Thread#sleep", "java.time.Instant#now", "java.time.LocalDate#now", "java.time.LocalDateTime#now",
         "java.time.Year#now", "java.time.YearMonth#now", "java.time.ZoneId#systemDefault",
-        "java.time.LocalDate#datesUntil", "java.util.concurrent.TimeUnit#sleep", "java.util.Locale#setDefault",
+        "java.util.concurrent.TimeUnit#sleep", "java.util.Locale#setDefault",
         "java.util.random.RandomGenerator#ints", "java.util.random.RandomGenerator#of",
         "java.util.random.RandomGenerator#getDefault",
         "java.math.BigInteger#parallelMultiply",

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** The exceptions to a rule that a test enumerates: a resource with one regular expression per line, under reasons. */
-final class ReviewedList {
+public final class ReviewedList {
     private ReviewedList() {}
 
     /** Asserts that every finding is listed, and that every line is still needed. */
-    static void assertExplains(String resource, Collection<String> findings) throws IOException {
+    public static void assertExplains(String resource, Collection<String> findings) throws IOException {
         List<Pattern> listed;
         try (InputStream in = ReviewedList.class.getResourceAsStream(resource)) {
             listed = new String(in.readAllBytes(), StandardCharsets.UTF_8)

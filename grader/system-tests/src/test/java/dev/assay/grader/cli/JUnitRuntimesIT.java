@@ -63,7 +63,7 @@ class JUnitRuntimesIT {
                 "src/main/java/Cases.java",
                 solution + "}",
                 "src/main/java/Work.java",
-                "class Work { static void drain() { return; } static void await() throws Exception { return; } static void endless() { return; } static void heavy() { return; } static void sleep() throws Exception { return; } }",
+                "class Work { static String read() { return new java.util.Scanner(System.in).next(); } static void drain() { return; } static void await() throws Exception { return; } static void endless() { return; } static void heavy() { return; } static void sleep() throws Exception { return; } }",
                 "src/test/java/CasesTest.java",
                 tests + "}",
                 "src/test/resources/junit-platform.properties",
@@ -82,7 +82,7 @@ class JUnitRuntimesIT {
         Scorecard card = ScoreJson.read(Files.readAllBytes(folder.resolve("assay-out/score.json")));
         Map<String, Scorecard.TestScore> results =
                 card.tests().stream().collect(Collectors.toMap(Scorecard.TestScore::title, test -> test));
-        assertEquals(expected.size() + 12, results.size());
+        assertEquals(expected.size() + 13, results.size());
         assertAll(results.values().stream().map(test -> () -> {
             if (test.title().contains("exceeds")) {
                 assertTrue(test.hasFailed() && test.message().orElseThrow().contains(" 10 ms"), test::toString);

@@ -3,7 +3,6 @@ package dev.assay.exam.child.junit;
 import dev.assay.exam.Verdict;
 import dev.assay.exam.child.loading.SolutionLoader;
 import dev.assay.exam.child.verdict.FaultAttribution;
-import dev.assay.exam.protocol.Finished;
 import dev.assay.exam.timeouts.TimeLimits;
 import dev.assay.simulator.Blame;
 import dev.assay.simulator.fuel.CallPath;
@@ -61,12 +60,19 @@ final class JUnitVerdicts {
     /** The verdict on a test that exceeded a budget or reached a trap. */
     Verdict stopped() {
         Optional<RunningTest.Obstacle> obstacle = RunningTest.takeObstacle();
+        Verdict usual = FaultAttribution.spent();
         if (obstacle.isPresent()) {
             String reason = obstacle.get().reason();
-            String rule = obstacle.get().isUnsupported() ? Finished.UNSUPPORTED : FaultAttribution.API;
-            return failure(rule, reason, Optional.empty(), reason);
+            String stop = usual.line() > 0 ? " The test was stopped" + at(usual.file(), usual.line()) + "." : "";
+            return new Verdict(
+                    Verdict.Kind.FAILED,
+                    obstacle.get().rule().name(),
+                    reason + stop,
+                    usual.file(),
+                    usual.line(),
+                    reason,
+                    "");
         }
-        Verdict usual = FaultAttribution.spent();
         return switch (Fuel.cause()) {
             case FUEL ->
                 TimeLimits.exceeded().map(limit -> timedOut(usual, limit)).orElse(usual);

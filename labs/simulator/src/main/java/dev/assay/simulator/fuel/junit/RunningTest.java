@@ -15,12 +15,15 @@ public final class RunningTest {
     private static Set<String> submitted = Set.of();
     private static Obstacle obstacle;
 
-    /**
-     * Why a trap has stopped a test.
-     *
-     * @param isUnsupported whether the test uses something that the runtime lacks, whatever the submission does
-     */
-    public record Obstacle(String reason, boolean isUnsupported) {}
+    /** Why a trap has stopped a test. */
+    public record Obstacle(String reason, Rule rule) {}
+
+    /** The kinds of traps, named like the rules in a score. */
+    public enum Rule {
+        API,
+        UNSUPPORTED,
+        FORBIDDEN
+    }
 
     private RunningTest() {}
 
@@ -60,12 +63,17 @@ public final class RunningTest {
      * @return never; the test cannot catch what is thrown
      */
     public static Exhausted stop(String reason) {
-        throw trap(new Obstacle(reason, false));
+        throw trap(new Obstacle(reason, Rule.API));
     }
 
     /** As {@link #stop}, for an instruction that uses something that the runtime lacks. */
     public static Exhausted unsupported(String reason) {
-        throw trap(new Obstacle(reason, true));
+        throw trap(new Obstacle(reason, Rule.UNSUPPORTED));
+    }
+
+    /** As {@link #stop}, for a forbidden instruction in a source file that the course gave to students. */
+    public static Exhausted forbidden(String reason) {
+        throw trap(new Obstacle(reason, Rule.FORBIDDEN));
     }
 
     private static Exhausted trap(Obstacle reached) {

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /** The console input and the system properties that a submission to a JUnit lab sees. */
-@InPlaceOf({"java/lang/System", "java/lang/IO"})
+@InPlaceOf({"java/lang/System", "java/lang/IO", "java/lang/Boolean", "java/lang/Integer", "java/lang/Long"})
 public final class StudentSystem {
     private static final int STEPS_PER_BYTE = 10;
     private static final int BYTES_PER_BYTE = 4;
@@ -24,9 +24,38 @@ public final class StudentSystem {
         return key.equals("line.separator") ? "\n" : fallback;
     }
 
+    public static boolean getBoolean(String key) {
+        return false;
+    }
+
+    public static Integer getInteger(String key) {
+        return null;
+    }
+
+    public static Integer getInteger(String key, int fallback) {
+        return fallback;
+    }
+
+    public static Integer getInteger(String key, Integer fallback) {
+        return fallback;
+    }
+
+    public static Long getLong(String key) {
+        return null;
+    }
+
+    public static Long getLong(String key, long fallback) {
+        return fallback;
+    }
+
+    public static Long getLong(String key, Long fallback) {
+        return fallback;
+    }
+
     public static String readln(String prompt) throws IOException {
         Bulk.text(prompt);
         System.out.print(prompt);
+        System.out.flush();
         return readln();
     }
 

@@ -116,8 +116,12 @@ public final class VirtualClock {
     }
 
     public static Calendar getInstance() {
+        return getInstance(Locale.US);
+    }
+
+    public static Calendar getInstance(Locale locale) {
         Fuel.charge(CALENDAR_STEPS, CALENDAR_BYTES);
-        Calendar calendar = Calendar.getInstance(TimeZone.getTimeZone(ZoneOffset.UTC), Locale.US);
+        Calendar calendar = Calendar.getInstance(TimeZone.getTimeZone(ZoneOffset.UTC), locale);
         calendar.setTimeInMillis(currentTimeMillis());
         return calendar;
     }

@@ -1,5 +1,6 @@
 package dev.assay.simulator.fuel.library;
 
+import java.io.UnsupportedEncodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.IllegalCharsetNameException;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +28,14 @@ public final class Charsets {
         Charset charset = forName(name, null);
         if (charset == null) {
             throw new UnsupportedCharsetException(name);
+        }
+        return charset;
+    }
+
+    static Charset encoding(String name) throws UnsupportedEncodingException {
+        Charset charset = forName(name, null);
+        if (charset == null) {
+            throw new UnsupportedEncodingException(name);
         }
         return charset;
     }

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.Reader;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
+import java.io.UnsupportedEncodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 
@@ -23,8 +24,8 @@ public class InputStreamReader extends Reader {
         this.charset = charset;
     }
 
-    public InputStreamReader(InputStream in, String charset) {
-        this(in, Charset.forName(charset));
+    public InputStreamReader(InputStream in, String charset) throws UnsupportedEncodingException {
+        this(in, Charsets.encoding(charset));
     }
 
     private StringReader text() {

@@ -1,6 +1,8 @@
 package dev.assay.simulator.fuel.library;
 
 import dev.assay.simulator.fuel.Fuel;
+import java.nio.ByteBuffer;
+import java.security.DigestException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Locale;
@@ -37,6 +39,16 @@ public final class MessageDigests {
     public static void update(MessageDigest digest, byte[] bytes, int offset, int length) {
         Fuel.charge(Math.max(length, 0));
         digest.update(bytes, offset, length);
+    }
+
+    public static void update(MessageDigest digest, ByteBuffer bytes) {
+        Fuel.charge(bytes.remaining());
+        digest.update(bytes);
+    }
+
+    public static int digest(MessageDigest digest, byte[] into, int offset, int length) throws DigestException {
+        Fuel.charge(STEPS_TO_CLOSE, BYTES_OF_STATE);
+        return digest.digest(into, offset, length);
     }
 
     public static byte[] digest(MessageDigest digest) {

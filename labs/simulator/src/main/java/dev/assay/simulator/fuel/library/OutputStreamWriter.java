@@ -2,6 +2,7 @@ package dev.assay.simulator.fuel.library;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UnsupportedEncodingException;
 import java.io.Writer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -22,8 +23,8 @@ public class OutputStreamWriter extends Writer {
         this.charset = charset;
     }
 
-    public OutputStreamWriter(OutputStream out, String charset) {
-        this(out, Charset.forName(charset));
+    public OutputStreamWriter(OutputStream out, String charset) throws UnsupportedEncodingException {
+        this(out, Charsets.encoding(charset));
     }
 
     @Override

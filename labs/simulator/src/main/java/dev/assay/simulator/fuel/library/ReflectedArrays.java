@@ -12,4 +12,14 @@ public final class ReflectedArrays {
         Fuel.array(length, component == long.class || component == double.class ? 8 : 4);
         return Array.newInstance(component, length);
     }
+
+    public static Object newInstance(Class<?> component, int[] lengths) {
+        long elements = 1;
+        for (int length : lengths) {
+            Fuel.arrays(elements, 16); // the headers of the rows
+            elements = Fuel.times(elements, length);
+            Fuel.arrays(elements, 8);
+        }
+        return Array.newInstance(component, lengths);
+    }
 }

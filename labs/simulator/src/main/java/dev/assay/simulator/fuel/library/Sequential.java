@@ -2,6 +2,7 @@ package dev.assay.simulator.fuel.library;
 
 import java.util.Collection;
 import java.util.Spliterator;
+import java.util.function.Supplier;
 import java.util.stream.BaseStream;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -44,5 +45,9 @@ public final class Sequential {
 
     public static <T> Stream<T> stream(Spliterator<T> elements, boolean isParallel) {
         return StreamSupport.stream(elements, false);
+    }
+
+    public static <T> Stream<T> stream(Supplier<? extends Spliterator<T>> elements, int flags, boolean isParallel) {
+        return StreamSupport.stream(elements, flags, false);
     }
 }
