@@ -5,6 +5,7 @@ import dev.assay.simulator.fuel.ExceptionMessages;
 import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -58,6 +59,27 @@ public final class Blame {
         boolean isOfContract = type.getClassLoader() == Blame.class.getClassLoader()
                 && CONTRACT_PACKAGES.stream().anyMatch(type.getName()::startsWith);
         return isOfContract || COMMON.contains(type) ? FixedText.nameOf(type) : "an exception";
+    }
+
+    /**
+     * The method that the lab called when student code threw, as {@linkplain FixedText fixed text}. A lab calls only
+     * methods that its contract or the JDK declares, so the student cannot choose the name.
+     *
+     * @return for example {@code " in a call of remove()"}; empty if the stack trace shows no such call
+     */
+    public static String call(Throwable thrown) {
+        StackTraceElement[] stack = frames(thrown);
+        for (int i = stack.length - 2; i >= 0; i--) {
+            if (CallPath.isSubmitted(stack[i])) {
+                StackTraceElement caller = stack[i + 1];
+                String name = stack[i].getMethodName();
+                boolean isLabCall = CONTRACT_PACKAGES.stream().anyMatch(caller.getClassName()::startsWith)
+                        && !Objects.equals(caller.getClassLoaderName(), stack[i].getClassLoaderName())
+                        && name.chars().allMatch(Character::isLetterOrDigit);
+                return isLabCall ? FixedText.of(" in a call of ", name.intern(), "()") : "";
+            }
+        }
+        return "";
     }
 
     /**

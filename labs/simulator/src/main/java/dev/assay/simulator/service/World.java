@@ -380,7 +380,7 @@ public final class World {
     private Violation threw(Throwable thrown, String subject, String advice) {
         return Violation.of(
                 "API",
-                FixedText.of("Your code threw ", Blame.kind(thrown), " while it served a request."),
+                FixedText.of("Your code threw ", Blame.kind(thrown), Blame.call(thrown), " while it served a request."),
                 subject + " threw " + Blame.describe(thrown, setup.studentPackage()) + "." + advice);
     }
 

@@ -230,7 +230,7 @@ public final class FaultAttribution implements Judge {
                 CallPath.movedToEnd("Your code threw " + Blame.describe(thrown, CallPath::isSubmitted) + "."),
                 file,
                 line,
-                "Your code threw " + Blame.kind(thrown) + ".",
+                "Your code threw " + Blame.kind(thrown) + Blame.call(thrown) + ".",
                 "");
     }
 
