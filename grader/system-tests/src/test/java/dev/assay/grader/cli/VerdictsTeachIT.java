@@ -50,13 +50,16 @@ class VerdictsTeachIT {
             delimiter = '|',
             value = {
                 "while (true) {} | SPENT | FUEL | Your code used up its instruction budget and was stopped at"
-                        + " raft/Trap.java:5. The budget is many times what the test needs. Look for an infinite"
-                        + " loop. Printing counts too, so remove any large debug output.",
+                        + " raft/Trap.java:5. The budget is many times what the test needs. One call to your code"
+                        + " ran for a long time and never returned. Look for an infinite loop or a slow algorithm."
+                        + " / Your most expensive line is raft/Trap.java:5, with about 100% of the budget's second half."
+                        + PATH,
                 "var hoard = new java.util.ArrayList<int[]>(); while (true) hoard.add(new int[1000]); | SPENT |"
                         + " MEMORY | Your code used up its memory and was stopped at raft/Trap.java:5. The limit is"
                         + " 256 MB for one run. Every allocation counts, even if it later becomes garbage. Look for a"
                         + " collection or string that keeps growing, and for objects or strings that are created in a"
-                        + " loop.",
+                        + " loop. / Your most expensive line is raft/Trap.java:5, with about 100% of the budget's"
+                        + " second half." + PATH,
                 "spring(context); | SPENT | DEPTH | Your code recursed too deeply. Look for infinite recursion."
                         + " / at Trap.spring (raft/Trap.java:5), recursively" + CALLERS,
                 "String name = null; name.length(); | FAILED | API | S0 threw java.lang.NullPointerException: Cannot"
@@ -92,7 +95,7 @@ class VerdictsTeachIT {
         Scorecard.TestScore test = card.tests().getFirst();
         assertEquals(List.of(status, rule, message),
                 List.of(test.status(), test.rule().orElse(""), test.message().orElse("")
-                        .replace("\n  ", " / ")
+                        .replaceAll("\n *", " / ")
                         .replaceAll("(RaftServer)\\.java:\\d+", "$1.java")));
     }
 }

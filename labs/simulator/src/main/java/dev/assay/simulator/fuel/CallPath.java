@@ -83,7 +83,7 @@ public final class CallPath {
     }
 
     /** The name that the student knows. The grader turns lambdas into classes, and renames initializers. */
-    private static String method(StackTraceElement frame) {
+    static String method(StackTraceElement frame) {
         String name = frame.getClassName();
         String type = name.substring(name.lastIndexOf('.') + 1)
                 .replaceFirst("\\$\\$.*", "")

@@ -1,6 +1,11 @@
 package dev.assay.simulator.fuel;
 
 import dev.assay.simulator.fuel.Exhausted.Kind;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.invoke.MutableCallSite;
+import java.util.Optional;
 
 /**
  * Counts the work, the memory and the depth of calls of student code. Rewritten code calls {@link #enter} at the start
@@ -41,6 +46,13 @@ public final class Fuel {
     private static final Exhausted DEADLOCKED = new Exhausted(Kind.DEADLOCK);
     private static final Exhausted TRAPPED = new Exhausted(Kind.FORBIDDEN);
 
+    /** A flag that the JIT treats as a constant. Its target changes with the first sample; see {@link #overdrawn}. */
+    private static final MutableCallSite SAMPLING = new MutableCallSite(MethodType.methodType(void.class));
+
+    private static final MethodHandle NOT_YET = SAMPLING.getTarget();
+    private static final CostProfile STEPS = new CostProfile();
+    private static final CostProfile BYTES = new CostProfile();
+
     /** How deep the calls are now. Public for rewritten code, which restores it where a method returns. */
     public static int depth;
 
@@ -52,6 +64,13 @@ public final class Fuel {
     private static long left = UNLIMITED;
     private static long byteBudget = UNLIMITED;
     private static long bytesLeft = UNLIMITED;
+    /** What remains besides {@link #left}. It is held back so that a charge notices when a sample is due. */
+    private static long held;
+    private static long bytesHeld;
+    private static boolean isPaused;
+    private static int checks;
+    /** Null until the last sixteenth of the steps. */
+    private static CallWatch watch;
     private static long spentAtTrip;
     private static long spentBefore;
     private static Exhausted tripped;
@@ -72,7 +91,7 @@ public final class Fuel {
         long rest = left - steps;
         left = rest;
         if (rest < 0) {
-            throw trip(OUT_OF_FUEL);
+            overdrawn();
         }
     }
 
@@ -88,7 +107,7 @@ public final class Fuel {
         left = rest;
         bytesLeft = room;
         if ((rest | room) < 0) {
-            throw trip(rest < 0 ? OUT_OF_FUEL : OUT_OF_MEMORY);
+            observe();
         }
     }
 
@@ -110,7 +129,7 @@ public final class Fuel {
     /** Like {@link #charge(int)}, for a price that may exceed an {@code int}; at least 0. */
     static void chargeLarge(long steps) {
         if ((left -= Math.min(steps, UNLIMITED / 2)) < 0) {
-            throw trip(OUT_OF_FUEL);
+            observe();
         }
     }
 
@@ -131,16 +150,16 @@ public final class Fuel {
 
     /** Returns bytes to the memory budget that are known to be garbage. */
     static void release(long bytes) {
-        bytesLeft = Math.min(byteBudget, bytesLeft + bytes);
+        bytesLeft = Math.min(byteBudget - bytesHeld, bytesLeft + bytes);
     }
 
     /** Student code allocates this many bytes, at least 0. */
     public static void allocate(long bytes) {
         if ((bytesLeft -= bytes) < 0) {
-            throw trip(OUT_OF_MEMORY);
+            observe();
         }
         if ((left -= bytes >> (elementShift + 2)) < 0) {
-            throw trip(OUT_OF_FUEL);
+            observe();
         }
     }
 
@@ -174,6 +193,7 @@ public final class Fuel {
      * @throws Exhausted if a budget has been exceeded since the last {@link #refill}
      */
     public static void check() {
+        checks++;
         if (tripped != null) {
             throw tripped;
         }
@@ -198,7 +218,8 @@ public final class Fuel {
         spentBefore += spent();
         budget = steps;
         refilled = steps;
-        left = steps;
+        isPaused = false;
+        restartSteps(steps);
         tripped = null;
         place = "";
         recursion = "";
@@ -214,7 +235,9 @@ public final class Fuel {
     public static void limitTo(long steps, long extra) {
         if (tripped == null) {
             long allowed = Math.min(steps, refilled + extra);
-            left += allowed - budget;
+            if (allowed != budget) {
+                restartSteps(left + held + allowed - budget);
+            }
             budget = allowed;
         }
     }
@@ -227,12 +250,13 @@ public final class Fuel {
     /** A fresh memory budget alone: what student code held so far has been dropped (a new schedule begins). */
     public static void refillMemory(long bytes) {
         byteBudget = bytes;
-        bytesLeft = bytes;
+        BYTES.restart(bytes);
+        holdBytes(bytes);
     }
 
     /** How many steps have been spent since the last {@link #refill}. */
     public static long spent() {
-        return tripped == null ? budget - left : spentAtTrip;
+        return tripped == null ? budget - left - held : spentAtTrip;
     }
 
     /** How many steps have been spent since the process began. */
@@ -242,7 +266,7 @@ public final class Fuel {
 
     /** How many bytes have been allocated since the last refill; more than the budget when that was exceeded. */
     public static long allocated() {
-        return byteBudget - bytesLeft;
+        return byteBudget - bytesLeft - bytesHeld;
     }
 
     /** Whether a budget has been exceeded since the last {@link #refill}. */
@@ -252,7 +276,7 @@ public final class Fuel {
 
     /** Whether the steps or the bytes have run out. Unlike a full heap, that happens at the same place in every run. */
     public static boolean isOverdrawn() {
-        return cause() == Kind.FUEL || (cause() == Kind.MEMORY && bytesLeft < 0);
+        return cause() == Kind.FUEL || (cause() == Kind.MEMORY && bytesLeft + bytesHeld < 0);
     }
 
     /** Sets whether copying or allocating costs a step for each element, so that it shows in a measurement of growth. */
@@ -268,6 +292,16 @@ public final class Fuel {
     /** The line of student code where a budget was exceeded, {@code raft/RaftServer.java:42}, or an empty string. */
     public static String place() {
         return place;
+    }
+
+    /** The student's most expensive line, if the steps or the bytes have run out and the submission used some. */
+    public static Optional<CostProfile.Hotspot> hotspot() {
+        return isOverdrawn() ? (cause() == Kind.FUEL ? STEPS : BYTES).hotspot() : Optional.empty();
+    }
+
+    /** Whether the last steps went into one call to student code or into many. */
+    public static CostProfile.Ending ending() {
+        return watch == null ? CostProfile.Ending.UNKNOWN : watch.ending();
     }
 
     /** The student's calls that exceeded the limit on depth, each after a line break; otherwise an empty string. */
@@ -309,6 +343,7 @@ public final class Fuel {
             spentAtTrip = spent();
             tripped = error instanceof StackOverflowError ? TOO_DEEP : OUT_OF_MEMORY;
             left = TRIPPED;
+            held = 0;
         }
     }
 
@@ -324,15 +359,18 @@ public final class Fuel {
 
     /** What is left now, to be given to {@link #settle}. */
     public static long[] mark() {
-        return new long[] {left, bytesLeft};
+        return new long[] {left + held, bytesLeft + bytesHeld};
     }
 
     /** Since the mark at least this much is to have been spent: a round price, where the true one varies. */
     public static void settle(long[] mark, long steps, long bytes) {
         if (tripped == null) {
-            left = Math.min(left, mark[0] - steps);
-            bytesLeft = Math.min(bytesLeft, mark[1] - bytes);
-            charge(0, 0);
+            // The samples since the mark would vary like the true price, so they are taken again.
+            STEPS.rewind(isPaused ? -1 : mark[0]);
+            BYTES.rewind(isPaused ? -1 : mark[1]);
+            left = Math.min(left, mark[0] - steps - held);
+            bytesLeft = Math.min(bytesLeft, mark[1] - bytes - bytesHeld);
+            observe();
         }
     }
 
@@ -342,16 +380,19 @@ public final class Fuel {
      */
     public static void discountLogging(long[] mark) {
         if (tripped == null && !Statics.isInTest()) {
-            left += Math.min(mark[0] - left, MAX_DISCOUNTED_STEPS) * 3 / 4;
+            left += Math.min(mark[0] - left - held, MAX_DISCOUNTED_STEPS) * 3 / 4;
+            STEPS.rewind(isPaused ? -1 : left + held);
+            holdSteps(left + held);
         }
     }
 
     /** Suspends counting, for work that may happen once or never, such as a class's initialisation. */
     public static long[] pause() {
-        long[] kept = {left, bytesLeft, depth};
+        long[] kept = {left, bytesLeft, depth, held, bytesHeld, isPaused ? 1 : 0};
+        isPaused = true;
         // Also after a budget was exceeded: a class that fails to initialise would fail in all later tests.
-        left = ALLOWANCE; // not without limit: an error could leave the pause open
-        bytesLeft = ALLOWANCE;
+        holdSteps(ALLOWANCE); // not without limit: an error could leave the pause open
+        holdBytes(ALLOWANCE);
         depth = 0;
         return kept;
     }
@@ -362,18 +403,74 @@ public final class Fuel {
             left = kept[0];
             bytesLeft = kept[1];
             depth = (int) kept[2];
+            held = kept[3];
+            bytesHeld = kept[4];
+            isPaused = kept[5] == 1;
         }
+    }
+
+    /**
+     * Like {@link #observe}, for the charge in every loop. A call that can return makes the JIT keep a loop's variables
+     * in memory. This one always throws as far as the JIT knows, until {@link #observe} changes the flag and so discards
+     * the compiled code. The exception is therefore never thrown.
+     */
+    @SuppressWarnings("ReferenceEquality") // identity is meant
+    private static void overdrawn() {
+        observe();
+        if (SAMPLING.getTarget() == NOT_YET) {
+            throw OUT_OF_FUEL;
+        }
+    }
+
+    /** Takes the samples that are due, and throws if a budget is used up. */
+    @SuppressWarnings("ReferenceEquality") // identity is meant
+    private static void observe() {
+        long steps = left + held;
+        long bytes = bytesLeft + bytesHeld;
+        if (tripped == null && !isPaused) {
+            STEPS.advance(steps);
+            BYTES.advance(bytes);
+            if (STEPS.due() < CostProfile.SAMPLES && steps >= 0 && SAMPLING.getTarget() == NOT_YET) {
+                SAMPLING.setTarget(MethodHandles.zero(void.class));
+            }
+            if (STEPS.due() < CostProfile.SAMPLES / 8 && steps >= 0) {
+                watch = watch == null ? new CallWatch() : watch;
+                watch.charged(steps, depth, checks);
+            }
+        }
+        if ((steps | bytes) < 0) {
+            throw trip(steps < 0 ? OUT_OF_FUEL : OUT_OF_MEMORY);
+        }
+        holdSteps(steps);
+        holdBytes(bytes);
+    }
+
+    private static void restartSteps(long remaining) {
+        STEPS.restart(remaining);
+        watch = null;
+        holdSteps(remaining);
+    }
+
+    private static void holdSteps(long remaining) {
+        held = isPaused ? 0 : watch != null && watch.isWatching() ? remaining : STEPS.nextPoint();
+        left = remaining - held;
+    }
+
+    private static void holdBytes(long remaining) {
+        bytesHeld = isPaused ? 0 : BYTES.nextPoint();
+        bytesLeft = remaining - bytesHeld;
     }
 
     private static Exhausted trip(Exhausted reason) {
         if (tripped == null) {
             tripped = reason;
-            spentAtTrip = budget - Math.max(left, 0);
+            spentAtTrip = budget - Math.max(left + held, 0);
             left = UNLIMITED; // walking the stack may load classes
             place = StudentLine.ofStudentCode();
             recursion = reason.kind() == Kind.DEPTH ? StudentLine.path() : "";
         }
         left = TRIPPED;
+        held = 0;
         return tripped;
     }
 }

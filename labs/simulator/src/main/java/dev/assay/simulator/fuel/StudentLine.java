@@ -2,9 +2,14 @@ package dev.assay.simulator.fuel;
 
 import java.lang.StackWalker.Option;
 import java.lang.StackWalker.StackFrame;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
 
 /** Finds the innermost line of student code on the stack: the student's classes have a loader of their own. */
 final class StudentLine {
+    private static final int SAMPLED_CALLS = 4;
+
     private StudentLine() {}
 
     static String ofStudentCode() {
@@ -32,6 +37,50 @@ final class StudentLine {
                 .filter(StudentLine::isStudents)
                 .map(StackFrame::toStackTraceElement)
                 .toArray(StackTraceElement[]::new)));
+    }
+
+    /** The innermost calls of the submission, and what it is calling. */
+    static CostProfile.Hotspot sample() {
+        return StackWalker.getInstance(Option.RETAIN_CLASS_REFERENCE).walk(stack -> {
+            List<StackTraceElement> calls = new ArrayList<>();
+            String callee = "";
+            for (Iterator<StackFrame> frames = stack.iterator(); frames.hasNext() && calls.size() < SAMPLED_CALLS; ) {
+                StackFrame frame = frames.next();
+                if (!isStudents(frame)) {
+                    callee = calls.isEmpty() ? callee(frame) : callee;
+                } else if (CallPath.isOfReference(frame.toStackTraceElement())) {
+                    break;
+                } else if (frame.getLineNumber() > 0) {
+                    calls.add(frame.toStackTraceElement());
+                }
+            }
+            return new CostProfile.Hotspot(calls, callee, 100 / CostProfile.SAMPLES);
+        });
+    }
+
+    /** Assay's own classes charge for JDK methods and lab calls, but their names mean nothing to students. */
+    private static String callee(StackFrame frame) {
+        String type = frame.getClassName();
+        boolean isKnown = (type.startsWith("dev.assay.lib.java.") || Names.isTestFile(frame.getFileName()))
+                && !(type + frame.getMethodName()).contains("$");
+        return isKnown
+                ? CallPath.method(frame.toStackTraceElement())
+                : frame.getDeclaringClass() == Fuel.class ? "" : "library code";
+    }
+
+    /** Whether no student code is running, or its outermost call is just beginning. */
+    static boolean isBetweenCalls() {
+        return StackWalker.getInstance(Option.RETAIN_CLASS_REFERENCE).walk(stack -> {
+            boolean isEntering = false;
+            for (Iterator<StackFrame> frames = stack.iterator(); frames.hasNext(); ) {
+                StackFrame frame = frames.next();
+                if (isStudents(frame) && !isEntering) {
+                    return false;
+                }
+                isEntering = frame.getDeclaringClass() == Fuel.class && frame.getMethodName().equals("enter");
+            }
+            return true;
+        });
     }
 
     private static boolean isStudents(StackFrame frame) {

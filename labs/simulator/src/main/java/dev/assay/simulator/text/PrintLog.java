@@ -21,6 +21,7 @@ public final class PrintLog {
     private static Consumer<String> listener = NO_LISTENER;
     private static boolean hasSystem;
     private static boolean isPaused;
+    private static long writes;
 
     private PrintLog() {}
 
@@ -31,6 +32,7 @@ public final class PrintLog {
         listener = NO_LISTENER;
         hasSystem = false;
         isPaused = false;
+        writes = 0;
     }
 
     /** Forgets the output of the previous run, but not what the test printed before its first run. */
@@ -73,8 +75,14 @@ public final class PrintLog {
         if (skippedChars > 0) {
             TAIL.skip(skippedChars);
         }
+        writes++;
         TAIL.append(text);
         listener.accept(text);
+    }
+
+    /** In how many pieces the current test has printed, in all its runs. */
+    public static synchronized long writes() {
+        return writes;
     }
 
     /** The end of the current run's output. */

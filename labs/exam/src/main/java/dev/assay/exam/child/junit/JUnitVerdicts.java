@@ -2,6 +2,7 @@ package dev.assay.exam.child.junit;
 
 import dev.assay.exam.Verdict;
 import dev.assay.exam.child.loading.SolutionLoader;
+import dev.assay.exam.child.verdict.BudgetReport;
 import dev.assay.exam.child.verdict.FaultAttribution;
 import dev.assay.exam.timeouts.TimeLimits;
 import dev.assay.simulator.Blame;
@@ -29,6 +30,10 @@ final class JUnitVerdicts {
     private static final int MAX_CAUSES = 16;
     private static final int MAX_MESSAGE_CHARS = 1_500;
     private static final int MAX_INVOCATION_CHARS = 200;
+    private static final String NEEDLESS_CALLS = "a wrong result that keeps a loop in the test running";
+    private static final String OUT_OF_MEMORY = "Your code used up its memory%s. Every allocation counts, even if it"
+            + " later becomes garbage. Look for a collection or string that keeps growing, and for objects or strings"
+            + " that are created in a loop.";
 
     /** Reading an exception can call student code, such as an overridden {@code getMessage}. */
     private static final long FUEL_TO_EXPLAIN = 10_000_000;
@@ -60,7 +65,7 @@ final class JUnitVerdicts {
     /** The verdict on a test that exceeded a budget or reached a trap. */
     Verdict stopped() {
         Optional<RunningTest.Obstacle> obstacle = RunningTest.takeObstacle();
-        Verdict usual = FaultAttribution.spent();
+        Verdict usual = FaultAttribution.spent(NEEDLESS_CALLS);
         if (obstacle.isPresent()) {
             String reason = obstacle.get().reason();
             String stop = usual.line() > 0 ? " The test was stopped" + at(usual.file(), usual.line()) + "." : "";
@@ -74,11 +79,10 @@ final class JUnitVerdicts {
                     "");
         }
         return switch (Fuel.cause()) {
-            case FUEL ->
-                TimeLimits.exceeded().map(limit -> timedOut(usual, limit)).orElse(usual);
+            case FUEL -> TimeLimits.exceeded().map(JUnitVerdicts::timedOut).orElse(usual);
             case FORBIDDEN, DEPTH -> usual;
             // The line at which the heap itself runs out can differ between runs.
-            case MEMORY -> Fuel.allocated() > byteBudget ? outOfMemory(usual.file(), usual.line()) : outOfMemory("", 0);
+            case MEMORY -> Fuel.allocated() > byteBudget ? BudgetReport.of(OUT_OF_MEMORY, "", "") : outOfMemory();
             case DEADLOCK -> {
                 String text = "Your code waits%s, but there is no other thread that could end the wait.";
                 yield usual.saying(text.formatted(at(usual.file(), usual.line())))
@@ -87,14 +91,10 @@ final class JUnitVerdicts {
         };
     }
 
-    private static Verdict timedOut(Verdict usual, Duration limit) {
-        String text = "Your code exceeded this test's timeout%s. Look for an infinite loop or a slow algorithm.";
-        return usual.saying(text.formatted(" of %d ms, which allows %,d instructions, and was stopped%s"
-                        .formatted(
-                                limit.toMillis(),
-                                limit.toNanos() * TimeLimits.INSTRUCTIONS_PER_NANO,
-                                at(usual.file(), usual.line()))))
-                .stating(text.formatted(""), "");
+    private static Verdict timedOut(Duration limit) {
+        String allowed = " of %d ms (%,d instructions)"
+                .formatted(limit.toMillis(), limit.toNanos() * TimeLimits.INSTRUCTIONS_PER_NANO);
+        return BudgetReport.of("Your code exceeded this test's timeout%s.", allowed, NEEDLESS_CALLS);
     }
 
     /**
@@ -133,7 +133,7 @@ final class JUnitVerdicts {
 
     private static Verdict explain(List<Throwable> causes) {
         if (causes.stream().anyMatch(OutOfMemoryError.class::isInstance)) {
-            return outOfMemory("", 0);
+            return outOfMemory();
         }
         Optional<Throwable> overflow =
                 causes.stream().filter(StackOverflowError.class::isInstance).findFirst();
@@ -224,17 +224,10 @@ final class JUnitVerdicts {
         return plain.length() <= maxChars ? plain : plain.substring(0, maxChars) + "...";
     }
 
-    private static Verdict outOfMemory(String file, int line) {
-        String text = "Your code used up its memory%s. Every allocation counts, even if it later becomes garbage. Look"
-                + " for a collection or string that keeps growing, and for objects or strings that are created in a loop.";
-        return new Verdict(
-                Verdict.Kind.SPENT,
-                Exhausted.Kind.MEMORY.name(),
-                text.formatted(at(file, line)),
-                file,
-                line,
-                text.formatted(""),
-                "");
+    private static Verdict outOfMemory() {
+        String text = OUT_OF_MEMORY.formatted("");
+        return Verdict.of(Verdict.Kind.SPENT, Exhausted.Kind.MEMORY.name(), text)
+                .stating(text, "");
     }
 
     private static Verdict failure(String rule, String message, Optional<StackTraceElement> frame, String statement) {

@@ -65,7 +65,7 @@ final class ThreadVerdicts {
                         text
                                 + list
                                 + (result.line() > 0
-                                        ? "\nThe instruction budget ended at " + result.file() + ":" + result.line()
+                                        ? "\nThe instruction budget was used at " + result.file() + ":" + result.line()
                                                 + "."
                                         : ""),
                         site.isTest() ? result.file() : site.file(),

@@ -13,7 +13,6 @@ import dev.assay.simulator.Violation;
 import dev.assay.simulator.fuel.CallPath;
 import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
-import dev.assay.simulator.fuel.Statics;
 import java.util.Arrays;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -36,6 +35,12 @@ public final class FaultAttribution implements Judge {
     public static final String ASSERTION = "assertion";
 
     private static final int MOST_CAUSES = 16;
+
+    private static final String OUT_OF_FUEL =
+            "Your code used up its instruction budget%s. The budget is many times what the test needs.";
+    private static final String OUT_OF_MEMORY = "Your code used up its memory%s. The limit is " + (Fuel.DEFAULT_BYTES >> 20)
+            + " MB for one run. Every allocation counts, even if it later becomes garbage. Look for a collection or"
+            + " string that keeps growing, and for objects or strings that are created in a loop.";
 
     /**
      * What a test's own code throws when it goes on with a value that is not there or has another shape than the
@@ -244,27 +249,31 @@ public final class FaultAttribution implements Judge {
 
     /** The verdict on what has been used up, with the place where it was. */
     public static Verdict spent() {
-        String place = Fuel.place();
-        int colon = place.lastIndexOf(':');
-        Verdict verdict = colon < 0
-                ? spent(Fuel.cause(), "", 0)
-                : spent(Fuel.cause(), place.substring(0, colon), Integer.parseInt(place.substring(colon + 1)));
+        return spent("messages or retries that never stop");
+    }
+
+    /** The same, with another example for {@link BudgetReport#of}. */
+    public static Verdict spent(String needlessCalls) {
+        if (Fuel.isOverdrawn()) {
+            return BudgetReport.of(Fuel.cause() == Exhausted.Kind.FUEL ? OUT_OF_FUEL : OUT_OF_MEMORY, "", needlessCalls);
+        }
+        Verdict verdict = spent(Fuel.cause(), Fuel.place());
         return Fuel.recursion().isEmpty() ? verdict : verdict.saying(verdict.statement() + Fuel.recursion());
+    }
+
+    static Verdict spent(Exhausted.Kind kind, String place) {
+        int colon = place.lastIndexOf(':');
+        return colon < 0
+                ? spent(kind, "", 0)
+                : spent(kind, place.substring(0, colon), Integer.parseInt(place.substring(colon + 1)));
     }
 
     private static Verdict spent(Exhausted.Kind kind, String file, int line) {
         String place = file.isEmpty() ? "" : line == 0 ? " at " + file : " at " + file + ":" + line;
         boolean isFailure = kind == Exhausted.Kind.DEADLOCK || kind == Exhausted.Kind.FORBIDDEN;
         String message = switch (kind) {
-            case FUEL -> "Your code used up its instruction budget%s. The budget is many times what the test needs."
-                    + (Statics.areInitializersTheMainCost()
-                            ? " Most of it went into static initializers, which run again whenever a simulated process"
-                                    + " starts. Move large tables into a class of their own, as arrays or as immutable"
-                                    + " collections such as Set.copyOf(...)."
-                            : " Look for an infinite loop. Printing counts too, so remove any large debug output.");
-            case MEMORY -> "Your code used up its memory%s. The limit is " + (Fuel.DEFAULT_BYTES >> 20) + " MB for one"
-                    + " run. Every allocation counts, even if it later becomes garbage. Look for a collection or string"
-                    + " that keeps growing, and for objects or strings that are created in a loop.";
+            case FUEL -> OUT_OF_FUEL;
+            case MEMORY -> OUT_OF_MEMORY;
             case DEADLOCK -> "Your code waits%s, which is a deadlock: no other code runs while it waits, so nothing"
                     + " can call notify. Return from the handler, and continue when a message arrives or a timer"
                     + " expires.";

@@ -1,0 +1,69 @@
+package dev.assay.exam.child.verdict;
+
+import dev.assay.exam.Verdict;
+import dev.assay.simulator.fuel.CallPath;
+import dev.assay.simulator.fuel.CostProfile;
+import dev.assay.simulator.fuel.Exhausted;
+import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.Statics;
+import dev.assay.simulator.text.PrintLog;
+import java.util.Optional;
+
+/** Says where an exhausted budget went. Only the message has lines and numbers; the statement is a fixed text. */
+public final class BudgetReport {
+    /** Printing is mentioned if there was a write for every so many instructions, about ten times what one costs. */
+    private static final int INSTRUCTIONS_PER_WRITE = 5_000;
+
+    private BudgetReport() {}
+
+    /**
+     * The verdict on the budget that has just run out.
+     *
+     * @param headline has a {@code %s} for the {@code limit} and the line at which the code was stopped
+     * @param needlessCalls an example of a mistake that causes too many calls in this kind of lab
+     */
+    public static Verdict of(String headline, String limit, String needlessCalls) {
+        boolean isFuel = Fuel.cause() == Exhausted.Kind.FUEL;
+        String text = headline + (isFuel ? " " + advice(needlessCalls) : "");
+        Optional<CostProfile.Hotspot> hotspot = Fuel.hotspot();
+        // After many calls, the line at which the budget happened to end would only mislead.
+        boolean hidesStop = Fuel.place().isEmpty()
+                || (hotspot.isPresent() && isFuel && Fuel.ending() == CostProfile.Ending.MANY_CALLS);
+        String message = text.formatted(limit + (hidesStop ? "" : " and was stopped at " + Fuel.place()))
+                + hotspot.map(BudgetReport::describe).orElse("");
+        // Whether a verdict has a line affects the budgets of later tests, so the profile must not change that.
+        String place = hotspot.filter(_ -> !Fuel.place().isEmpty())
+                .map(found -> CallPath.place(found.calls().getFirst()))
+                .orElse(Fuel.place());
+        return FaultAttribution.spent(Fuel.cause(), place).saying(message).stating(text.formatted(""), "");
+    }
+
+    private static String advice(String needlessCalls) {
+        if (Statics.areInitializersTheMainCost()) {
+            return "Most of it went into static initializers, which run again whenever a simulated process starts."
+                    + " Move large tables into a class of their own, as arrays or as immutable collections such as"
+                    + " Set.copyOf(...).";
+        }
+        return switch (Fuel.ending()) {
+                    case ONE_LONG_CALL ->
+                        "One call to your code ran for a long time and never returned. Look for an infinite loop or a"
+                                + " slow algorithm.";
+                    case MANY_CALLS ->
+                        "Your code was called many times. Make each call cheaper, or look for a mistake that causes"
+                                + " needless calls, such as " + needlessCalls + ".";
+                    case UNKNOWN -> "Look for expensive operations, such as library calls on large data.";
+                }
+                + (PrintLog.writes() > Fuel.spent() / INSTRUCTIONS_PER_WRITE
+                        ? " Your code also printed a lot, and printing counts too. Remove your debug output."
+                        : "");
+    }
+
+    private static String describe(CostProfile.Hotspot hotspot) {
+        return "\nYour most expensive line is %s, with about %d%% of the budget's second half%s.%s"
+                .formatted(
+                        CallPath.place(hotspot.calls().getFirst()),
+                        hotspot.percent(),
+                        hotspot.callee().isEmpty() ? "" : ", mainly in " + hotspot.callee(),
+                        new CallPath(_ -> true).of(hotspot.calls().toArray(StackTraceElement[]::new)));
+    }
+}

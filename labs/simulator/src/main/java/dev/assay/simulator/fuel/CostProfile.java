@@ -1,0 +1,110 @@
+package dev.assay.simulator.fuel;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Finds where a budget of instructions or bytes went. It samples the stack at fixed counts in the second half of the
+ * budget, so a profile is the same on every machine, and most runs that pass are never sampled.
+ */
+public final class CostProfile {
+    static final int SAMPLES = 64;
+
+    /** Sample {@code i} is taken when less than {@code point(i)} remains, so they are taken from the last to the first. */
+    private final Hotspot[] samples = new Hotspot[SAMPLES];
+
+    private long gap;
+    private int next;
+    private long nextPoint;
+
+    /**
+     * A place in the submission, and its share of the samples.
+     *
+     * @param calls the student's innermost calls, innermost first; empty in a sample of other code
+     * @param callee what the innermost one was calling, such as {@code ArrayList.contains}; empty for nothing
+     * @param percent from 1 to 100
+     */
+    public record Hotspot(List<StackTraceElement> calls, String callee, int percent) {}
+
+    /** What student code was doing in the last sixteenth of its instruction budget. */
+    public enum Ending {
+        ONE_LONG_CALL,
+        MANY_CALLS,
+        UNKNOWN
+    }
+
+    CostProfile() {}
+
+    /** Begins the profile of what remains of a budget. */
+    void restart(long remaining) {
+        gap = Math.max(0, remaining) / 2 / SAMPLES;
+        moveTo(SAMPLES - 1);
+    }
+
+    /** Takes the samples that are due. A charge that passes several points counts that many times. */
+    void advance(long remaining) {
+        if (remaining < nextPoint) {
+            Hotspot sample = StudentLine.sample();
+            while (next >= 0 && remaining < nextPoint) {
+                samples[next] = sample;
+                moveTo(next - 1);
+            }
+        }
+    }
+
+    /** Makes the samples due again that were taken since this much remained. */
+    void rewind(long remaining) {
+        while (due() < SAMPLES && remaining >= point(next + 1)) {
+            moveTo(next + 1);
+        }
+    }
+
+    /** How many samples are still to be taken. */
+    int due() {
+        return next + 1;
+    }
+
+    /** The next sample is due when less than this remains; 0 after the last one. */
+    long nextPoint() {
+        return nextPoint;
+    }
+
+    /** Empty unless this budget is used up and a sample was in the submission. */
+    Optional<Hotspot> hotspot() {
+        List<Hotspot> own = Arrays.stream(samples)
+                .filter(sample -> due() == 0 && !sample.calls().isEmpty())
+                .toList();
+        if (own.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Hotspot> line =
+                mostFrequent(own, sample -> CallPath.place(sample.calls().getFirst()));
+        Hotspot typical = mostFrequent(mostFrequent(line, Hotspot::callee), Hotspot::calls)
+                .getFirst();
+        return Optional.of(new Hotspot(typical.calls(), typical.callee(), 100 * line.size() / SAMPLES));
+    }
+
+    private static List<Hotspot> mostFrequent(List<Hotspot> all, Function<Hotspot, Object> key) {
+        return all.stream()
+                .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .max(Comparator.comparingInt(List::size))
+                .orElseThrow();
+    }
+
+    private void moveTo(int index) {
+        next = index;
+        nextPoint = index < 0 ? 0 : point(index);
+    }
+
+    /** Even gaps could fall on the same instruction of a loop every time. */
+    private long point(int index) {
+        return gap == 0 ? 0 : gap * index + Math.floorMod(index * 0x9E3779B97F4A7C15L, gap);
+    }
+}
