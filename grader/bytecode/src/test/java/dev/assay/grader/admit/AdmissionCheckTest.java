@@ -163,6 +163,7 @@ class AdmissionCheckTest {
                 "new Scanner(new java.io.File(\"x\"));",
                 "new Scanner(System.in);",
                 "new java.io.PrintWriter(\"x\");",
+                "new java.io.PrintWriter(\"x\", java.nio.charset.StandardCharsets.UTF_8);",
                 "java.time.InstantSource.system();",
                 "java.time.Clock.systemUTC();",
                 "java.time.Instant.now(java.time.Clock.systemUTC());",
