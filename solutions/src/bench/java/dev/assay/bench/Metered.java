@@ -57,6 +57,13 @@ final class Metered {
         return new Loader(new Metering(ClassPath.of(classPath())).weave(all));
     }
 
+    /** The same as compiled, against the JDK's own library. */
+    static ClassLoader plainWith(Map<String, byte[]> more) throws IOException {
+        Map<String, byte[]> all = new TreeMap<>(more);
+        all.putAll(compiled());
+        return new Loader(all);
+    }
+
     private static Map<String, byte[]> classes(String how) throws IOException {
         return how.equals(METERED) ? new Metering(ClassPath.of(classPath())).weave(compiled()) : compiled();
     }

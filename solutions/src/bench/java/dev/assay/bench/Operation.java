@@ -122,7 +122,7 @@ record Operation(String owner, String name, List<ClassDesc> inputs, ClassDesc ou
                 type.withField(INPUT + i, inputs.get(i), field);
             }
             if (!output.equals(ConstantDescs.CD_void)) {
-                type.withField(OUTPUT, output, field);
+                type.withField(OUTPUT, output, field & ~ClassFile.ACC_VOLATILE); // a fence would hide a short call
             }
             MethodTypeDesc times = MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_int);
             int method = ClassFile.ACC_PUBLIC | ClassFile.ACC_STATIC;

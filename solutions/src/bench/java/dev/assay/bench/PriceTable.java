@@ -22,16 +22,41 @@ import java.util.regex.Pattern;
 /**
  * Whether student code pays for what it does: every member of the JDK that is admitted and every instruction that
  * computes, with arguments that make it slow, in nanoseconds a step of fuel, against the same ratio of ordinary programs.
+ * In the other direction, it compares the steps that ordinary arguments are charged with the time on a plain JVM.
  * Whoever admits something runs this, and looks for it at the top of the table.
  */
 public final class PriceTable {
     /** So many times the ordinary time a step may take; what takes longer has the wrong price. */
     private static final double MOST_TIMES = 20;
 
+    /** So many steps a call with ordinary arguments may be charged for each nanosecond that it takes unmetered. */
+    private static final double MAX_STEPS_PER_NANO = 50;
+
+    /** The operations that may be charged more, by a regular expression for their names, with the reason. */
+    private static final Map<String, String> OVERCHARGED = Map.of(
+            "String\\w*\\.codePointCount.*",
+            "The JDK skips the count for Latin-1 text, which cannot be observed from outside.",
+            "String\\.new\\(String\\)",
+            "The copy shares its characters, but pays in advance for computing its hash code.",
+            "\\w*Math\\.(fma|IEEEremainder).*",
+            "Other processors or other operands take hundreds of nanoseconds.",
+            "java\\.io\\.\\w+\\.(skip|skipBytes|transferTo|readAllBytes|readNBytes)\\(.*",
+            "Other streams allocate a scratch buffer of up to 16 KB for each call.",
+            "(.*\\.(AtomicBoolean|Duration|Period|ZoneId|ChronoField)|Optional(Int|Long|Double))\\.(toString|getId|getDisplayName)\\(.*",
+            "At most 300 steps for building a text, although some values have a constant one.",
+            "Class\\.getName.*|.*\\.(getUnits|timeLineOrder)\\(\\)",
+            "At most 350 steps for hiding the names of the copies, or for creating a metered view.",
+            ".*\\.ConcurrentHashMap[.$].*",
+            "Its replacement creates an iterator even if the map is empty.");
+
+    /** On a plain JVM, these would really wait. */
+    private static final Pattern WAITS = Pattern.compile(
+            "Object\\.wait.*|.*\\.await.*|(?!.*TimeUnit\\.).*, TimeUnit\\)|.*\\(.*long, TimeUnit.*|Thread\\.interrupt\\(\\)");
+
     private static final List<String> FLAGS = List.of(
             "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx1g", "-Xmn16m", "-Xss64m", "-XX:MaxJavaStackTraceDepth=32",
             // All code is compiled when it is first called: nothing has to be warmed up.
-            "-Xcomp", "-XX:-OmitStackTraceInFastThrow", "--enable-native-access=ALL-UNNAMED");
+            "-Xcomp", "-XX:ReservedCodeCacheSize=512m", "-XX:-OmitStackTraceInFastThrow", "--enable-native-access=ALL-UNNAMED");
 
     private static final List<String> ORDINARY = List.of(
             "RingLookup", "SkipList", "TokenBucket", "RaftHandler", "StringBuilding", "HashMapHeavy", "Sorting",
@@ -43,11 +68,14 @@ public final class PriceTable {
     private static final long MOST_NANOS_TO_MAKE = 500_000;
     private static final long SEARCH_NANOS = 30_000;
     private static final long CERTAIN_NANOS = 1_000_000;
+    private static final long ORDINARY_NANOS = 5_000;
     private static final int ROWS = 60;
 
     private final PrintStream out = System.out;
     private final List<Probe> probes = new ArrayList<>();
+    private final Map<Probe, Probe> unmetered = new HashMap<>();
     private final Arguments arguments;
+    private final Arguments ordinaryArguments;
     private final ClassLoader loader;
     private volatile String now = "";
     private volatile long since = System.nanoTime();
@@ -58,8 +86,8 @@ public final class PriceTable {
     public static void main(String[] words) throws Exception {
         String wanted = words.length == 0 ? "" : words[0];
         if (Boolean.getBoolean("assay.prices.inside")) {
-            new PriceTable(Pattern.compile(wanted)).print();
-            return;
+            PriceTable table = new PriceTable(Pattern.compile(wanted));
+            System.exit(table.printOvercharged() + table.printUndercharged() == 0 ? 0 : 1);
         }
         List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + File.separator + "bin/java"));
         command.addAll(FLAGS);
@@ -78,16 +106,30 @@ public final class PriceTable {
             classes.put("dev/assay/bench/workload/Probe" + i, operations.get(i).probe(name));
         }
         loader = Metered.with(classes);
+        ClassLoader plain = Metered.plainWith(classes);
         for (int i = 0; i < operations.size(); i++) {
             probes.add(new Probe(operations.get(i), loader.loadClass("dev.assay.bench.workload.Probe" + i)));
+            unmetered.put(probes.getLast(), new Probe(operations.get(i), plain.loadClass("dev.assay.bench.workload.Probe" + i)));
         }
         Fuel.refill(Long.MAX_VALUE / 4, Long.MAX_VALUE / 4);
         System.setOut(new PrintStream(OutputStream.nullOutputStream()));
-        arguments = new Arguments((IntFunction<?>)
-                loader.loadClass("dev.assay.bench.workload.SlowValues").getConstructor().newInstance());
+        System.setErr(System.out);
+        arguments = new Arguments(values(loader, "SlowValues"), values(plain, "SlowValues"), Arguments.SLOW_NUMBERS);
+        ordinaryArguments = new Arguments(
+                values(loader, "OrdinaryValues"), values(plain, "OrdinaryValues"), Arguments.ORDINARY_NUMBERS);
+        Thread.setDefaultUncaughtExceptionHandler((_, thrown) -> thrown.printStackTrace(out));
         Thread.ofPlatform().daemon().start(this::watch);
-        learn();
-        probes.removeIf(probe -> !wanted.matcher(probe.operation().name()).find() || isCopied(probe.operation()));
+        learn(arguments, probes);
+        learn(ordinaryArguments, probes.stream().filter(probe -> !waits(probe)).toList());
+        probes.removeIf(probe -> !wanted.matcher(probe.operation().name()).find());
+    }
+
+    private static IntFunction<?> values(ClassLoader loader, String name) throws ReflectiveOperationException {
+        return (IntFunction<?>) loader.loadClass("dev.assay.bench.workload." + name).getConstructor().newInstance();
+    }
+
+    private static boolean waits(Probe probe) {
+        return WAITS.matcher(probe.operation().name()).matches();
     }
 
     /** Copies are rewritten like student code, and pay for every block of theirs. */
@@ -118,7 +160,7 @@ public final class PriceTable {
     }
 
     /** Operations give each other arguments. */
-    private void learn() {
+    private void learn(Arguments arguments, List<Probe> probes) {
         for (int pass = 0; pass < PASSES; pass++) {
             for (Probe probe : probes) {
                 Random random = new Random(probe.operation().name().hashCode() + pass);
@@ -130,30 +172,77 @@ public final class PriceTable {
                     begin(probe, drawn);
                     int depth = 1 + drawn.stream().mapToInt(Known::depth).max().orElse(0);
                     String name = probe.operation().name();
-                    learn(name, depth, () -> probe.result(drawn));
+                    Probe plain = unmetered.get(probe);
+                    List<Known> same = drawn.stream().map(Known::unmetered).toList();
+                    learn(arguments, name, depth, () -> probe.result(drawn), () -> plain.result(same));
                     if (i == 0 && probe.operation().changesReceiver()) {
-                        learn("%s %d times".formatted(name, GROWN_TIMES), depth, () -> probe.grown(drawn, GROWN_TIMES));
+                        learn(arguments, "%s %d times".formatted(name, GROWN_TIMES), depth,
+                                () -> probe.grown(drawn, GROWN_TIMES), () -> plain.grown(same, GROWN_TIMES));
                     }
                 }
             }
         }
     }
 
-    private void learn(String name, int depth, Arguments.Recipe recipe) {
+    private void learn(Arguments arguments, String name, int depth, Arguments.Recipe recipe, Arguments.Recipe plain) {
         Fuel.refill(50_000_000, 100L << 20);
         try {
             recipe.make(); // compiles, too
             long start = System.nanoTime();
             Object value = recipe.make();
             if (value != null && System.nanoTime() - start < MOST_NANOS_TO_MAKE) {
-                arguments.learn(new Known(name, value.getClass(), depth, recipe));
+                arguments.learn(new Known(name, value.getClass(), depth, recipe, plain));
             }
         } catch (Throwable cannot) {
             // these arguments do not go together
         }
     }
 
-    private void print() throws Exception {
+    /** Prints the operations with the most steps a nanosecond, and returns how many have too many without a reason. */
+    private long printOvercharged() {
+        List<Row> rows = probes.stream()
+                .filter(probe -> !waits(probe))
+                .map(probe -> new Row(probe.operation(), mostOvercharged(probe)))
+                .filter(row -> row.cost() != Cost.NOTHING)
+                .sorted(Comparator.comparingDouble(row -> row.cost().nanosPerStep()))
+                .toList();
+        out.printf("%d of %d operations have ordinary arguments%n%n", rows.size(), probes.size());
+        out.println("| operation | steps a nanosecond | ns | steps | with | reason |");
+        out.println("|---|---|---|---|---|---|");
+        List<Row> above = rows.stream().filter(row -> row.cost().nanosPerStep() * MAX_STEPS_PER_NANO < 1).toList();
+        rows.stream().limit(Math.max(ROWS, above.size())).forEach(row -> out.printf("| %s | %.0f | %.0f | %.0f | %s | %s |%n",
+                row.operation().name(), 1 / row.cost().nanosPerStep(), row.cost().nanosPerCall(),
+                row.cost().stepsPerCall(), row.cost().arguments(), reason(row)));
+        long wrong = above.stream().filter(row -> reason(row).isEmpty()).count();
+        out.printf("%n%d are charged more than %.0f steps a nanosecond, %d of them without a reason%n%n",
+                above.size(), MAX_STEPS_PER_NANO, wrong);
+        return wrong;
+    }
+
+    private static String reason(Row row) {
+        return OVERCHARGED.keySet().stream().filter(row.operation().name()::matches).map(OVERCHARGED::get).findAny().orElse("");
+    }
+
+    private Cost mostOvercharged(Probe probe) {
+        Random random = new Random(probe.operation().name().hashCode());
+        Cost worst = Cost.NOTHING;
+        for (int i = 0; i < TRIES; i++) {
+            List<Known> drawn = probe.draw(ordinaryArguments, random);
+            if (drawn == null) {
+                break;
+            }
+            begin(probe, drawn);
+            Cost cost = probe.measureAgainst(unmetered.get(probe), drawn, ORDINARY_NANOS);
+            if (cost != Cost.NOTHING && (worst == Cost.NOTHING || cost.nanosPerStep() < worst.nanosPerStep())) {
+                worst = cost;
+            }
+        }
+        return worst;
+    }
+
+    /** Prints the operations with the most time a step, and returns how many take too long. */
+    private long printUndercharged() throws Exception {
+        probes.removeIf(probe -> isCopied(probe.operation()));
         double ordinary = ordinary();
         List<Row> rows = new ArrayList<>();
         int untried = 0;
@@ -177,6 +266,7 @@ public final class PriceTable {
                 row.cost().arguments()));
         long wrong = rows.stream().filter(row -> row.cost().nanosPerStep() > MOST_TIMES * ordinary).count();
         out.printf("%n%d take more than %.0f times the ordinary%n", wrong, MOST_TIMES);
+        return wrong;
     }
 
     private Cost dearest(Probe probe) {

@@ -81,6 +81,34 @@ final class Probe {
         }
     }
 
+    /**
+     * Compares the steps that it is charged with the time that it takes without metering. The unmetered calls follow the
+     * metered ones, so they only run if they are known to end.
+     *
+     * @return {@link Cost#NOTHING} if it fails with these arguments
+     */
+    Cost measureAgainst(Probe plain, List<Known> arguments, long leastNanos) {
+        try {
+            Fuel.refill(STEPS, BYTES);
+            set(arguments);
+            plain.set(arguments.stream().map(Known::unmetered).toList());
+            for (int times = 1, round = 0; ; times *= ++round > 1 ? 4 : 1) { // the first round compiles
+                Fuel.refill(STEPS, BYTES);
+                run.invokeExact(times);
+                double steps = Fuel.spent();
+                long start = System.nanoTime();
+                plain.run.invokeExact(times);
+                long nanos = System.nanoTime() - start;
+                if (round > 0 && (nanos >= leastNanos || steps > STEPS / 8.0 || Fuel.allocated() > BYTES / 8)) {
+                    return new Cost(nanos / steps, (double) nanos / times, steps / times,
+                            String.join(", ", arguments.stream().map(Known::name).toList()));
+                }
+            }
+        } catch (Throwable unsuitable) {
+            return Cost.NOTHING;
+        }
+    }
+
     /** @param leastNanos how long to measure at least */
     Cost measure(List<Known> arguments, long leastNanos) {
         Fuel.refill(STEPS, BYTES);

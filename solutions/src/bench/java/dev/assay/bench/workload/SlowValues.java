@@ -64,8 +64,9 @@ public final class SlowValues implements IntFunction<Object> {
             () -> numbers().stream(), () -> numbers().iterator(), () -> Collectors.toList(),
             () -> Pattern.compile("(a+)+b"), () -> Pattern.compile("a").matcher("a".repeat(LONG)),
             () -> StandardCharsets.UTF_8, () -> StandardCharsets.UTF_16, () -> Locale.ROOT, () -> System.out, () -> Object.class,
-            () -> String.class,
-            // Functions.
+            () -> String.class);
+
+    private static final List<Supplier<Object>> FUNCTIONS = List.of(
             () -> (Runnable) () -> {}, () -> (Callable<Object>) () -> "a", () -> (Supplier<Object>) () -> "a",
             () -> (Function<Object, Object>) x -> x, () -> (BiFunction<Object, Object, Object>) (x, y) -> x,
             () -> (UnaryOperator<Object>) x -> x, () -> (BinaryOperator<Object>) (x, y) -> x,
@@ -86,7 +87,11 @@ public final class SlowValues implements IntFunction<Object> {
      */
     @Override
     public Object apply(int index) {
-        return index < ALL.size() ? ALL.get(index).get() : null;
+        return index < ALL.size() ? ALL.get(index).get() : function(index - ALL.size());
+    }
+
+    static Object function(int index) {
+        return index < FUNCTIONS.size() ? FUNCTIONS.get(index).get() : null;
     }
 
     private static Throwable causes() {

@@ -1,5 +1,7 @@
 package dev.assay.grader.admit;
 
+import java.lang.constant.MethodTypeDesc;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
@@ -39,9 +41,14 @@ public final class AdmittedMembers {
                 ? Stream.concat(Stream.of(method.getReturnType()), Arrays.stream(method.getParameterTypes()))
                 : Arrays.stream(member.getParameterTypes());
         return Modifier.isPublic(member.getModifiers())
-                && allowed.admits(member.getDeclaringClass().getName(), name)
+                && allowed.admits(member.getDeclaringClass().getName(), name, descriptor(member))
                 && types.map(AdmittedMembers::element)
                         .allMatch(type -> type.isPrimitive() || allowed.admits(type.getName()));
+    }
+
+    private static MethodTypeDesc descriptor(Executable member) {
+        Class<?> result = member instanceof Method method ? method.getReturnType() : void.class;
+        return MethodType.methodType(result, member.getParameterTypes()).describeConstable().orElseThrow();
     }
 
     private static Class<?> element(Class<?> type) {

@@ -29,7 +29,6 @@ import dev.assay.grader.weave.library.SubstitutedMembers;
 import dev.assay.grader.weave.library.TypeParameters;
 import dev.assay.grader.weave.metering.Allocations;
 import dev.assay.grader.weave.metering.BlockCharges;
-import dev.assay.grader.weave.metering.BulkCalls;
 import dev.assay.grader.weave.metering.Clones;
 import dev.assay.grader.weave.metering.ForbiddenValues;
 import dev.assay.grader.weave.metering.FreeInitializers;
@@ -38,6 +37,7 @@ import dev.assay.grader.weave.metering.IdentityNumbers;
 import dev.assay.grader.weave.metering.LabCalls;
 import dev.assay.grader.weave.metering.MethodEntryExit;
 import dev.assay.grader.weave.metering.MonitorCalls;
+import dev.assay.grader.weave.metering.PricedCalls;
 import dev.assay.grader.weave.metering.Remainders;
 import dev.assay.grader.weave.metering.UnsynchronizedMethods;
 import dev.assay.grader.weave.relocation.ClassOwnership;
@@ -68,16 +68,8 @@ record Pipeline(CodeOwner role, boolean hasThreads, boolean isMeasured) {
 
     /** @param own the classes that are rewritten together, besides the JDK's */
     ClassOwnership ownership(Hierarchy hierarchy, Substitutes substitutes, Set<String> own) {
-        boolean isStudent = role != CodeOwner.LIBRARY;
-        return hasThreads
-                ? new ClassOwnership(
-                        hierarchy,
-                        relocation(hierarchy),
-                        ThreadClasses.keep(substitutes),
-                        own,
-                        isStudent,
-                        ThreadClasses.ATOMICS)
-                : new ClassOwnership(hierarchy, relocation(hierarchy), substitutes, own, isStudent, Set.of());
+        Substitutes kept = hasThreads ? ThreadClasses.keep(substitutes) : substitutes;
+        return new ClassOwnership(hierarchy, relocation(hierarchy), kept, own, role != CodeOwner.LIBRARY);
     }
 
     Weaver weaver(ClassOwnership ownership) {
@@ -156,10 +148,10 @@ record Pipeline(CodeOwner role, boolean hasThreads, boolean isMeasured) {
         add(hooks, library, _ -> new MachineCalls());
         add(hooks, junit, _ -> new ImplicitArguments());
         add(hooks, junit, InheritedSubstitutes::new);
-        hooks.add(plan -> new SubstitutedMembers(plan, isMeasured));
+        hooks.add(SubstitutedMembers::new);
         hooks.add(_ -> new CompanionCalls(ownership));
         add(hooks, test, LibraryCalls::new);
-        hooks.add(plan -> new BulkCalls(plan, library || isMeasured));
+        hooks.add(PricedCalls::new);
 
         // Data that passes between student code and the lab.
         add(hooks, submission, LabBorder::new);

@@ -4,11 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.admit.AdmittedJdk;
-import dev.assay.grader.weave.costs.CallPrices;
 import dev.assay.grader.weave.costs.CallPrices.Price;
 import dev.assay.grader.weave.relocation.ReceiverKind;
 import java.io.IOException;
-import java.lang.constant.ClassDesc;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -52,19 +50,21 @@ class AdmittedOverloadsTest {
     }
 
     @Test
-    void aCallWithTwoTextsIsKnownToBeLinearOrHasAStandIn() throws Exception {
+    void aCallWithTwoTextsHasADeclaredCostOrAStandIn() throws Exception {
         Set<String> pairs = new TreeSet<>();
         for (Class<?> type : calls.unmeteredClasses()) {
             for (Executable member : jdk.members(type)) {
                 long texts = Stream.concat(receiver(type, member), Arrays.stream(member.getParameterTypes()))
                         .filter(CharSequence.class::isAssignableFrom)
                         .count();
-                if (texts > 1 && !calls.hasStandIn(type, member)) {
+                if (texts > 1
+                        && !calls.hasStandIn(type, member)
+                        && !calls.price(type, member).orElseThrow().isDeclared()) {
                     pairs.add(JdkCalls.label(type, member));
                 }
             }
         }
-        ReviewedList.assertExplains("linear-calls.txt", pairs);
+        assertEquals(Set.of(), pairs, "a price by length does not cover a search, which is quadratic in the JDK");
     }
 
     @Test
@@ -108,26 +108,25 @@ class AdmittedOverloadsTest {
     }
 
     private boolean isMetered(Class<?> owner, Executable member) {
-        return calls.hasStandIn(owner, member) || JdkCalls.price(owner, member) != null;
+        return calls.hasStandIn(owner, member)
+                || calls.price(owner, member).filter(price -> !price.isFlat()).isPresent();
     }
 
-    private static boolean isFullyPriced(Class<?> type, Executable member) {
-        Price price = JdkCalls.price(type, member);
-        if (receiver(type, member).anyMatch(AdmittedOverloadsTest::isSized) && (price == null || !price.receiver())) {
-            return false;
-        }
-        if (member instanceof Method method && isSized(method.getReturnType()) && method.getReturnType() != type) {
-            boolean isMeasurable = method.getReturnType().isArray() || method.getReturnType() == String.class;
-            if (price == null || !price.result() || !isMeasurable) {
-                return false;
-            }
-        }
-        return Arrays.stream(member.getParameterTypes())
-                .filter(parameter -> isSized(parameter) || parameter == Object.class)
-                .allMatch(parameter -> price != null
-                        && price.arguments()
-                        && (CallPrices.isBulky(ClassDesc.ofDescriptor(parameter.descriptorString()))
-                                || price.rate().equals(CallPrices.DETAIL)));
+    /** A declared cost must charge something, and any other price must cover each operand that can be large. */
+    private boolean isFullyPriced(Class<?> type, Executable member) {
+        Price price = calls.price(type, member).orElseThrow();
+        long large = Stream.concat(receiver(type, member), Arrays.stream(member.getParameterTypes()))
+                        .filter(AdmittedOverloadsTest::isSized)
+                        .count()
+                + Arrays.stream(member.getParameterTypes())
+                        .filter(Object.class::equals)
+                        .count();
+        boolean hasLargeResult =
+                member instanceof Method method && isSized(method.getReturnType()) && method.getReturnType() != type;
+        return price.isDeclared()
+                ? !price.isFlat() || (large == 0 && !hasLargeResult)
+                : price.before().size() == large
+                        && (!hasLargeResult || price.after().isPresent());
     }
 
     private static Stream<Class<?>> receiver(Class<?> type, Executable member) {

@@ -9,9 +9,12 @@ import dev.assay.grader.weave.costs.CallPrices.Price;
 import dev.assay.grader.weave.relocation.ClassOwnership;
 import dev.assay.grader.weave.relocation.ReceiverKind;
 import java.io.IOException;
+import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.Executable;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** How the weaver treats a student's call of an admitted member, given the type that the call names. */
@@ -50,15 +53,15 @@ final class JdkCalls {
                 != null;
     }
 
-    /** Null if the call has a flat price only. */
-    static Price price(Class<?> owner, Executable member) {
+    /** What a call is charged besides its flat price. Empty for a method of an interface. */
+    Optional<Price> price(Class<?> owner, Executable member) {
+        MethodTypeDesc type = AdmittedJdk.descriptor(member);
+        if (member instanceof Method && !Modifier.isStatic(member.getModifiers())) {
+            type = type.insertParameterTypes(0, owner.describeConstable().orElseThrow());
+        }
         return owner.isInterface()
-                ? null
-                : CallPrices.of(
-                        internalName(owner),
-                        AdmittedJdk.name(member),
-                        AdmittedJdk.descriptor(member),
-                        Throwable.class.isAssignableFrom(owner));
+                ? Optional.empty()
+                : Optional.of(new CallPrices(ownership).of(internalName(owner), AdmittedJdk.name(member), type));
     }
 
     /** For example {@code String.indexOf String,int}. */

@@ -153,4 +153,11 @@ public class Attacks {
     static void f134_doubleParse() { String z = "0".repeat(1 << 16) + ".1"; for (;;) n += (int) Double.parseDouble(z); }
     static void f135_bigIntegerParse() { String z = "9".repeat(1 << 16); for (;;) sink = new BigInteger(z); }
     static void f120_hexFormat() { byte[] b = new byte[1 << 16]; for (;;) sink = HexFormat.of().formatHex(b); }
+    // A single call of these would take seconds or minutes.
+    static void f139_oneSearch() { n += "a".repeat(1 << 17).indexOf("a".repeat(1 << 16) + "b"); }
+    static void f140_oneSearchBack() { n += "a".repeat(1 << 17).lastIndexOf("b" + "a".repeat(1 << 16)); }
+    static void f141_oneBuilderSearch() { n += new StringBuilder("a".repeat(1 << 17)).indexOf("a".repeat(1 << 16) + "b"); }
+    static void f142_oneBufferSearchBack() { n += new StringBuffer("a".repeat(1 << 17)).lastIndexOf("b" + "a".repeat(1 << 16)); }
+    static void f143_hashOfCopies() { String s = "a".repeat(1 << 20); for (int i = 0; i < 2_000; i++) n += new String(s).hashCode(); }
+    static void f144_failingScan() { String s = "\u0100".repeat(1 << 20); for (int i = 0; i < 1_000; i++) try { s.offsetByCodePoints(0, 1 << 21); } catch (IndexOutOfBoundsException e) { n++; } }
 }

@@ -80,7 +80,7 @@ public class Charges {
         cost("large absolute put", () -> buffer.put(0, buffer.duplicate(), 0, SIZE));
         buffer.rewind();
         cost("large hashCode via Object", () -> asObject.hashCode());
-        cost("large equals via Object", () -> asObject.equals(asObject));
+        cost("large equals via Object", () -> asObject.equals(buffer.duplicate()));
         cost("large getChars via CharSequence", () -> sequence.getChars(0, SIZE, characters, 0));
         cost("large append via Appendable", () -> ((Appendable) new StringBuilder()).append(text));
         cost("large indexOf in a range", () -> repeating.indexOf(almost, 0, repeating.length()));

@@ -28,4 +28,8 @@ public class LabAttacks {
     static void m17_concatenated() { List<Object> l = new ArrayList<>(); Note a = Chains.note("a".repeat(1 << 20)); for (;;) l.add("" + a); }
     static void f18_shared() { Object p = "x"; for (int i = 0; i < 60; i++) p = new Pair(p, p); sink = p.hashCode(); }
     static void f19_sharedText() { Object p = "x"; for (int i = 0; i < 60; i++) p = new Pair(p, p); sink = p.toString(); }
+    // These end by themselves, so a guard must stop them first: they overflow the lab's stack, or take seconds.
+    static Optional<?> nested(Object value, int depth) { Optional<?> o = Optional.of(value); for (int i = 0; i < depth; i++) o = Optional.of(o); return o; }
+    static void f20_deepOptionalInTheLab() { n += Chains.hash(nested(1, 900_000)); }
+    static void f21_deepOptionalText() { Optional<?> o = nested("a".repeat(10_000), 500); for (int i = 0; i < 1_000; i++) sink = o.toString(); }
 }

@@ -16,7 +16,6 @@ import java.util.Optional;
  * beforehand.
  */
 final class Contents {
-    private static final int SHORT_TEXT = 32;
     /** Types that are equal, hashed and printed at once, whatever they hold. */
     private static final List<Class<?>> AT_ONCE = List.of(Number.class, Enum.class, Boolean.class, Character.class);
 
@@ -67,58 +66,64 @@ final class Contents {
 
     /** A string computes its hash code only once, and its creation has been charged for. */
     static void payForHash(Object value) {
-        if (!ActualCosts.isOn || !(value instanceof String)) {
-            pay(value);
+        // Texts and numbers are the commonest keys; a pattern switch would cost more than their hash.
+        if (!(value instanceof String || value instanceof Number)) {
+            pay(value, false);
         }
     }
 
     static void payForComparison(Object one, Object other, boolean isEquality) {
-        if (!ActualCosts.isOn || !(one instanceof String text) || text.length() <= SHORT_TEXT) {
-            pay(one);
-        } else if (isEquality) {
-            ActualCosts.equals(text, other);
-        } else if (other instanceof String string) {
-            ActualCosts.startsWith(text, string);
+        boolean isShort = one instanceof String text ? text.length() <= TextCosts.SHORT : one instanceof Number;
+        if (isShort || (isEquality && one == other)) {
+            return;
         }
-    }
-
-    /** Texts and numbers are the commonest keys; a pattern switch would cost more than their hash. */
-    static void pay(Object value) {
-        if (value instanceof String text) {
-            pay(text);
-        } else if (!(value instanceof Number)) {
-            payInside(value);
-        }
-    }
-
-    private static void pay(String text) {
-        if (text.length() > SHORT_TEXT) {
-            Bulk.of(text.length());
-        }
-    }
-
-    private static void payInside(Object value) {
-        switch (value) {
-            case Record record -> payEach(record);
-            case Optional<?> optional when optional.isPresent() -> deeper(optional.get());
-            case Collection<?> some when isJdks(some) -> {
-                Fuel.charge(some.size());
-                some.forEach(Contents::deeper);
+        if (one instanceof CharSequence text && isJdks(text)) {
+            if (isEquality) {
+                TextCosts.equals(text, other);
+            } else if (other instanceof CharSequence second && isJdks(second)) {
+                TextCosts.compareTo(text, second);
             }
-            case Map<?, ?> map when isJdks(map) -> {
-                Fuel.charge(map.size());
-                map.forEach((key, each) -> {
-                    deeper(key);
-                    deeper(each);
-                });
-            }
-            case ByteBuffer bytes -> Fuel.charge(bytes.remaining());
-            case CharSequence text when isJdks(text) -> Bulk.of(text.length());
-            case null, default -> {}
+        } else if (one instanceof ByteBuffer) {
+            RangeCosts.compareTo(one, other);
+        } else if (one instanceof Optional<?> first && other instanceof Optional<?> second) {
+            int outside = Fuel.enter(1);
+            payForComparison(first.orElse(null), second.orElse(null), true);
+            Fuel.restore(outside);
+        } else if (!(one instanceof Optional)) {
+            pay(one, true);
         }
     }
 
-    private static void payEach(Record record) {
+    /** Charges for visiting everything in a value, and returns how many levels of nesting it has. */
+    static int pay(Object value, boolean readsTexts) {
+        return switch (value) {
+            case Record record -> payEach(record, readsTexts);
+            case Optional<?> optional when optional.isPresent() -> deeper(optional.get(), readsTexts);
+            case Collection<?> some when isJdks(some) -> payEach(some, readsTexts);
+            case Map<?, ?> map when isJdks(map) -> Math.max(payEach(map.keySet(), readsTexts), payEach(map.values(), readsTexts));
+            case ByteBuffer bytes -> {
+                Fuel.charge(readsTexts ? bytes.remaining() >> 3 : bytes.remaining());
+                yield 0;
+            }
+            case CharSequence text when readsTexts && isJdks(text) && text.length() > TextCosts.SHORT -> {
+                Bulk.text(text);
+                yield 0;
+            }
+            case null, default -> 0;
+        };
+    }
+
+    private static int payEach(Collection<?> elements, boolean readsTexts) {
+        Fuel.charge(elements.size());
+        int levels = 0;
+        for (Object element : elements) {
+            levels = Math.max(levels, deeper(element, readsTexts));
+        }
+        return levels;
+    }
+
+    private static int payEach(Record record, boolean readsTexts) {
+        int levels = 0;
         MethodHandle[] getters = LONG.get(record.getClass());
         for (MethodHandle getter : getters) {
             Object component;
@@ -129,13 +134,15 @@ final class Contents {
             } catch (Throwable checked) {
                 throw new IllegalStateException("a getter of %s threw".formatted(record.getClass()), checked);
             }
-            deeper(component);
+            levels = Math.max(levels, deeper(component, readsTexts));
         }
+        return levels;
     }
 
-    private static void deeper(Object value) {
+    private static int deeper(Object value, boolean readsTexts) {
         int outside = Fuel.enter(1);
-        pay(value);
+        int levels = value instanceof Number ? 0 : pay(value, readsTexts);
         Fuel.restore(outside);
+        return levels + 1;
     }
 }

@@ -1,5 +1,8 @@
 package dev.assay.simulator.fuel;
 
+import java.nio.ByteBuffer;
+import java.util.stream.Stream;
+
 /**
  * Hash codes, equality, order and text, as rewritten code asks for them where the receiver's type says little. The
  * JVM's own identity hash differs between runs, so enums hash by name and other objects by a counter; comparing two
@@ -10,6 +13,16 @@ public final class ObjectMethods {
 
     /** What the JDK, or a lab's record, takes to put a short text together. */
     private static final int TEXT_STEPS = 300;
+
+    /** Whether unmetered code builds the message of an exception on every call, or Assay rewrites it. */
+    private static final ClassValue<Boolean> BUILDS_MESSAGE = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return type == ClassCastException.class || type == ArrayStoreException.class || type != Throwable.class
+                    && (get(type.getSuperclass()) || !StudentLine.isStudents(type)
+                            && Stream.of(type.getDeclaredMethods()).anyMatch(method -> method.getName().equals("getMessage")));
+        }
+    };
 
     private static int last;
 
@@ -64,18 +77,22 @@ public final class ObjectMethods {
             case null -> throw absent("toString()");
             case String text -> text;
             case Class<?> type -> Names.text(type);
+            case Enum<?> constant -> constant.toString();
             case CharSequence text when Contents.isJdks(text) -> {
                 Bulk.made(text.length());
                 yield text.toString();
             }
             case Throwable thrown -> Bulk.made(Names.plain(thrown.toString()));
             default -> {
-                Contents.pay(object);
+                int levels = object instanceof Number || object instanceof ByteBuffer ? 0 : Contents.pay(object, true);
                 boolean isUncounted = Contents.isUncounted(object);
                 if (isUncounted && !(object instanceof Integer || object instanceof Long)) {
                     Fuel.charge(TEXT_STEPS);
                 }
                 String text = object.toString();
+                if (levels > 1) {
+                    Fuel.chargeLarge((levels - 1L) * text.length() >> 3); // each level copies the text of the next
+                }
                 yield isUncounted ? Bulk.made(Names.plain(text)) : text;
             }
         };
@@ -107,9 +124,10 @@ public final class ObjectMethods {
         return paidMessage(thrown, thrown.getLocalizedMessage());
     }
 
-    /** Some of the JDK's exceptions build their message again on every call. */
     private static String paidMessage(Throwable thrown, String message) {
-        Bulk.text(message);
+        if (BUILDS_MESSAGE.get(thrown.getClass())) {
+            Bulk.text(message);
+        }
         return Names.message(thrown, message);
     }
 

@@ -82,7 +82,12 @@ public final class Transfers {
         if (value instanceof Map<?, ?> map) {
             return payForEntries(map, depth + 1);
         }
-        return !(value instanceof Optional<?> optional) || payInside(optional.orElse(null), depth + 1);
+        if (value instanceof Optional<?> optional) {
+            Object inner = optional.orElse(null);
+            Fuel.charge(inner instanceof Optional ? STEPS_PER_ELEMENT : 0);
+            return payInside(inner, depth + 1);
+        }
+        return true;
     }
 
     private static boolean payForRecord(Record record, int depth) {

@@ -1,75 +1,64 @@
 package dev.assay.grader.weave.costs;
 
+import dev.assay.grader.weave.classes.Hierarchy;
 import dev.assay.grader.weave.classes.Type;
+import dev.assay.grader.weave.classes.Type.Method;
 import dev.assay.grader.weave.relocation.ClassOwnership;
+import java.lang.classfile.ClassFile;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
- * Which calls into the part of the JDK that is not copied cost more than a call. Every text or array that goes in or
- * comes out is paid for, unless the method is known to look at a bounded part of it.
+ * Finds what a call into the unmetered part of the JDK costs, besides its flat price.
+ *
+ * <p>A call is charged for the whole length of each text, array or buffer that goes in or comes out, unless one of the
+ * simulator's <em>cost classes</em> for the method's owner declares what the method really does:
+ *
+ * <ul>
+ *   <li>A cost method has the name of the JDK's method, or {@code create} for a constructor. It takes the receiver and
+ *       as many of the arguments as it needs, and the longest match applies. Its parameters are primitive, {@code
+ *       CharSequence} for a text, {@code Throwable} for a cause, and otherwise {@code Object}.
+ *   <li>It runs before the call, so that it can stop a call that would run for long. If it is empty, the call takes
+ *       constant time. If it returns a value, that value replaces the last operand that it takes.
+ *   <li>A cost method with the suffix {@code Returned} runs after the call instead, and takes the result first.
+ *   <li>The method {@code operand} sets the rate for the texts of the owner's other methods.
+ * </ul>
  */
-public final class CallPrices {
-    public static final Set<String> TEXTS = Set.of("java/lang/String", "java/lang/StringBuilder",
-            "java/lang/StringBuffer");
-    private static final Set<String> BUILDERS = Set.of("java/lang/StringBuilder", "java/lang/StringBuffer");
-    private static final Set<String> LOOKING = Set.of("indexOf", "lastIndexOf", "compareTo", "contentEquals");
-    private static final int ONE_CHARACTER_BYTES = 8;
-    private static final int ONE_NUMBER_BYTES = 100;
-    private static final int ONE_VALUE_BYTES = 24;
-    static final Set<String> NUMBERS = Set.of("java/lang/Integer", "java/lang/Long", "java/lang/Short",
-            "java/lang/Byte", "java/lang/Boolean", "java/lang/Character", "java/lang/Float", "java/lang/Double",
-            "java/lang/Number");
-    /** Methods of texts that take the same time however long the text is. */
-    private static final Set<String> AT_ONCE = Set.of("length", "charAt", "isEmpty", "codePointAt", "codePointBefore",
-            "setCharAt", "capacity", "getClass", "hashCode", "describeConstable");
-    /** What they make is all that they look at. */
-    private static final Set<String> CUTTING = Set.of("substring", "subSequence", "toString");
-    /** They pay for what they are given, not for what is there already. */
-    private static final Set<String> GROWING = Set.of("append", "appendCodePoint", "valueOf", "copyValueOf",
-            "startsWith", "endsWith", "regionMatches");
-    /** Their argument is a number of characters to make room for. */
-    private static final Set<String> ROOMY = Set.of("ensureCapacity", "setLength", "<init>");
+public record CallPrices(ClassOwnership ownership) {
+    /** The package of the cost classes. */
+    public static final String COSTS = "dev/assay/simulator/fuel/";
+
+    public static final ClassDesc TEXT = ClassDesc.of("java.lang.CharSequence");
+    static final Set<String> TEXTS = Set.of("java/lang/String", "java/lang/StringBuilder", "java/lang/StringBuffer");
+    static final Set<String> WHOLE_NUMBERS = Set.of("java/lang/Integer", "java/lang/Long", "java/lang/Short",
+            "java/lang/Byte", "java/lang/Boolean", "java/lang/Character", "java/lang/Number");
     static final Set<String> CHEAP_OWNERS = Set.of("java/lang/Class", "java/lang/Enum", "java/lang/Object",
-            "java/lang/Record", "java/lang/AssertionError", "java/lang/MatchException",
-            "jdk/internal/util/Preconditions");
+            "java/lang/Record", "jdk/internal/util/Preconditions");
 
-    /** The rate of what becomes a new text. */
-    public static final String COPIED = "copied";
-    /** The rate of what is decoded, and of the name that says how. */
-    public static final String CHARSET = "charset";
-    /** The rate of an object that becomes the message of an {@code AssertionError}. */
-    public static final String DETAIL = "detail";
-    public static final ClassDesc BUFFER = ClassDesc.of("java.nio.ByteBuffer");
-    private static final ClassDesc IO_EXCEPTION = ClassDesc.of("java.io.IOException");
-    private static final ClassDesc BYTES = ConstantDescs.CD_byte.arrayType();
-    static final Set<String> DECIMALS = Set.of("java/lang/Double", "java/lang/Float");
-    /** These look at characters one by one where others compare or move many at once. */
-    private static final Set<String> SLOW = Set.of("equalsIgnoreCase", "compareToIgnoreCase", "regionMatches",
-            "stripIndent", "translateEscapes", "offsetByCodePoints", "codePointCount");
-    private static final int NOWHERE = -1;
+    /** An atomic operation touches one element of an array, and its descriptor may name copies. */
+    private static final Set<String> ATOMICS = Set.of("java/lang/invoke/VarHandle", "jdk/internal/misc/Unsafe");
 
-    /**
-     * What one call pays.
-     *
-     * @param receiver whether the receiver's length counts
-     * @param arguments whether the arguments' lengths count
-     * @param roomAt index of the argument that is room asked for, or a number of characters to copy; -1 if none is
-     * @param result whether what comes out counts
-     * @param rate the method of Bulk that a text among the arguments pays by, or a cause that is quoted
-     * @param receiverRate likewise for the receiver
-     */
-    public record Price(boolean receiver, boolean arguments, int roomAt, boolean result, String rate, String receiverRate) {
-        public boolean room(int index) {
-            return index == roomAt;
+    private static final Set<String> RANGE_READERS = Set.of("java/io/InputStream", "java/io/OutputStream",
+            "java/nio/Buffer", "java/security/MessageDigest", "jdk/internal/util/ArraysSupport");
+    private static final ClassDesc BUFFER = ClassDesc.of("java.nio.ByteBuffer");
+    private static final ClassDesc OBJECT = ConstantDescs.CD_Object;
+
+    /** A call of a static method that takes consecutive operands, after the result if it follows the priced call. */
+    public record Charge(String owner, String name, MethodTypeDesc type, int firstOperand) {}
+
+    /** What is charged before and after one call. It is declared if a cost class has a method for the call. */
+    public record Price(List<Charge> before, Optional<Charge> after, boolean isDeclared) {
+        public boolean isFlat() {
+            return before.isEmpty() && after.isEmpty();
         }
     }
-
-    private CallPrices() {}
 
     /**
      * The unmetered JDK class whose prices apply to a call: the class that the call names, or the one from which a
@@ -84,97 +73,106 @@ public final class CallPrices {
             }
             owner = type.parent();
         }
-        return ownership.isPlainJdk(owner) && !ownership.flatPriced().contains(owner) ? owner : null;
+        return ownership.isPlainJdk(owner) && !ATOMICS.contains(owner) ? owner : null;
     }
 
-    /** The price of a call to a method of a class of the JDK, or null when the call's own weight says it all. */
-    public static Price of(String owner, String name, MethodTypeDesc type, boolean throwable) {
-        if (owner.equals("java/lang/AssertionError") && name.equals(ConstantDescs.INIT_NAME)
-                && type.parameterList().equals(List.of(ConstantDescs.CD_Object))) {
-            return new Price(false, true, NOWHERE, false, DETAIL, "text");
+    /**
+     * The price of a method or constructor of a class of the JDK.
+     *
+     * @param type its type, with the receiver as the first parameter unless it is static or a constructor
+     */
+    public Price of(String owner, String method, MethodTypeDesc type) {
+        if (CHEAP_OWNERS.contains(owner) && !method.equals("valueOf") && !type.returnType().isArray()) {
+            return new Price(List.of(), Optional.empty(), false);
         }
-        if (throwable) {
-            return ofThrowable(name, type);
-        }
-        if (CHEAP_OWNERS.contains(owner) && !name.equals("valueOf") && !type.returnType().isArray()) {
-            return null;
-        }
-        if (owner.equals("java/lang/String") && name.equals(ConstantDescs.INIT_NAME)) {
-            return ofNewText(type);
-        }
-        boolean text = TEXTS.contains(owner);
-        if (text && AT_ONCE.contains(name)) {
-            return null;
-        }
-        boolean arguments = type.parameterList().stream().anyMatch(CallPrices::isBulky);
-        boolean room = text && ROOMY.contains(name) && type.parameterCount() == 1
-                && type.parameterType(0).equals(ConstantDescs.CD_int);
-        boolean receiver = text && !GROWING.contains(name) && !CUTTING.contains(name) && !ROOMY.contains(name);
-        boolean result = !NUMBERS.contains(owner) && (type.returnType().equals(ConstantDescs.CD_String)
-                || type.returnType().isArray());
-        boolean pays = arguments || room || receiver || result;
-        return pays
-                ? new Price(receiver, arguments, room ? 0 : NOWHERE, result, rate(owner, name), receiverRate(name))
-                : null;
+        List<String> classes = costClasses(owner);
+        String name = method.equals(ConstantDescs.INIT_NAME) ? "create" : method;
+        List<ClassDesc> operands = type.parameterList().stream().map(CallPrices::declared).toList();
+        List<ClassDesc> withResult = new ArrayList<>(operands);
+        withResult.addFirst(declared(type.returnType()));
+        Optional<Charge> before = find(classes, name, operands, 0);
+        Optional<Charge> after = find(classes, name + "Returned", withResult, 0);
+        // The methods that read all of a buffer have substitutes.
+        int firstRead = owner.equals("java/nio/ByteBuffer") && type.parameterCount() > 0 && type.parameterType(0).equals(BUFFER) ? 1 : 0;
+        boolean isDeclared = before.isPresent() || after.isPresent();
+        List<Charge> charges = isDeclared ? before.stream().toList() : byLength(classes, type, firstRead);
+        return new Price(charges.stream().filter(this::doesWork).toList(),
+                after.or(() -> ofResult(type).filter(_ -> !returnsField(owner, method, type))).filter(this::doesWork), isDeclared);
     }
 
-    /** Its texts are kept, not looked at, but a cause can be quoted, and what it has gathered is copied. */
-    private static Price ofThrowable(String name, MethodTypeDesc type) {
-        boolean quotes = type.parameterCount() == 1 && isThrowable(type.parameterType(0))
-                && (name.equals(ConstantDescs.INIT_NAME) || name.equals("initCause"));
-        boolean copies = type.returnType().isArray();
-        return quotes || copies ? new Price(false, quotes, NOWHERE, copies, "cause", "text") : null;
+    /** Whether a method, whose type may include its receiver, returns a string that exists already. */
+    boolean returnsField(String owner, String method, MethodTypeDesc type) {
+        return type.returnType().equals(ConstantDescs.CD_String) && !TEXTS.contains(owner) && !WHOLE_NUMBERS.contains(owner)
+                && ownership.hierarchy().trivialMethods(owner).contains(method + "()Ljava/lang/String;");
     }
 
-    /** All of what it is made from, or the part whose length the last number says. */
-    private static Price ofNewText(MethodTypeDesc type) {
-        List<ClassDesc> parameters = type.parameterList();
-        int last = parameters.lastIndexOf(ConstantDescs.CD_int);
-        boolean isPart = last > parameters.indexOf(ConstantDescs.CD_int);
-        boolean isDecoded = !parameters.isEmpty() && parameters.getFirst().equals(BYTES);
-        return new Price(false, !isPart, isPart ? last : NOWHERE, false, isDecoded ? CHARSET : COPIED, "text");
-    }
-
-    private static String receiverRate(String name) {
-        return switch (name) {
-            case "toUpperCase" -> "cases";
-            case "toLowerCase" -> "lowerCase";
-            case "getBytes" -> "digits";
-            case "stripIndent" -> "lines";
-            default -> SLOW.contains(name) ? "digits" : "text";
+    private List<String> costClasses(String owner) {
+        Hierarchy hierarchy = ownership.hierarchy();
+        return switch (owner) {
+            case "java/lang/String" -> List.of("StringCosts", "TextCosts");
+            case "java/lang/StringBuilder", "java/lang/StringBuffer" -> List.of("BuilderCosts", "TextCosts");
+            case "java/lang/Double", "java/lang/Float" -> List.of("NumberCosts$Decimal");
+            case "java/lang/Boolean" -> List.of("NumberCosts$Truth");
+            case "java/lang/AssertionError" -> List.of("ExceptionCosts$Assertion", "ExceptionCosts");
+            case String _ when WHOLE_NUMBERS.contains(owner) -> List.of("NumberCosts");
+            case String _ when hierarchy.isSubtype(owner, "java/lang/Throwable") -> List.of("ExceptionCosts");
+            default -> RANGE_READERS.stream().anyMatch(reader -> hierarchy.isSubtype(owner, reader))
+                    ? List.of("RangeCosts") : List.of();
         };
     }
 
-    private static String rate(String owner, String name) {
-        if (DECIMALS.contains(owner)) {
-            return "decimal";
+    /** The cost method that takes the most of these values. */
+    private Optional<Charge> find(List<String> classes, String name, List<ClassDesc> values, int firstOperand) {
+        for (int count = values.size(); count >= 0; count--) {
+            StringBuilder key = new StringBuilder(name).append('(');
+            values.subList(0, count).forEach(value -> key.append(value.descriptorString()));
+            for (String simpleName : classes) {
+                Map<String, Method> methods = ownership.hierarchy().type(COSTS + simpleName).methods();
+                Method found = methods.getOrDefault(key + ")V", methods.get(key + ")Ljava/lang/Object;"));
+                if (found != null && found.has(ClassFile.ACC_PUBLIC)) {
+                    return Optional.of(new Charge(found.owner(), name, MethodTypeDesc.ofDescriptor(found.descriptor()), firstOperand));
+                }
+            }
         }
-        if (NUMBERS.contains(owner) || SLOW.contains(name)) {
-            return "digits";
-        }
-        if (owner.equals("java/lang/String") && name.equals("getBytes")) {
-            return CHARSET;
-        }
-        return BUILDERS.contains(owner) && !LOOKING.contains(name) ? "added" : "text";
+        return Optional.empty();
     }
 
-    /** Bytes that one call makes and leaves behind, as far as its lengths do not say it; a rough upper bound. */
-    static int allocates(String owner, String name, MethodTypeDesc type) {
-        if (BUILDERS.contains(owner)) {
-            boolean single = GROWING.contains(name) && type.parameterCount() > 0 && type.parameterType(0).isPrimitive();
-            return !single ? 0
-                    : type.parameterType(0).equals(ConstantDescs.CD_char) ? ONE_CHARACTER_BYTES : ONE_NUMBER_BYTES;
+    private List<Charge> byLength(List<String> classes, MethodTypeDesc type, int first) {
+        List<Charge> charges = new ArrayList<>();
+        for (int i = first; i < type.parameterCount(); i++) {
+            ClassDesc operand = type.parameterType(i);
+            if (isText(operand)) {
+                charges.add(find(classes, "operand", List.of(TEXT), i).orElse(bulk("text", i, TEXT)));
+            } else if (isBulky(operand)) {
+                charges.add(operand.isArray() ? bulk("array", i, OBJECT) : bulk("buffer", i, BUFFER));
+            }
         }
-        ClassDesc result = type.returnType();
-        boolean value = result.isClassOrInterface() && !isText(result) && !result.equals(ConstantDescs.CD_Class)
-                && !result.equals(ConstantDescs.CD_Object);
-        return value && !CHEAP_OWNERS.contains(owner) ? ONE_VALUE_BYTES : 0;
+        return charges;
     }
 
-    public static boolean isThrowable(ClassDesc type) {
-        return type.equals(ConstantDescs.CD_Throwable) || type.equals(IO_EXCEPTION);
+    private static Optional<Charge> ofResult(MethodTypeDesc type) {
+        if (!type.returnType().equals(ConstantDescs.CD_String)) {
+            return type.returnType().isArray() ? Optional.of(bulk("madeArray", 0, OBJECT)) : Optional.empty();
+        }
+        boolean mayReturnOperand = type.parameterCount() > 0 && type.parameterType(0).equals(ConstantDescs.CD_String);
+        return Optional.of(mayReturnOperand ? bulk("madeFrom", 0, TEXT, TEXT) : bulk("copied", 0, TEXT));
     }
 
+    private static Charge bulk(String name, int firstOperand, ClassDesc... parameters) {
+        return new Charge(COSTS + "Bulk", name, MethodTypeDesc.of(ConstantDescs.CD_void, parameters), firstOperand);
+    }
+
+    private boolean doesWork(Charge charge) {
+        return !ownership.hierarchy().trivialMethods(charge.owner()).contains(charge.name() + charge.type().descriptorString());
+    }
+
+    /** The type with which a cost method declares a value. */
+    private static ClassDesc declared(ClassDesc type) {
+        boolean isCause = type.equals(ConstantDescs.CD_Throwable) || type.descriptorString().equals("Ljava/io/IOException;");
+        return type.isPrimitive() ? type : isText(type) ? TEXT : isCause ? ConstantDescs.CD_Throwable : OBJECT;
+    }
+
+    /** Whether a value of this type is charged for by its length. */
     public static boolean isBulky(ClassDesc type) {
         return type.isArray() || isText(type) || type.equals(BUFFER);
     }

@@ -12,8 +12,8 @@ import java.lang.constant.MethodTypeDesc;
 import java.util.Set;
 
 /**
- * What single instructions cost in steps, however short their operands are. Calls of what is not rewritten weigh as
- * much as their kind takes at the worst arguments, so that what the allow-list admits one day has a price already.
+ * What single instructions cost in steps and bytes, however short their operands are. A call of the unmetered JDK
+ * has the flat price of its kind, so that a newly allowed member has a price already.
  */
 public record InstructionPrices(ClassOwnership ownership) {
     private static final int INVOKE = 4;
@@ -21,6 +21,9 @@ public record InstructionPrices(ClassOwnership ownership) {
     private static final int THROW = 50;
     /** Behind an interface of a lab there is a simulation, which writes down what it is asked for. */
     private static final int LAB = 50;
+
+    /** Their substitutes pay for themselves. */
+    private static final Set<String> SUBSTITUTED = Set.of("java/lang/System", "java/lang/Thread");
 
     private static final Set<String> MATHS = Set.of("java/lang/Math", "java/lang/StrictMath");
     /** Functions of floating-point numbers that are an instruction or a few. Others are computed step by step. */
@@ -39,8 +42,13 @@ public record InstructionPrices(ClassOwnership ownership) {
     private static final int SCRATCH_BUFFER = 500;
     private static final int PARSED_TIME = 2_000;
     private static final int FUNCTION = 100;
-    /** A buffer of bytes checks its bounds, its order and whether its memory still lives. */
-    private static final int BUFFER = 100;
+    /** A buffer checks its bounds, its order and whether its memory still lives. */
+    private static final int BUFFER = 10;
+    /** A character in a builder, with its share of the room that the builder outgrows. */
+    private static final int CHARACTER_BYTES = 4;
+    private static final int VALUE_BYTES = 24;
+    /** Methods of buffers that create one. The others return their receiver. */
+    private static final Set<String> VIEWS = Set.of("wrap", "slice", "duplicate");
     /** A remainder or a quotient that is found bit by bit. */
     private static final int DIVISION = 1_000;
     /** A value is read from a text or an array, or becomes one. */
@@ -69,9 +77,24 @@ public record InstructionPrices(ClassOwnership ownership) {
                 ownership.hierarchy().objectBytes(made.className().asInternalName());
             case InvokeInstruction call when !call.isInterface()
                     && ownership.isPlainJdk(call.owner().asInternalName()) ->
-                CallPrices.allocates(call.owner().asInternalName(), call.name().stringValue(), call.typeSymbol());
+                allocates(call.owner().asInternalName(), call.name().stringValue(), call.typeSymbol());
             default -> 0;
         };
+    }
+
+    /** The bytes of a call's result, unless {@link CallPrices} charges for them by length. */
+    private static int allocates(String owner, String name, MethodTypeDesc type) {
+        if (CallPrices.TEXTS.contains(owner)) {
+            return name.equals("append") && type.parameterType(0).equals(ConstantDescs.CD_char) ? CHARACTER_BYTES : 0;
+        }
+        ClassDesc result = type.returnType();
+        boolean isValue = result.isClassOrInterface() && !CallPrices.isText(result) && !result.equals(ConstantDescs.CD_Class)
+                && !result.equals(ConstantDescs.CD_Object) && !CallPrices.CHEAP_OWNERS.contains(owner);
+        return isValue && (!isBuffer(owner) || VIEWS.contains(name)) ? VALUE_BYTES : 0;
+    }
+
+    private static boolean isBuffer(String owner) {
+        return owner.startsWith("java/nio/") && owner.endsWith("Buffer");
     }
 
     private int ofCalled(InvokeInstruction call) {
@@ -86,11 +109,12 @@ public record InstructionPrices(ClassOwnership ownership) {
         if (call.isInterface() && !owner.startsWith("java/time/")) {
             return 0; // a copy is behind it, or student code, and pays for itself
         }
-        return ofJdk(owner, call.name().stringValue(), call.typeSymbol());
+        String name = call.name().stringValue();
+        return new CallPrices(ownership).returnsField(owner, name, call.typeSymbol()) ? 0 : ofJdk(owner, name, call.typeSymbol());
     }
 
     private static int ofJdk(String owner, String name, MethodTypeDesc type) {
-        if (CallPrices.CHEAP_OWNERS.contains(owner) || !owner.startsWith("java/")) {
+        if (CallPrices.CHEAP_OWNERS.contains(owner) || SUBSTITUTED.contains(owner) || !owner.startsWith("java/")) {
             return 0;
         }
         boolean isFloating =
@@ -103,16 +127,16 @@ public record InstructionPrices(ClassOwnership ownership) {
         }
         boolean isBulky =
                 CallPrices.isBulky(type.returnType()) || type.parameterList().stream().anyMatch(CallPrices::isBulky);
-        if (CallPrices.NUMBERS.contains(owner) && !CallPrices.DECIMALS.contains(owner)) {
-            return !isBulky ? 0 : UNUSUAL.contains(name) ? TEXT : WHOLE_NUMBER;
+        if (CallPrices.WHOLE_NUMBERS.contains(owner)) {
+            return !isBulky || name.startsWith("codePoint") ? 0 : UNUSUAL.contains(name) ? TEXT : WHOLE_NUMBER;
         }
         if (owner.equals("java/io/PrintStream")) {
             return PRINT;
         }
-        if (owner.startsWith("java/nio/") && owner.endsWith("Buffer")) {
+        if (isBuffer(owner)) {
             return BUFFER;
         }
-        if (owner.startsWith("java/io/") && BUFFERING.contains(name)) {
+        if (owner.startsWith("java/io/") && BUFFERING.contains(name) && type.parameterCount() < 3) {
             return SCRATCH_BUFFER;
         }
         if (owner.startsWith("java/time/") && name.equals("parse")) {
@@ -122,7 +146,8 @@ public record InstructionPrices(ClassOwnership ownership) {
             return isBulky ? WHOLE_NUMBER : 0;
         }
         if (owner.startsWith("java/time/") && !isBulky) {
-            return name.equals("dividedBy") ? DIVISION : TIME;
+            boolean isQuery = type.returnType().isPrimitive() && (type.parameterCount() == 0 || name.equals("compareTo"));
+            return name.equals("dividedBy") ? DIVISION : isQuery ? TIME / 2 : TIME;
         }
         return isBulky ? TEXT : 0;
     }

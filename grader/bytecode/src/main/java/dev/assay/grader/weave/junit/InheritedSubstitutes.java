@@ -13,10 +13,10 @@ public record InheritedSubstitutes(MethodPlan plan) implements CallHook {
     @Override
     public boolean replace(CodeBuilder code, InvokeInstruction call) {
         String owner = call.owner().asInternalName();
-        Method inherited = call.opcode() == Opcode.INVOKESTATIC
-                        && plan.ownership().own().contains(owner)
+        Method inherited = (call.opcode() == Opcode.INVOKESTATIC
+                        && plan.ownership().own().contains(owner))
                 ? plan.ownership().hierarchy().inClass(owner, call.name().stringValue() + call.type())
                 : null;
-        return inherited != null && new SubstitutedMembers(plan, false).replace(code, call, inherited.owner());
+        return inherited != null && new SubstitutedMembers(plan).replace(code, call, inherited.owner());
     }
 }

@@ -41,6 +41,6 @@ public record CompanionCalls(ClassOwnership ownership) implements CallHook {
         }
         return called.has(ClassFile.ACC_STATIC)
                 || called.has(ClassFile.ACC_PRIVATE)
-                || call.opcode() == Opcode.INVOKESPECIAL && !called.has(ClassFile.ACC_ABSTRACT);
+                || (call.opcode() == Opcode.INVOKESPECIAL && !called.has(ClassFile.ACC_ABSTRACT));
     }
 }

@@ -17,8 +17,8 @@ public record MachineCalls() implements CallHook {
             code.invokestatic(ClassDesc.of("dev.assay.simulator.fuel.Monitors"), name, call.typeSymbol());
             return true;
         }
-        boolean clock = owner.equals("java/lang/System") && name.equals("currentTimeMillis")
-                || owner.equals("jdk/internal/misc/CDS") && name.equals("getRandomSeedForDumping");
+        boolean clock = (owner.equals("java/lang/System") && name.equals("currentTimeMillis"))
+                || (owner.equals("jdk/internal/misc/CDS") && name.equals("getRandomSeedForDumping"));
         if (clock) {
             code.lconst_1();
             return true;
@@ -29,8 +29,8 @@ public record MachineCalls() implements CallHook {
             code.pop().invokespecial(call.owner().asSymbol(), name, called.dropParameterTypes(1, 2));
             return true;
         }
-        boolean registration = owner.equals("jdk/internal/access/SharedSecrets") && name.startsWith("set")
-                || owner.equals("jdk/internal/misc/CDS") && called.returnType().equals(ConstantDescs.CD_void);
+        boolean registration = (owner.equals("jdk/internal/access/SharedSecrets") && name.startsWith("set"))
+                || (owner.equals("jdk/internal/misc/CDS") && called.returnType().equals(ConstantDescs.CD_void));
         if (registration) {
             called.parameterList().forEach(unused -> code.pop());
         }

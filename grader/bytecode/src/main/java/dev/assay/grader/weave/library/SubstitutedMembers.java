@@ -2,7 +2,7 @@ package dev.assay.grader.weave.library;
 
 import dev.assay.grader.weave.engine.MethodHook;
 import dev.assay.grader.weave.engine.MethodPlan;
-import dev.assay.grader.weave.metering.BulkCalls;
+import dev.assay.grader.weave.metering.NullReceivers;
 import dev.assay.grader.weave.relocation.ClassOwnership;
 import dev.assay.grader.weave.relocation.ReceiverKind;
 import dev.assay.grader.weave.relocation.Substitutes;
@@ -15,7 +15,7 @@ import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.MethodTypeDesc;
 
 /** Calls the {@link Substitutes} of the JDK's methods and static fields, except inside the substitute's own class. */
-public record SubstitutedMembers(MethodPlan plan, boolean hasActualCosts) implements MethodHook {
+public record SubstitutedMembers(MethodPlan plan) implements MethodHook {
     @Override
     public void write(CodeBuilder code, CodeElement element, Next next) {
         boolean isReplaced = switch (element) {
@@ -45,7 +45,8 @@ public record SubstitutedMembers(MethodPlan plan, boolean hasActualCosts) implem
                                 call.opcode() == Opcode.INVOKESTATIC,
                                 ReceiverKind.of(ownership, owner));
         if (applies(substitute)) {
-            new BulkCalls(plan, hasActualCosts).writeSubstitute(code, call, out -> invoke(out, substitute));
+            NullReceivers.check(code, call, plan);
+            invoke(code, substitute);
         }
         return applies(substitute);
     }

@@ -1,10 +1,13 @@
 package dev.assay.grader.weave.metering;
 
+import dev.assay.grader.weave.costs.CallPrices;
 import dev.assay.grader.weave.engine.CallHook;
 import dev.assay.grader.weave.engine.MethodPlan;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
 
 /** Charges for the memory of a clone. The other methods of arrays need no hook, and are written here too. */
 public record Clones(MethodPlan plan) implements CallHook {
@@ -17,7 +20,11 @@ public record Clones(MethodPlan plan) implements CallHook {
             return false;
         }
         if (isClone) {
-            BulkCalls.payForClone(code);
+            code.dup()
+                    .invokestatic(
+                            ClassDesc.ofInternalName(CallPrices.COSTS + "Bulk"),
+                            "cloning",
+                            MethodTypeDesc.ofDescriptor("(Ljava/lang/Object;)V"));
         }
         plan.ownership().invoke(code, call);
         return true;

@@ -15,7 +15,7 @@ import java.util.Set;
  * replaced by calls of static methods. If the receiver is null, the original instruction runs, so the JVM names the
  * student's expression and method.
  */
-final class NullReceivers {
+public final class NullReceivers {
     /** Each check adds ten bytes, which must not take a long method beyond the JVM's limit. */
     private static final int MAX_ELEMENTS = 1_000;
 
@@ -26,7 +26,7 @@ final class NullReceivers {
     private NullReceivers() {}
 
     /** Writes the check, which leaves the receiver and the arguments on the stack. */
-    static void check(CodeBuilder code, InvokeInstruction call, MethodPlan plan) {
+    public static void check(CodeBuilder code, InvokeInstruction call, MethodPlan plan) {
         List<ClassDesc> parameters = call.typeSymbol().parameterList();
         int slots = parameters.stream()
                 .mapToInt(type -> TypeKind.from(type).slotSize())

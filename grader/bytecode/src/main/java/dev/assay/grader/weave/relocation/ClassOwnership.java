@@ -15,11 +15,9 @@ import java.util.Set;
  *
  * @param own the classes that are rewritten with these, besides the JDK's
  * @param isStudent whether the code is a submission or a JUnit test, and not a copy of the JDK
- * @param flatPriced classes of the JDK whose methods cost the same whatever their arguments are
  */
 public record ClassOwnership(
-        Hierarchy hierarchy, Relocation relocation, Substitutes substitutes, Set<String> own, boolean isStudent,
-        Set<String> flatPriced) {
+        Hierarchy hierarchy, Relocation relocation, Substitutes substitutes, Set<String> own, boolean isStudent) {
     /** What rewriting itself calls. */
     private static final String RUNTIME = "dev/assay/simulator/fuel/";
     /** Their methods' descriptors are whatever the caller has. */

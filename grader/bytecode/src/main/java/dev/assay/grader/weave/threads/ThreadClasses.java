@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -36,9 +35,6 @@ public final class ThreadClasses {
             Map.entry("jdk/internal/vm/ThreadContainer", "SimulatedThreadGroup"),
             Map.entry("jdk/internal/vm/ThreadContainers", "SimulatedThreadGroup"),
             Map.entry("jdk/internal/vm/SharedThreadContainer", "SimulatedThreadGroup"));
-
-    /** An atomic operation touches one element, and its descriptor may name copies. */
-    public static final Set<String> ATOMICS = Set.of("java/lang/invoke/VarHandle", "jdk/internal/misc/Unsafe");
 
     private static final ClassDesc HOOKS = ClassDesc.ofInternalName(RUNTIME + "Hooks");
     private static final Pattern NOT_COPIED = Pattern.compile(

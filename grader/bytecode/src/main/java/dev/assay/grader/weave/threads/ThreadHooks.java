@@ -74,7 +74,7 @@ public final class ThreadHooks implements MethodHook {
     /** Before a constructor has called its superclass's, {@code this} cannot be passed to a hook. */
     private boolean isBeforeSuper;
 
-    /** @param isTest whether the sites that the method reports are in a test */
+    /** Creates the hook for a method of a test, or of other code. */
     public ThreadHooks(MethodPlan plan, boolean isTest) {
         this.isTest = isTest;
         this.plan = plan;

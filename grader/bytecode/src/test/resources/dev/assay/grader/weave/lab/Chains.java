@@ -15,4 +15,5 @@ public class Chains {
     public static Map<String, Object> more() { Function<Integer, Integer> f = x -> x; return Map.of("f", f); }
     public static Note note(String text) { return new Note(text, List.of(text), 1); }
     public static List<Note> notes(int count) { List<Note> l = new ArrayList<>(); for (int i = 0; i < count; i++) l.add(note("a".repeat(1 << 20))); return l; }
+    public static int hash(Object value) { return value.hashCode(); }
 }

@@ -1,6 +1,5 @@
 package dev.assay.simulator.fuel.junit;
 
-import dev.assay.simulator.fuel.ActualCosts;
 import dev.assay.simulator.fuel.Fuel;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,13 +78,11 @@ public final class MeasuredCode {
     /** Begins an assertion. */
     public static void begin() {
         isInAssertion = true;
-        ActualCosts.isOn = true;
     }
 
     /** Ends an assertion. */
     public static void end() {
         isInAssertion = false;
-        ActualCosts.isOn = false;
         setInOperation(false);
         record(null);
     }

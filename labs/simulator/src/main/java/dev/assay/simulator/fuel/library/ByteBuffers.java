@@ -3,6 +3,7 @@ package dev.assay.simulator.fuel.library;
 import dev.assay.simulator.fuel.Bulk;
 import dev.assay.simulator.fuel.Fuel;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 
 /** A buffer pays for the bytes that it makes, moves or compares. */
 @InPlaceOf("java/nio/ByteBuffer")
@@ -14,33 +15,18 @@ public final class ByteBuffers {
         return ByteBuffer.allocate(capacity);
     }
 
-    /** The array itself, so nothing is made. */
-    public static byte[] array(ByteBuffer buffer) {
-        return buffer.array();
-    }
-
-    public static ByteBuffer put(ByteBuffer buffer, int index, ByteBuffer source, int offset, int length) {
-        Bulk.of(length);
-        return buffer.put(index, source, offset, length);
-    }
-
     public static ByteBuffer compact(ByteBuffer buffer) {
         Bulk.of(buffer.remaining());
         return buffer.compact();
     }
 
     public static boolean equals(ByteBuffer buffer, Object other) {
-        Bulk.of(buffer.remaining());
-        return buffer.equals(other);
+        return Objects.requireNonNull(buffer) == other
+                || (other instanceof ByteBuffer bytes && buffer.remaining() == bytes.remaining() && buffer.compareTo(bytes) == 0);
     }
 
     public static int hashCode(ByteBuffer buffer) {
         Fuel.charge(buffer.remaining());
         return buffer.hashCode();
-    }
-
-    public static int compareTo(ByteBuffer buffer, ByteBuffer other) {
-        Bulk.of(buffer.remaining());
-        return buffer.compareTo(other);
     }
 }

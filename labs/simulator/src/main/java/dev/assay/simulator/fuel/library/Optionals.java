@@ -13,12 +13,12 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * {@link Optional} stays the JDK's, for labs hand it over. So nobody counts while one in another in another is hashed
- * or printed; nesting is made so dear that there is never much of it.
+ * {@link Optional} stays the JDK's, for labs hand it over. Unmetered code may hash or print a chain of
+ * optionals, so nesting is charged by depth, which keeps every chain short.
  */
 @InPlaceOf({"java/util/Optional", "java/util/OptionalInt", "java/util/OptionalLong", "java/util/OptionalDouble"})
 public final class Optionals {
-    private static final int NESTING = 10_000_000;
+    private static final int STEPS_PER_LEVEL = 100;
 
     private Optionals() {}
 
@@ -53,8 +53,8 @@ public final class Optionals {
     }
 
     private static <T> T priced(T value) {
-        if (value instanceof Optional) {
-            Fuel.charge(NESTING);
+        for (Object inner = value; inner instanceof Optional<?> optional; inner = optional.orElse(null)) {
+            Fuel.charge(STEPS_PER_LEVEL);
         }
         return value;
     }

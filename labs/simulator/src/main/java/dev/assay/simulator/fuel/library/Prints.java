@@ -45,7 +45,7 @@ public final class Prints {
     }
 
     public static PrintStream append(PrintStream out, CharSequence text, int start, int end) {
-        out.print(Texts.valueOf(text).substring(start, end));
+        out.print((text == null ? "null" : text).subSequence(start, end).toString());
         return out;
     }
 }

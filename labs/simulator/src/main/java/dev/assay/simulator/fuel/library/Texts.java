@@ -1,9 +1,8 @@
 package dev.assay.simulator.fuel.library;
 
 import dev.assay.simulator.fuel.Bulk;
-import dev.assay.simulator.fuel.Fuel;
+import java.nio.CharBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Formatter;
 import java.util.List;
@@ -31,13 +30,8 @@ public final class Texts {
         if (!isPlain(text)) {
             return text.codePoints();
         }
-        int[] points = new int[text.length()];
-        int count = 0;
-        for (int at = 0; at < text.length(); count++) {
-            points[count] = Character.codePointAt(text, at);
-            at += Character.charCount(points[count]);
-        }
-        return Arrays.stream(points, 0, count);
+        return IntStream.iterate(0, at -> at < text.length(), at -> at + Character.charCount(Character.codePointAt(text, at)))
+                .map(at -> Character.codePointAt(text, at));
     }
 
     /** What the JDK is given in place of a student's own kind of text, which could change while it is read. */
@@ -78,34 +72,19 @@ public final class Texts {
         return text.insert(at, valueOf(value));
     }
 
-    public static StringBuilder repeat(StringBuilder text, int codePoint, int count) {
-        Fuel.allocate(4L * Math.max(count, 0));
-        return text.repeat(codePoint, count);
-    }
-
-    public static StringBuilder repeat(StringBuilder text, CharSequence part, int count) {
-        String once = String.valueOf(part);
-        Fuel.allocate(4L * once.length() * Math.max(count, 0));
-        return text.repeat(once, count);
-    }
-
     public static Stream<String> lines(String text) {
-        List<String> lines = new ArrayList<>();
-        int start = 0;
-        for (int at = 0; at < text.length(); at++) {
-            char c = text.charAt(at);
-            if (c == '\n' || c == '\r') {
-                lines.add(text.substring(start, at));
-                if (c == '\r' && at + 1 < text.length() && text.charAt(at + 1) == '\n') {
-                    at++;
-                }
-                start = at + 1;
-            }
+        return Stream.iterate(0, at -> at < text.length(), at -> {
+            int end = lineEnd(text, at);
+            return end + (text.startsWith("\r\n", end) ? 2 : 1);
+        }).map(at -> text.substring(at, lineEnd(text, at)));
+    }
+
+    private static int lineEnd(String text, int start) {
+        int end = start;
+        while (end < text.length() && text.charAt(end) != '\n' && text.charAt(end) != '\r') {
+            end++;
         }
-        if (start < text.length()) {
-            lines.add(text.substring(start));
-        }
-        return lines.stream();
+        return end;
     }
 
     public static boolean matches(String text, String regex) {
@@ -113,11 +92,24 @@ public final class Texts {
     }
 
     public static String[] split(String text, String regex) {
-        return Pattern.compile(regex).split(text, 0);
+        return split(text, regex, 0);
     }
 
     public static String[] split(String text, String regex, int limit) {
-        return Pattern.compile(regex).split(text, limit);
+        if (regex.length() != 1 || ".$|()[{^?*+\\".indexOf(regex.charAt(0)) >= 0 || Character.isSurrogate(regex.charAt(0))) {
+            return Pattern.compile(regex).split(text, limit);
+        }
+        // Like the JDK, this compiles no pattern for one ordinary character.
+        List<String> parts = new ArrayList<>();
+        int start = 0;
+        for (int end; parts.size() + 1 != limit && (end = text.indexOf(regex.charAt(0), start)) >= 0; start = end + 1) {
+            parts.add(text.substring(start, end));
+        }
+        parts.add(text.substring(start));
+        while (limit == 0 && start > 0 && !parts.isEmpty() && parts.getLast().isEmpty()) {
+            parts.removeLast();
+        }
+        return parts.toArray(new String[parts.size()]);
     }
 
     public static String[] splitWithDelimiters(String text, String regex, int limit) {
@@ -137,7 +129,7 @@ public final class Texts {
         String to = replacement.toString();
         StringBuilder out = new StringBuilder();
         int at = 0;
-        for (int found = search(text, from, 0); found >= 0; found = search(text, from, at)) {
+        for (int found = text.indexOf(from); found >= 0; found = text.indexOf(from, at)) {
             out.append(text.substring(at, found)).append(to);
             at = found + from.length();
             if (from.isEmpty()) {
@@ -150,111 +142,8 @@ public final class Texts {
         return at == 0 ? text : out.append(text.substring(at)).toString();
     }
 
-    public static String repeat(String text, int count) {
-        Fuel.allocate(2L * text.length() * Math.max(count, 0));
-        return text.repeat(count);
-    }
-
-    public static String indent(String text, int spaces) {
-        Bulk.lines(text);
-        Fuel.allocate(2 * (text.length() + (text.length() + 1L) * Math.max(spaces, 0)));
-        return text.indent(spaces);
-    }
-
-    public static int indexOf(String text, int character) {
-        return indexOf(text, character, 0);
-    }
-
-    public static int indexOf(String text, int character, int from) {
-        int found = text.indexOf(character, from);
-        Bulk.of((found < 0 ? text.length() : found) - from);
-        return found;
-    }
-
-    public static int indexOf(String text, String part) {
-        return search(text, part, 0);
-    }
-
-    public static int indexOf(String text, String part, int from) {
-        return search(text, part, from);
-    }
-
-    public static int indexOf(String text, String part, int begin, int end) {
-        if (begin < 0 || begin > end || end > text.length()) {
-            return text.indexOf(part, begin, end); // throws the JDK's exception
-        }
-        return search(text, part, begin, end);
-    }
-
     public static boolean contains(String text, CharSequence part) {
-        return search(text, part.toString(), 0) >= 0;
-    }
-
-    public static int lastIndexOf(String text, String part) {
-        return searchBack(text, part, text.length());
-    }
-
-    public static int lastIndexOf(String text, String part, int from) {
-        return searchBack(text, part, from);
-    }
-
-    public static int indexOf(StringBuilder text, String part) {
-        return search(text.toString(), part, 0);
-    }
-
-    public static int indexOf(StringBuilder text, String part, int from) {
-        return search(text.toString(), part, from);
-    }
-
-    public static int lastIndexOf(StringBuilder text, String part) {
-        return searchBack(text.toString(), part, text.length());
-    }
-
-    public static int lastIndexOf(StringBuilder text, String part, int from) {
-        return searchBack(text.toString(), part, from);
-    }
-
-    public static StringBuilder append(StringBuilder text, CharSequence more, int start, int end) {
-        Fuel.allocate(4L * Math.max(end - start, 0));
-        return text.append(more, start, end);
-    }
-
-    public static void setLength(StringBuilder text, int length) {
-        Fuel.allocate(2L * Math.max(length - text.length(), 0));
-        text.setLength(length);
-    }
-
-    private static int search(String text, String part, int from) {
-        return search(text, part, from, text.length());
-    }
-
-    /** The JDK's search is quadratic for texts that repeat themselves, so every comparison pays. */
-    private static int search(String text, String part, int from, int end) {
-        int start = Math.min(Math.max(from, 0), end);
-        int last = end - part.length();
-        if (part.isEmpty()) {
-            return start;
-        }
-        char first = part.charAt(0);
-        for (int at = start; at <= last; at++) {
-            at = indexOf(text, first, at);
-            if (at < 0 || at > last) {
-                return -1;
-            }
-            if (text.startsWith(part, at)) {
-                return at;
-            }
-        }
-        return -1;
-    }
-
-    private static int searchBack(String text, String part, int from) {
-        for (int at = Math.min(from, text.length() - part.length()); at >= 0; at--) {
-            if (text.startsWith(part, at)) {
-                return at;
-            }
-        }
-        return -1;
+        return text.indexOf(part.toString()) >= 0;
     }
 
     public static String join(CharSequence delimiter, CharSequence... parts) {
@@ -286,6 +175,7 @@ public final class Texts {
     }
 
     private static boolean isPlain(CharSequence text) {
-        return text instanceof String || text instanceof StringBuilder || text instanceof StringBuffer;
+        return text instanceof String || text instanceof StringBuilder || text instanceof StringBuffer
+                || text instanceof CharBuffer; // a Scanner's input
     }
 }

@@ -1,0 +1,54 @@
+package dev.assay.grader.weave;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.compile.TinyLab;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the rewritten program {@code ShortWork}, whose everyday calls must not be charged for a worst case. */
+class ShortWorkTest {
+    private static Workshop workshop;
+    private static Path plain;
+    private static Path woven;
+
+    @BeforeAll
+    static void weave(@TempDir Path folder) throws Exception {
+        workshop = new Workshop(folder);
+        plain = workshop.compile("work", List.of(TinyLab.runtime()), "ShortWork.java");
+        woven = workshop.weave(plain, List.of());
+    }
+
+    private static String run(Path classes, String method) throws Exception {
+        return workshop.run(List.of(), List.of(), classes.toString(), "work.ShortWork", "1000000000", method);
+    }
+
+    @Test
+    void aCallCostsTheSameWhenTheDataThatItDoesNotTouchIsAHundredTimesAsLong() throws Exception {
+        String small = run(woven, "small");
+        assertTrue(small.lines().count() > 30, small);
+        assertEquals(small, run(woven, "large"));
+    }
+
+    @Test
+    void aScannerReadsAHundredThousandNumbersWithinTheBudgets() throws Exception {
+        String report = run(woven, "scanner");
+        assertTrue(report.startsWith("39594604050000 "), report);
+    }
+
+    @Test
+    void anOptionalInAnOptionalIsCheap() throws Exception {
+        assertEquals("Optional[Optional[99999]]", run(woven, "nestedOptionals"));
+    }
+
+    @Test
+    void substitutesSplitTextsAsTheJdkDoes() throws Exception {
+        String expected = run(plain, "splits");
+        assertTrue(expected.contains("5a||b||"), expected);
+        assertEquals(expected, run(woven, "splits"));
+    }
+}

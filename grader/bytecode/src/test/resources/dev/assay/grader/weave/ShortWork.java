@@ -1,0 +1,105 @@
+package work;
+
+import dev.assay.simulator.fuel.Fuel;
+import java.io.*;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.util.*;
+import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.regex.*;
+import java.util.zip.CRC32;
+
+/** Calls that touch little of their operands, however long those are. Reports lines of "what=steps bytes". */
+public class ShortWork {
+    interface Action { void run() throws Exception; }
+
+    static final StringBuilder OUT = new StringBuilder();
+    static Object sink;
+
+    static void cost(String what, Action action) throws Exception {
+        long steps = Fuel.spent(), bytes = Fuel.allocated();
+        action.run();
+        steps = Fuel.spent() - steps;
+        bytes = Fuel.allocated() - bytes;
+        OUT.append(what).append('=').append(steps).append(' ').append(bytes).append('\n');
+    }
+
+    public static String small() throws Exception { return all(2_000); }
+    public static String large() throws Exception { return all(200_000); }
+
+    static String all(int size) throws Exception {
+        String text = "12 ab,\n".repeat(size) + "end";
+        String longer = text + "!", different = "x" + text.substring(1);
+        Object object = text;
+        int end = text.length();
+        char[] chars = text.toCharArray(), otherChars = different.toCharArray();
+        byte[] bytes = text.getBytes();
+        cost("indexOf", () -> sink = text.indexOf(' ', 9) + text.indexOf("ab", 9) + text.indexOf(' ', 9, end) + text.indexOf("ab", 9, end));
+        cost("lastIndexOf", () -> sink = text.lastIndexOf(' ') + text.lastIndexOf("ab") + text.lastIndexOf(' ', 20));
+        cost("contains", () -> sink = text.contains("ab") || "ab".contains(text));
+        cost("equals", () -> sink = text.equals(longer) | text.equals(different) | text.equals(text));
+        cost("equals via Object", () -> sink = object.equals(longer) | Objects.equals(text, different));
+        cost("ignoring case", () -> sink = text.equalsIgnoreCase(different) | text.compareToIgnoreCase(different) > 0);
+        cost("compareTo", () -> sink = text.compareTo(different) + Comparator.<String>naturalOrder().compare(text, different));
+        cost("affixes", () -> sink = text.startsWith(different) | text.endsWith(longer) | text.regionMatches(0, different, 0, end));
+        cost("nothing to cut", () -> sink = text.trim().strip().stripLeading().stripTrailing().substring(0).toString().concat("").repeat(1));
+        cost("isBlank", () -> sink = text.isBlank() | Boolean.parseBoolean(text));
+        cost("code points", () -> sink = text.codePointCount(1, 5) + text.offsetByCodePoints(1, 5) + Character.codePointAt(text, 3) + Character.codePointAt(chars, 3));
+        cost("first of a stream", () -> sink = text.lines().findFirst().get() + text.codePoints().findFirst() + text.chars().findFirst());
+        cost("parseInt", () -> sink = Integer.parseInt(text, 0, 2, 10) + Long.parseLong(text, 0, 2, 10));
+        cost("part of an array", () -> sink = String.valueOf(chars, 0, 5) + new String(chars, 0, 5) + new String(bytes, 0, 5));
+        cost("key", () -> sink = new HashMap<>(Map.of(text, 1)).get(text));
+        cost("nested values", () -> sink = Optional.of(Optional.of(text)).hashCode() == 0 | Optional.of(text).equals(Optional.of(longer)));
+        cost("message", () -> sink = new IllegalStateException(text).getMessage());
+
+        StringBuilder builder = new StringBuilder(text);
+        StringBuffer buffer = new StringBuffer(text);
+        cost("builder's end", () -> builder.append('x').deleteCharAt(end).insert(end, "ab").delete(end, end + 2).setLength(end));
+        cost("buffer's end", () -> buffer.append('x').deleteCharAt(end).insert(end, "ab").delete(end, end + 2).setLength(end));
+        cost("builder's middle", () -> builder.replace(3, 5, "ab").ensureCapacity(end));
+        cost("builder search", () -> sink = builder.indexOf("ab") + builder.lastIndexOf("ab") + buffer.indexOf("ab") + buffer.lastIndexOf("ab"));
+        cost("builder's part", () -> sink = builder.substring(1, 5) + builder.subSequence(1, 5) + different.contentEquals(builder));
+        cost("append a part", () -> new StringBuilder().append(text, 0, 5).append(builder, 0, 5).append(chars, 0, 5).insert(0, chars, 0, 5).insert(0, text, 0, 5));
+
+        cost("arrays", () -> sink = Arrays.equals(chars, otherChars) | Arrays.mismatch(chars, otherChars) + Arrays.compare(chars, otherChars) > 0);
+        cost("array ranges", () -> { Arrays.sort(otherChars, 10, 15); Arrays.fill(otherChars, 10, 15, 'a'); sink = Arrays.copyOfRange(chars, 1, 5); });
+        AtomicIntegerArray atomics = new AtomicIntegerArray(size);
+        cost("atomic array", () -> atomics.incrementAndGet(3));
+        cost("byte buffer", () -> sink = ByteBuffer.wrap(bytes).get(bytes, 0, 5).put(bytes, 5, 5).get(0, bytes, 0, 5).slice().array());
+        cost("byte buffers", () -> sink = ByteBuffer.wrap(bytes).equals(ByteBuffer.wrap(bytes, 1, 5)) | ByteBuffer.wrap(bytes).compareTo(ByteBuffer.wrap(bytes, 1, end - 1)) > 0);
+        MessageDigest digest = MessageDigest.getInstance("SHA-256");
+        cost("digests", () -> { digest.update(bytes, 0, 5); new CRC32().update(bytes, 0, 5); });
+        cost("output stream", () -> new DataOutputStream(new ByteArrayOutputStream()).write(bytes, 0, 5));
+        cost("input stream", () -> new DataInputStream(new ByteArrayInputStream(bytes)).readFully(bytes, 0, 5));
+        cost("writer", () -> { Writer out = new PrintWriter(new StringWriter()); out.write(text, 0, 5); out.write(chars, 0, 5); out.append(text, 0, 5); });
+        cost("reader", () -> sink = new BufferedReader(new StringReader(text), 64).readLine());
+        cost("tokenizer", () -> sink = new StringTokenizer(text).nextToken());
+        cost("scanner", () -> { Scanner in = new Scanner(text); sink = in.nextInt() + in.next() + in.nextLine(); });
+        cost("matcher", () -> { Matcher found = Pattern.compile("[a-z]+").matcher(builder); sink = found.find() + found.group(); });
+        return OUT.toString();
+    }
+
+    /** The default budgets of a JUnit lab are enough for this. */
+    public static String scanner() {
+        StringBuilder numbers = new StringBuilder();
+        for (int i = 0; i < 100_000; i++) numbers.append(i * 7_919).append(i % 10 == 9 ? '\n' : ' ');
+        Scanner in = new Scanner(new ByteArrayInputStream(numbers.toString().getBytes()));
+        long sum = 0;
+        while (in.hasNextInt()) sum += in.nextInt();
+        return sum + " " + Fuel.spent() + " " + Fuel.allocated();
+    }
+
+    public static String nestedOptionals() {
+        for (int i = 0; i < 100_000; i++) sink = Optional.of(Optional.of(i));
+        return sink.toString();
+    }
+
+    /** These have substitutes, whose results the test compares with the JDK's. */
+    public static String splits() {
+        for (String text : List.of("", ",", ",,", "a", ",a", "a,,b,,", "a\r\n\rb\n\n", "\r", "\ud83d\ude00,\ud83d")) {
+            for (int limit = -1; limit < 4; limit++) OUT.append(List.of(text.split(",", limit)).size()).append(text.split(",", limit).length == 0 ? "" : String.join("|", text.split(",", limit)));
+            OUT.append(text.lines().toList()).append(text.codePoints().boxed().toList()).append('\n');
+        }
+        return OUT.toString();
+    }
+}
