@@ -56,7 +56,7 @@ public final class StudentPackage {
                         // Build an input of this size, pass it to `solution`, and check the result with Require.""";
     private static final String STRESS = "`./assay stress` searches for bugs that the tests miss, in about 30 seconds. ";
     private static final String HIDDEN_TESTS =
-            "Your score comes from hidden tests, which check more than the tests here. These give no points.";
+            "The tests here give no points. Your score comes from hidden tests, which check more.";
     private static final String OPEN_TESTS = "`./assay check` runs the graded tests and shows a practice score."
             + " A course grades with other random schedules, and may add tests that you do not have.";
 
