@@ -42,8 +42,9 @@ final class DeservedVote<M> implements Monitor<M> {
                     throw Violation.of(
                             "M8",
                             "A server granted its vote to a server that had not asked for it in that term.",
-                            "S" + from + " granted S" + to + " a vote for term " + view.term(message) + " that S" + to
-                                    + " did not ask for.")
+                            "S" + from + " granted S" + to + " a vote for term " + view.term(message) + ", but S" + to
+                                    + " sent it no request with that term. A request with an older term must be"
+                                    + " denied.")
                             .withHint("Send the reply to the sender of the request. Grant a vote only if the"
                                     + " request's term equals your own, after you have adopted a higher term.");
                 case OLDER_LOG ->

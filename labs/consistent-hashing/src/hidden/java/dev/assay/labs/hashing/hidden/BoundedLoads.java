@@ -87,7 +87,11 @@ final class BoundedLoads {
 
     private static void loads(String when, Book book, BoundedLoad loads) {
         book.loads.forEach((node, load) ->
-                Require.equal("load", FixedText.of(when, ", the load of a node"), load,
+                Require.matches(
+                        "load",
+                        FixedText.of(when, ", load() did not return the number of keys assigned to the node."),
+                        FixedText.of(when, ", the load of a node"),
+                        load,
                         loads.load(node)));
     }
 
@@ -124,9 +128,12 @@ final class BoundedLoads {
                     999_999_999_999L,
                     1_000_000_000_000L
                 }) {
-                    Require.equal("capacity", "The result of capacity()",
+                    Require.matches(
+                            "capacity",
+                            "capacity() did not return (1 + epsilon) * keys / nodes, computed exactly and rounded up.",
                             "The capacity for " + keys + " keys on " + nodes + " nodes at " + percent + " %",
-                            Book.capacity(keys, nodes, percent), loads.capacity(keys, nodes));
+                            Book.capacity(keys, nodes, percent),
+                            loads.capacity(keys, nodes));
                 }
             }
         }
@@ -156,8 +163,13 @@ final class BoundedLoads {
         for (String name : names) {
             held += loads.load(name);
         }
-        Require.equal("load", "The sum of the loads after a series of assignments",
-                "The sum of the loads after " + placed + " keys were assigned", placed, held);
+        Require.matches(
+                "load",
+                "After a series of assign() calls, the results of load() did not add up to the number of assigned"
+                        + " keys.",
+                "The sum of the loads after " + placed + " keys were assigned",
+                placed,
+                held);
     }
 
     @Test
@@ -186,10 +198,14 @@ final class BoundedLoads {
             for (int request = 0; request < 300; request++) {
                 if (inside.isEmpty() || random.chance(650)) {
                     String key = outside.removeLast();
-                    Require.equal("placement", "The node to which a new key was assigned",
+                    Require.matches(
+                            "placement",
+                            "For a new key, assign() did not return the first node of the key's preference list that"
+                                    + " is not full.",
                             "With " + book.places.size() + " keys on " + book.loads.size() + " nodes at " + percent
                                     + " %, the node that assign() returns for a new key",
-                            book.assign(key), loads.assign(key));
+                            book.assign(key),
+                            loads.assign(key));
                     inside.add(key);
                 } else {
                     String key = inside.remove(random.nextInt(inside.size()));
@@ -250,8 +266,10 @@ final class BoundedLoads {
                     book.release(key);
                 }
                 for (String key : keys) {
-                    Require.equal(
+                    Require.matches(
                             "membership",
+                            "After one node had left and one had joined, assign() did not return the node that the"
+                                    + " key must be on. Only the keys of the node that left may move.",
                             "After one node has left and one has joined, the node of an assigned key",
                             book.assign(key),
                             loads.assign(key));
@@ -275,12 +293,31 @@ final class BoundedLoads {
         Require.refused("Releasing an unknown key", NoSuchElementException.class, () -> loads.release("key"));
         Require.refused("The load of an unknown node", NoSuchElementException.class, () -> loads.load("n2"));
         Require.refused("Removing an unknown node", NoSuchElementException.class, () -> loads.removeNode("n2"));
-        Require.equal("placement", "The result of assign() with a single node", "n1", loads.assign("key"));
-        Require.equal("placement", "The result of assign() for a key that is already assigned", "n1",
+        Require.matches(
+                "placement",
+                "With a single node, assign() did not return that node.",
+                "The result of assign() with a single node",
+                "n1",
                 loads.assign("key"));
-        Require.equal("load", "The load after the same key was assigned twice", 1, loads.load("n1"));
+        Require.matches(
+                "placement",
+                "For a key that is already assigned, assign() did not return the node that the key is on.",
+                "The result of assign() for a key that is already assigned",
+                "n1",
+                loads.assign("key"));
+        Require.matches(
+                "load",
+                "After the same key was assigned twice, load() did not count it exactly once.",
+                "The load after the same key was assigned twice",
+                1,
+                loads.load("n1"));
         Require.refused("Adding a node twice", IllegalArgumentException.class, () -> loads.addNode("n1"));
-        Require.equal("load", "The load of a node that was added twice", 1, loads.load("n1"));
+        Require.matches(
+                "load",
+                "After addNode() refused a node that was already there, load() of that node had changed.",
+                "The load of a node that was added twice",
+                1,
+                loads.load("n1"));
         Require.refused("A null ring", NullPointerException.class, () -> solution.boundedLoad(null, 25));
         Require.refused("Assigning null", NullPointerException.class, () -> loads.assign(null));
         Require.refused("Releasing null", NullPointerException.class, () -> loads.release(null));
@@ -291,16 +328,35 @@ final class BoundedLoads {
                 "Removing the last node while it holds a key",
                 IllegalStateException.class,
                 () -> loads.removeNode("n1"));
-        Require.equal("load", "The load after a refused removal", 1, loads.load("n1"));
+        Require.matches(
+                "load",
+                "After removeNode() refused to remove the last node, load() of that node had changed.",
+                "The load after a refused removal",
+                1,
+                loads.load("n1"));
         loads.release("key");
-        Require.equal("load", "The load after the key was released", 0, loads.load("n1"));
+        Require.matches(
+                "load",
+                "After a node's only key was released, load() did not return 0.",
+                "The load after the key was released",
+                0,
+                loads.load("n1"));
         Require.refused("Releasing a key twice", NoSuchElementException.class, () -> loads.release("key"));
-        Require.equal("membership", "The result of removeNode() for the last node, which has no keys,", Map.of(),
+        Require.matches(
+                "membership",
+                "For the last node, which had no keys, removeNode() did not return an empty map.",
+                "The result of removeNode() for the last node, which has no keys,",
+                Map.of(),
                 Returned.map("The answer of removeNode", String.class, String.class, loads.removeNode("n1")));
         Require.refused("The load of a node that has left", NoSuchElementException.class, () -> loads.load("n1"));
         Require.refused(
                 "Assigning a key after the last node has left", IllegalStateException.class, () -> loads.assign("key"));
         loads.addNode("n3");
-        Require.equal("placement", "The result of assign() after another node has joined", "n3", loads.assign("key"));
+        Require.matches(
+                "placement",
+                "After the last node had left and another had joined, assign() did not return the new node.",
+                "The result of assign() after another node has joined",
+                "n3",
+                loads.assign("key"));
     }
 }

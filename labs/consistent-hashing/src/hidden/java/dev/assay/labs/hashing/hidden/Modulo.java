@@ -39,17 +39,23 @@ final class Modulo {
             Partitioner modulo = solution.modulo(hasher, nodes);
             for (String key : Inputs.keys(schedule, 300)) {
                 int index = (int) Long.remainderUnsigned(hasher.hash(key), nodes.size());
-                Require.equal("owner", "The owner of a key under modulo partitioning",
+                Require.matches(
+                        "owner",
+                        "The modulo partitioner's owner() did not return the node whose index is the key's unsigned"
+                                + " hash modulo the number of nodes.",
                         "Among " + nodes.size() + " nodes, the owner of a key that hashes to 0x"
                                 + Long.toHexString(hasher.hash(key)),
-                        nodes.get(index), modulo.owner(key));
+                        nodes.get(index),
+                        modulo.owner(key));
             }
             List<String> changed = new ArrayList<>(nodes);
             Partitioner kept = solution.modulo(hasher, changed);
             String before = kept.owner("key");
             changed.addFirst("newcomer");
-            Require.equal(
+            Require.matches(
                     "owner",
+                    "The modulo partitioner's owner() changed its result after the caller had changed the list of"
+                            + " nodes. The partitioner must keep its own copy.",
                     "After the caller has changed the list that it had passed, the owner of a key",
                     before,
                     kept.owner("key"));
@@ -77,8 +83,12 @@ final class Modulo {
             // Seven standard deviations: 7 * sqrt(.8 * .2 / 20,000) = .0198, 7 * sqrt(.75 * .25 / 20,000) = .0214.
             share("From 4 nodes to 5", solution.moved(four, five, keys), keys.size(), 800, 20);
             share("From 4 nodes to 3", solution.moved(four, three, keys), keys.size(), 750, 22);
-            Require.equal(
-                    "moved", "The number of keys that move when nothing changes", 0, solution.moved(four, four, keys));
+            Require.matches(
+                    "moved",
+                    "moved() did not return 0 when the same partitioner was passed as before and after.",
+                    "The number of keys that move when nothing changes",
+                    0,
+                    solution.moved(four, four, keys));
         });
     }
 

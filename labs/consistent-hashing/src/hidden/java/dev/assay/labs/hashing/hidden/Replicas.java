@@ -46,11 +46,14 @@ final class Replicas {
             }
             for (String key : Inputs.keys(schedule, 60)) {
                 for (int count = 1; count <= 5; count++) {
-                    Require.equal(RULE,
-                            crowded ? "The preference list with colliding points" : "The preference list of a key",
+                    Require.matches(
+                            RULE,
+                            "replicas() did not return the owners of the points from the first point at or after the"
+                                    + " key onwards, clockwise and each node once.",
                             "With 9 nodes" + (crowded ? " whose points collide" : "") + ", the first " + count
                                     + " replicas of a key",
-                            book.replicas(key, count), replicas(ring, key, count));
+                            book.replicas(key, count),
+                            replicas(ring, key, count));
                 }
             }
         });
@@ -68,12 +71,23 @@ final class Replicas {
             book.add(node);
             for (int i = 0; i < 20; i++) {
                 String key = "key" + i;
-                Require.equal(RULE, "The preference list for a count above the number of nodes",
-                        "replicas(key, 10) on a ring of " + book.nodes().size() + " nodes", book.replicas(key, 10),
-                        replicas(ring, key, 10));
-                Require.equal(RULE, "The result of replicas(key, 1)", List.of(book.owner(key)), replicas(ring, key, 1));
-                Require.equal(
+                Require.matches(
                         RULE,
+                        "For a count above the number of nodes, replicas() did not return every node once, in"
+                                + " clockwise order from the key.",
+                        "replicas(key, 10) on a ring of " + book.nodes().size() + " nodes",
+                        book.replicas(key, 10),
+                        replicas(ring, key, 10));
+                Require.matches(
+                        RULE,
+                        "replicas(key, 1) did not return just the owner of the key.",
+                        "The result of replicas(key, 1)",
+                        List.of(book.owner(key)),
+                        replicas(ring, key, 1));
+                Require.matches(
+                        RULE,
+                        "replicas(key, Integer.MAX_VALUE) did not return every node once, in clockwise order from the"
+                                + " key.",
                         "The result of replicas(key, 2^31 - 1)",
                         book.replicas(key, 10),
                         replicas(ring, key, Integer.MAX_VALUE));
@@ -82,8 +96,10 @@ final class Replicas {
         Ring crowd = solution.ring(new TableHasher().place("A#0", 7).place("B#0", 7).place("key", 5), 1);
         crowd.add("A");
         crowd.add("B");
-        Require.equal(
+        Require.matches(
                 RULE,
+                "On a ring whose two nodes share its only position, replicas() did not return just the node that owns"
+                        + " that position.",
                 "The preference list on a ring whose two nodes share its only position",
                 List.of("A"),
                 replicas(crowd, "key", 2));

@@ -52,10 +52,14 @@ final class Rings {
 
     private static void owners(Ring ring, long[] positions, String... owners) {
         for (int i = 0; i < positions.length; i++) {
-            Require.equal(OWNER, "The owner of a key on, next to or between points, or at an end of the circle,",
+            Require.matches(
+                    OWNER,
+                    "For a key on a point, between points or at an end of the circle, owner() did not return the node"
+                            + " of the first point at or after the key. Positions are unsigned and wrap around.",
                     "With some or all of the nodes A (at 100), B (at 200) and C (at 2^64 - 1), the owner of the key at "
                             + Long.toUnsignedString(positions[i]),
-                    owners[i], ring.owner("at " + positions[i]));
+                    owners[i],
+                    ring.owner("at " + positions[i]));
         }
     }
 
@@ -73,8 +77,10 @@ final class Rings {
             List<String> keys = Inputs.keys(schedule, 200);
             for (int change = 0; change < 25; change++) {
                 change(ring, book, outside, random, 1);
-                Require.equal(
+                Require.matches(
                         "nodes",
+                        "After calls of add() and remove(), nodes() did not return exactly the nodes on the ring, in"
+                                + " ascending order.",
                         "The list of nodes",
                         book.nodes(),
                         Returned.list("nodes()", String.class, ring.nodes()));
@@ -104,8 +110,12 @@ final class Rings {
             return;
         }
         for (String key : keys) {
-            Require.equal(OWNER, "The owner of a key after nodes had joined and left",
-                    "On a ring of " + book.nodes().size() + " nodes, " + when + ", the owner of a key", book.owner(key),
+            Require.matches(
+                    OWNER,
+                    "After calls of add() and remove(), owner() did not return the node of the first point at or"
+                            + " after the key, among the nodes that are now on the ring.",
+                    "On a ring of " + book.nodes().size() + " nodes, " + when + ", the owner of a key",
+                    book.owner(key),
                     ring.owner(key));
         }
     }
@@ -130,8 +140,10 @@ final class Rings {
             shuffled.forEach(other::add);
             other.remove("a-ghost");
             for (String key : Inputs.keys(schedule, 300)) {
-                Require.equal(
+                Require.matches(
                         "history",
+                        "owner() gave different results on two rings that got the same nodes in different orders."
+                                + " Ownership must depend only on the set of nodes.",
                         "Ownership must depend on the set of nodes only, not on history. The owner of a key on a ring "
                                 + "that got the same nodes in another order",
                         one.owner(key),
@@ -195,8 +207,9 @@ final class Rings {
             keys.add("key" + i);
         }
         agree("after calls that were refused, which must not change the ring", ring, book, keys);
-        Require.equal(
+        Require.matches(
                 "nodes",
+                "The result of nodes() had changed after calls that were refused. A refused call must change nothing.",
                 "The list of nodes after calls that were refused",
                 book.nodes(),
                 Returned.list("nodes()", String.class, ring.nodes()));

@@ -65,7 +65,11 @@ final class Rivals {
     }
 
     private static void requireBucket(Jump jump, long key, int buckets) {
-        Require.equal("jump", "The bucket of a key", "bucket(" + key + ", " + buckets + ")", book(key, buckets),
+        Require.matches(
+                "jump",
+                "bucket() did not return the bucket that the published jump hash algorithm gives for the key.",
+                "bucket(" + key + ", " + buckets + ")",
+                book(key, buckets),
                 jump.bucket(key, buckets));
     }
 
@@ -125,12 +129,24 @@ final class Rivals {
                         Long.compareUnsigned(hasher.hash(other + "/" + key), hasher.hash(one + "/" + key)));
                 for (int count : new int[] {1, 3, 7, Integer.MAX_VALUE}) {
                     List<String> top = Returned.list("top()", String.class, rendezvous.top(key, count));
-                    Require.equal("rendezvous",
-                            ties ? "The list of winners among nodes with equal bids" : "The list of winners for a key",
+                    Require.matches(
+                            "rendezvous",
+                            ties
+                                    ? "top() did not list the nodes by descending unsigned bid, with the smaller name"
+                                            + " first among equal bids."
+                                    : "top() did not return the nodes with the highest unsigned bids for the key,"
+                                            + " best first.",
                             "The " + count + " best of 7 nodes" + (ties ? " with equal bids" : ""),
-                            book.subList(0, Math.min(count, 7)), top);
+                            book.subList(0, Math.min(count, 7)),
+                            top);
                 }
-                Require.equal("rendezvous", "The owner of a key", book.getFirst(), rendezvous.owner(key));
+                Require.matches(
+                        "rendezvous",
+                        "Rendezvous.owner() did not return the node with the highest bid for the key, which is the"
+                                + " first node of top().",
+                        "The owner of a key",
+                        book.getFirst(),
+                        rendezvous.owner(key));
                 Require.that(
                         "hashes",
                         hasher.callsOf(() -> rendezvous.owner(key)) <= 7,
@@ -168,17 +184,30 @@ final class Rivals {
         Maglev maglev = solution.maglev(hasher, backends, size);
         List<String> table = Returned.list("table()", String.class, maglev.table());
         List<String> book = table(hasher, backends, size);
-        Require.equal("maglev", "The size of the table", size, table.size());
+        Require.matches(
+                "maglev",
+                "table() did not return a list with as many entries as the size that was passed to maglev().",
+                "The size of the table",
+                size,
+                table.size());
         for (int i = 0; i < size; i++) {
-            Require.equal("maglev", "An entry of the Maglev table",
-                    "In a table of " + size + " entries for " + backends.size() + " backends, entry " + i, book.get(i),
+            Require.matches(
+                    "maglev",
+                    "An entry of table() was not the backend that claims it when the backends take turns in ascending"
+                            + " order of their names, each taking the next free entry of its permutation.",
+                    "In a table of " + size + " entries for " + backends.size() + " backends, entry " + i,
+                    book.get(i),
                     table.get(i));
         }
         for (int i = 0; i < 50; i++) {
             String key = "flow-" + i;
-            Require.equal("maglev", "The owner of a key in a correct Maglev table",
+            Require.matches(
+                    "maglev",
+                    "Maglev.owner() did not return the table's entry at the key's unsigned hash modulo the size of"
+                            + " the table.",
                     "The owner of a key whose entry is " + Long.remainderUnsigned(hasher.hash(key), size),
-                    book.get((int) Long.remainderUnsigned(hasher.hash(key), size)), maglev.owner(key));
+                    book.get((int) Long.remainderUnsigned(hasher.hash(key), size)),
+                    maglev.owner(key));
         }
     }
 
@@ -221,15 +250,23 @@ final class Rivals {
                 "A table of 7 for 300 backends",
                 IllegalArgumentException.class,
                 () -> solution.maglev(hasher, many, 7));
-        Require.equal("maglev", "The table for the same backends in another order",
+        Require.matches(
+                "maglev",
+                "table() gave different results for the same backends in different orders. The order must not matter.",
+                "The table for the same backends in another order",
                 Returned.list("table()", String.class, solution.maglev(hasher, List.of("a", "b", "c"), 251).table()),
                 Returned.list("table()", String.class, solution.maglev(hasher, List.of("c", "a", "b"), 251).table()));
         compareTables(solution, hasher, List.of("b", "a"), 2);
         List<String> passed = new ArrayList<>(List.of("a", "b", "c"));
         Maglev kept = solution.maglev(hasher, passed, 7);
         passed.set(0, "newcomer");
-        Require.equal("maglev", "After the caller had changed the list that it had passed, the table",
-                table(hasher, List.of("a", "b", "c"), 7), Returned.list("table()", String.class, kept.table()));
+        Require.matches(
+                "maglev",
+                "After the caller had changed its list of backends, table() did not return the table of the original"
+                        + " backends.",
+                "After the caller had changed the list that it had passed, the table",
+                table(hasher, List.of("a", "b", "c"), 7),
+                Returned.list("table()", String.class, kept.table()));
     }
 
     private static int crc(byte[] bytes) {
@@ -245,8 +282,14 @@ final class Rivals {
     }
 
     private static void slot(Slots slots, String key, String hashed) {
-        Require.equal("slot", key.equals(hashed) ? "The slot of a key without a tag" : "The slot of a key with a tag",
-                "The slot of '" + key + "'", crc(hashed.getBytes(StandardCharsets.UTF_8)) % Slots.COUNT,
+        Require.matches(
+                "slot",
+                key.equals(hashed)
+                        ? "For a key whose tag is missing or empty, slot() did not return the CRC16 of the whole key"
+                                + " modulo 16384."
+                        : "For a key with a tag, slot() did not return the CRC16 of just the tag modulo 16384.",
+                "The slot of '" + key + "'",
+                crc(hashed.getBytes(StandardCharsets.UTF_8)) % Slots.COUNT,
                 slots.slot(key));
     }
 

@@ -138,7 +138,13 @@ final class BoundedLoadStress {
                 List<String> displaced = places.keySet().stream()
                         .filter(key -> places.get(key).equals(node))
                         .toList();
-                Require.equal("membership", "The set of keys that moved", Set.copyOf(displaced), moves.keySet());
+                Require.matches(
+                        "membership",
+                        "The map that removeNode() returned did not have exactly the keys that were on the removed"
+                                + " node.",
+                        "The set of keys that moved",
+                        Set.copyOf(displaced),
+                        moves.keySet());
                 displaced.forEach(key -> requirePlace(key, moves.get(key), places.size()));
             }
         }
@@ -153,8 +159,9 @@ final class BoundedLoadStress {
             if (nodes.isEmpty()) {
                 Require.refused("Assigning a key without nodes", IllegalStateException.class, () -> loads.assign(key));
             } else if (places.containsKey(key)) {
-                Require.equal(
+                Require.matches(
                         "placement",
+                        "For a key that is already assigned, assign() did not return the node that the key is on.",
                         "The result of assign() for a key that is already assigned",
                         places.get(key),
                         loads.assign(key));
@@ -190,7 +197,12 @@ final class BoundedLoadStress {
 
         void requireLoad(String node) {
             if (nodes.contains(node)) {
-                Require.equal("load", "A node's load", "load(\"" + node + "\")", load(node), loads.load(node));
+                Require.matches(
+                        "load",
+                        "load() did not return the number of keys that are assigned to the node.",
+                        "load(\"" + node + "\")",
+                        load(node),
+                        loads.load(node));
             } else {
                 Require.refused("The load of an unknown node", NoSuchElementException.class, () -> loads.load(node));
             }

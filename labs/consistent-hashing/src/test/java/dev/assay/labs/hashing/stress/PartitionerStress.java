@@ -46,7 +46,12 @@ final class PartitionerStress {
             BiFunction<Hasher, List<String>, P> make, Hasher hasher, List<String> nodes) {
         List<String> passed = new ArrayList<>(nodes);
         P made = make.apply(hasher, passed);
-        Require.equal("list", "The caller's list of nodes after the call", nodes, passed);
+        Require.matches(
+                "list",
+                "modulo() or maglev() changed the caller's list of nodes. It must work on a copy.",
+                "The caller's list of nodes after the call",
+                nodes,
+                passed);
         passed.replaceAll(_ -> "changed by the caller");
         Require.refused("An empty list of nodes", IllegalArgumentException.class, () -> make.apply(hasher, List.of()));
         Require.refused("A null list of nodes", NullPointerException.class, () -> make.apply(hasher, null));
@@ -59,9 +64,10 @@ final class PartitionerStress {
         for (String key : keys) {
             BigInteger position = new BigInteger(Long.toUnsignedString(hasher.hash(key)));
             int index = position.mod(BigInteger.valueOf(table.size())).intValue();
-            Require.equal(
+            Require.matches(
                     "owner",
-                    "The owner of a key",
+                    "owner() of a modulo partitioner or a Maglev table did not return the entry at the key's unsigned"
+                            + " hash modulo the number of entries.",
                     "owner() of the key at " + position + ", which is entry " + index + " of " + table.size() + ",",
                     table.get(index),
                     partitioner.owner(key));
@@ -89,9 +95,9 @@ final class PartitionerStress {
             requireOwners(modulo, nodes, hasher, keys);
             Set<String> moving = keys.stream().filter(_ -> random.chance(300)).collect(Collectors.toSet());
             Partitioner after = key -> moving.contains(key) ? "newcomer" : Inputs.copy(modulo.owner(key));
-            Require.equal(
+            Require.matches(
                     "moved",
-                    "The result of moved()",
+                    "moved() did not return the number of keys whose owners before and after are not equal.",
                     "moved() for " + keys.size() + " keys",
                     moving.size(),
                     solution.moved(modulo, after, keys));
@@ -125,9 +131,10 @@ final class PartitionerStress {
                         "The winners were not the highest bidders, best first.",
                         "With the bids " + bids + ", top(key, " + count
                                 + ") must list the highest bidders, best first, but is " + top + ".");
-                Require.equal(
+                Require.matches(
                         "rendezvous",
-                        "The owner of a key",
+                        "Rendezvous.owner() did not return the node with the highest bid for the key, which is the"
+                                + " first node of top().",
                         "With the bids " + bids + ", owner()",
                         top.getFirst(),
                         rendezvous.owner(key));
@@ -165,7 +172,12 @@ final class PartitionerStress {
             List<String> backends = Inputs.nodes(schedule, size > 251 ? 2 : Draw.scaled(random, 1, Math.min(size, 9)));
             Maglev maglev = made((one, nodes) -> solution.maglev(one, nodes, size), hasher, backends);
             List<String> table = Returned.list("table()", String.class, maglev.table());
-            Require.equal("maglev", "The size of the table", size, table.size());
+            Require.matches(
+                    "maglev",
+                    "table() did not return a list with as many entries as the size that was passed to maglev().",
+                    "The size of the table",
+                    size,
+                    table.size());
             requireTurns(table, backends.stream().sorted().toList(), hasher);
             requireOwners(maglev, table, hasher, Inputs.keys(schedule, 10));
             int composite = Draw.oneOf(random, -7, 0, 1, size * 2, 9, 25, 49, 91, 121);
@@ -237,8 +249,10 @@ final class PartitionerStress {
                         "Key " + key + " is in bucket " + before + " of " + fewer + ", and in bucket " + after + " of "
                                 + more + ". Its bucket must exist, and it may only move to a new one.");
             }
-            Require.equal(
+            Require.matches(
                     "jump",
+                    "For negative and small keys among 2^31 - 1 buckets, bucket() did not return what the published"
+                            + " jump hash algorithm gives.",
                     "The list of buckets for the keys -3 to 4 among 2^31 - 1",
                     KNOWN_BUCKETS,
                     LongStream.rangeClosed(-3, 4)

@@ -62,8 +62,13 @@ final class RingStress {
     }
 
     private static void lookups(Ring ring, Circle circle, Hasher hasher, List<String> keys, RandomStream random) {
-        Require.equal(
-                "nodes", "The result of nodes()", circle.nodes(), Returned.list("nodes()", String.class, ring.nodes()));
+        Require.matches(
+                "nodes",
+                "After calls of add() and remove(), nodes() did not return exactly the nodes on the ring, in"
+                        + " ascending order.",
+                "The result of nodes()",
+                circle.nodes(),
+                Returned.list("nodes()", String.class, ring.nodes()));
         if (circle.points().isEmpty()) {
             return;
         }
@@ -71,13 +76,20 @@ final class RingStress {
         for (String key : keys) {
             List<String> walk = circle.walkFrom(hasher.hash(key));
             String where = " of the key at " + Long.toUnsignedString(hasher.hash(key));
-            Require.equal("owner", "The owner of a key", points + "owner()" + where, walk.getFirst(), ring.owner(key));
+            Require.matches(
+                    "owner",
+                    "After calls of add() and remove(), owner() did not return the node of the first point at or"
+                            + " after the key, among the nodes that are now on the ring.",
+                    points + "owner()" + where,
+                    walk.getFirst(),
+                    ring.owner(key));
             int count = Draw.oneOf(random, 1, 2, 3, 3, 5, Integer.MAX_VALUE);
             WorkloadPart.run(
                     "D",
-                    () -> Require.equal(
+                    () -> Require.matches(
                             "replicas",
-                            "The preference list of a key",
+                            "replicas() did not return the owners of the points from the first point at or after the"
+                                    + " key onwards, clockwise and each node once.",
                             points + "replicas(key, " + count + ")" + where,
                             walk.subList(0, Math.min(count, walk.size())),
                             Returned.list("replicas()", String.class, ring.replicas(key, count))));

@@ -33,16 +33,27 @@ final class SlotStress {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("keys");
             Slots slots = solution.slots();
-            Require.equal("slot", "The slot of \"a\"", 15495, slots.slot("a"));
-            Require.equal("slot", "The slot of the euro sign", 1997, slots.slot("\u20ac"));
+            Require.matches(
+                    "slot",
+                    "For a key without a tag, slot() did not return the CRC16 of the key modulo 16384.",
+                    "The slot of \"a\"",
+                    15495,
+                    slots.slot("a"));
+            Require.matches(
+                    "slot",
+                    "For a key that is not ASCII, slot() did not return the CRC16 of its UTF-8 bytes modulo 16384.",
+                    "The slot of the euro sign",
+                    1997,
+                    slots.slot("\u20ac"));
             Require.refused("slot(null)", NullPointerException.class, () -> slots.slot(null));
             for (int round = 0; round < 400; round++) {
                 String key = Draw.text(random, ALPHABET, round / 40);
                 Matcher tag = TAG.matcher(key);
                 String hashed = tag.matches() ? tag.group(1) : key;
-                Require.equal(
+                Require.matches(
                         "slot",
-                        "The slot of a key",
+                        "slot() did not hash the right part of a key: its tag, or the whole key if the tag is missing"
+                                + " or empty.",
                         "The slot of \"" + key + "\", of which \"" + hashed + "\" is hashed,",
                         checksum(slots, hashed),
                         slots.slot(key));

@@ -59,7 +59,12 @@ public final class SlotLedger {
         if (nodes.isEmpty()) {
             require(moves.isEmpty(), "moves were reported although it was the last.", moves.size() + " moves");
             Require.refused("node() after the last node has left", IllegalStateException.class, () -> slots.node(0));
-            Require.equal("slots", "The result of sizes() after the last node had left", Map.of(), sizes());
+            Require.matches(
+                    "slots",
+                    "After the last node had left, sizes() did not return an empty map.",
+                    "The result of sizes() after the last node had left",
+                    Map.of(),
+                    sizes());
         } else {
             book(moves, move -> node.equals(move.source()));
         }
@@ -92,7 +97,12 @@ public final class SlotLedger {
                 Collections.max(counts.values()) - Collections.min(counts.values()) <= 1,
                 "one node ended up with at least two slots more than another.",
                 counts);
-        Require.equal("slots", FixedText.of(change, "the result of sizes()"), counts, sizes());
+        Require.matches(
+                "slots",
+                FixedText.of(change, "sizes() did not then return the number of slots that each node has."),
+                FixedText.of(change, "the result of sizes()"),
+                counts,
+                sizes());
     }
 
     private Map<String, Integer> sizes() {

@@ -160,15 +160,22 @@ final class Cancellations {
         CancelReply again = hotel.answer(hotel.cancel(1, "r1"));
         hotel.settle();
         long refund = hotel.psp().payments().isEmpty() ? 0 : PRICE;
-        Require.equal(
+        Require.matches(
                 "cancel",
+                "After a cancellation in the free period, a repeated or concurrent cancel() did not return Canceled"
+                        + " with a refund of all that the guest had paid.",
                 "The reply to a repeated cancel, after a cancellation in the free period,",
                 new CancelReply.Canceled(refund),
                 again);
-        Require.equal(
-                "cancel", "The number of rooms reserved after the cancellation", 0, hotel.night(FIRST).reserved());
-        Require.equal(
+        Require.matches(
                 "cancel",
+                "After cancel(), the reserved count of a night did not go back to what it was before the hold.",
+                "The number of rooms reserved after the cancellation",
+                0,
+                hotel.night(FIRST).reserved());
+        Require.matches(
+                "cancel",
+                "pay() did not return CANCELED for a canceled reservation.",
                 "The answer to a payment for a canceled reservation",
                 PayReply.CANCELED,
                 hotel.answer(hotel.pay(0, "r1", "visa")));
@@ -190,8 +197,9 @@ final class Cancellations {
             weather.switchOff();
             Hotel hotel = Scenes.hotel(solution, schedule, weather, 0, 3).open();
             Payments.held(hotel, "r1");
-            Require.equal(
+            Require.matches(
                     "pay",
+                    "pay() did not return CONFIRMED for a guest who paid for a hold in time with a good card.",
                     "The answer to a guest who pays",
                     PayReply.CONFIRMED,
                     hotel.answer(hotel.pay(0, "r1", "visa")));
@@ -206,8 +214,10 @@ final class Cancellations {
             weather.switchOff();
             hotel.settle();
             for (Conversation<CancelReply> cancel : cancels) {
-                Require.equal(
+                Require.matches(
                         "cancel",
+                        "After a cancellation in the free period, a repeated or concurrent cancel() did not return"
+                                + " Canceled with a refund of all that the guest had paid.",
                         "The reply to each of two cancel calls in the free period",
                         new CancelReply.Canceled(PRICE),
                         hotel.answer("cancel", cancel));
@@ -295,8 +305,10 @@ final class Cancellations {
         }
         Payments.held(hotel, "unpaid");
         hotel.tick(true).runFor(hotel.config().holdMillis() + 10_000);
-        Require.equal(
+        Require.matches(
                 "expiry",
+                "While the provider refused many unfinished payments, tick() did not make an unpaid hold EXPIRED"
+                        + " within ten seconds of its end.",
                 "While the provider refuses many unfinished payments, the status of a hold ten seconds after its end",
                 Status.EXPIRED,
                 hotel.reservation("unpaid").status());
@@ -332,26 +344,41 @@ final class Cancellations {
         if (!isCaptured && (reply == PayReply.IN_PROGRESS || hotel.now() > deadline + after)) {
             return; // who captures before he confirms has nothing to cancel yet, who waits for it has no time left
         }
-        Require.equal("pay", "The answer to a guest who pays", PayReply.CONFIRMED, reply);
+        Require.matches(
+                "pay",
+                "pay() did not return CONFIRMED for a guest who paid for a hold in time with a good card.",
+                "The answer to a guest who pays",
+                PayReply.CONFIRMED,
+                reply);
         hotel.runFor(deadline + after - hotel.now());
         CancelReply expected = new CancelReply.Canceled(after <= 0 ? 2 * PRICE : 0);
         CancelReply told = hotel.answer("cancel", hotel.insist(0, any -> hotel.cancel(any, "r1")));
         if (after <= 0) {
-            Require.equal(
+            Require.matches(
                     "cancel",
+                    "At or just before the end of the free period, cancel() did not return Canceled with a refund of"
+                            + " the full price.",
                     "The answer to a cancellation at or just before the end of the free period",
                     expected,
                     told);
         } else {
-            Require.equal("cancel", "The answer to a cancellation after the end of the free period", expected, told);
+            Require.matches(
+                    "cancel",
+                    "After the end of the free period, cancel() did not return Canceled with a refund of 0.",
+                    "The answer to a cancellation after the end of the free period",
+                    expected,
+                    told);
         }
-        Require.equal(
+        Require.matches(
                 "cancel",
+                "Shortly after the end of the free period, a repeated cancel() did not return the same refund as the"
+                        + " first.",
                 "The answer to a repeated cancellation shortly after the end of the free period",
                 expected,
                 laterAgain(hotel));
-        Require.equal(
+        Require.matches(
                 "cancel",
+                "After cancel(), the reserved count of a night did not go back to what it was before the hold.",
                 "The number of rooms reserved after the cancellation",
                 0,
                 hotel.night(Scenes.day(1)).reserved());
@@ -360,11 +387,18 @@ final class Cancellations {
         hotel.runFor(70_000);
         Status other = hotel.reservation("r2").status();
         if (isCaptured) {
-            Require.equal(
-                    "expiry", "The status of another guest's hold ten seconds after its end", Status.EXPIRED, other);
-        } else {
-            Require.equal(
+            Require.matches(
                     "expiry",
+                    "While one guest's cancellation was unfinished, tick() did not make another guest's hold EXPIRED"
+                            + " within ten seconds of its end.",
+                    "The status of another guest's hold ten seconds after its end",
+                    Status.EXPIRED,
+                    other);
+        } else {
+            Require.matches(
+                    "expiry",
+                    "While the provider refused every capture call, tick() did not make another guest's hold EXPIRED"
+                            + " within ten seconds of its end.",
                     "The status of another guest's hold ten seconds after its end, while the provider refuses every"
                             + " capture call,",
                     Status.EXPIRED,

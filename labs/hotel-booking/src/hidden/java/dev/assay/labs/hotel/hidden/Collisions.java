@@ -138,8 +138,12 @@ final class Collisions {
                 reply instanceof HoldReply.Held,
                 "A guest was refused after a concurrent cancellation had freed the rooms.",
                 "All rooms were released, so hold must return Held, but it returned " + reply + ".");
-        Require.equal(
-                "cancel", "The status of a guest who canceled", Status.CANCELED, hotel.reservation("r1").status());
+        Require.matches(
+                "cancel",
+                "After a cancel() that ran concurrently with other guests' holds, the reservation was not CANCELED.",
+                "The status of a guest who canceled",
+                Status.CANCELED,
+                hotel.reservation("r1").status());
     }
 
     // ------------------------------------------------------------------------------------------------------- B7
@@ -195,8 +199,10 @@ final class Collisions {
     private static void adjusted(Hotel hotel, int newTotal, OptionalInt answer) {
         hotel.runFor(5_000);
         NightRow night = hotel.night(FIRST.plusDays(1));
-        Require.equal(
+        Require.matches(
                 "adjust",
+                "After an adjust() that ran concurrently with a hold, the night did not have the total that adjust()"
+                        + " had set.",
                 "The total of a night after an adjust that ran concurrently with a hold",
                 newTotal,
                 night.total());
@@ -274,8 +280,10 @@ final class Collisions {
                             + " start.",
                     "Eight rooms, six of them taken, and six new guests: " + held + " got a room.");
             for (int i = 0; i < 6; i++) {
-                Require.equal(
+                Require.matches(
                         "cancel",
+                        "After a cancel() that ran concurrently with other guests' holds, the reservation was not"
+                                + " CANCELED.",
                         "The status of a guest who canceled",
                         Status.CANCELED,
                         hotel.reservation("old" + i).status());

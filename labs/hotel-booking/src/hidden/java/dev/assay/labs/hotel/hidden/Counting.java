@@ -110,9 +110,10 @@ final class Counting {
                     "From " + checkIn + " to " + checkOut + " there are " + count + " nights, one for each date; the"
                             + " list has " + (actual == null ? 0 : actual.size()) + ", or other dates.");
         } else {
-            Require.equal(
+            Require.matches(
                     "nights",
-                    "The list of nights of a short stay (which may cross the end of a month or year, or a leap day)",
+                    "nights() did not return each date from check-in up to, but not including, check-out. A stay may"
+                            + " cross the end of a month or year, or a leap day.",
                     "The list of nights from " + checkIn + " to " + checkOut,
                     expected,
                     actual);
@@ -155,27 +156,34 @@ final class Counting {
                 cents += night.rateCents() * rooms;
                 walks = Math.max(walks, Math.max(0, reserved - total));
             }
-            Require.equal(
+            Require.matches(
                     "rooms",
-                    "The result of roomsLeft() for nights that may be overbooked or oversold",
+                    "roomsLeft() did not return the minimum over all nights of capacity minus reserved rooms, or 0 if"
+                            + " that is negative.",
                     "The number of rooms left over " + nights + ", overbooked by " + overbookBp + " basis points,",
                     (int) least,
                     stays.roomsLeft(List.copyOf(nights), overbookBp));
-            Require.equal(
+            Require.matches(
                     "price",
-                    "The result of price() for nights with different rates",
+                    "price() did not return the sum of the nights' rates times the number of rooms.",
                     "The price of " + rooms + " rooms over " + nights,
                     cents,
                     stays.price(List.copyOf(nights), rooms));
-            Require.equal(
+            Require.matches(
                     "walks",
-                    "The result of overCapacityWalks()",
+                    "overCapacityWalks() did not return the maximum over all nights of reserved rooms minus total"
+                            + " rooms, or 0 if that is negative.",
                     "overCapacityWalks(" + nights + ")",
                     (int) walks,
                     stays.overCapacityWalks(List.copyOf(nights)));
         });
         List<NightRow> dear = List.of(new NightRow(10, 3, Long.MAX_VALUE / 3), new NightRow(10, 3, 1));
-        Require.equal("price", "A price that just fits in a long", Long.MAX_VALUE / 3 * 2 + 2, stays.price(dear, 2));
+        Require.matches(
+                "price",
+                "price() did not return the exact price of a stay whose price just fits in a long.",
+                "A price that just fits in a long",
+                Long.MAX_VALUE / 3 * 2 + 2,
+                stays.price(dear, 2));
         Require.refused(
                 "price() with a product that overflows a long", ArithmeticException.class, () -> stays.price(dear, 4));
         NightRow half = new NightRow(10, 3, Long.MAX_VALUE / 2);
@@ -235,14 +243,17 @@ final class Counting {
                 hotel.answer(hold);
                 requireWindow(hotel, first, known);
                 int rows = hotel.store().rows(Schema.INVENTORY).size();
-                Require.equal(
+                Require.matches(
                         "roll",
+                        "The results of two concurrent calls of roll() did not add up to the number of nights that"
+                                + " they created.",
                         "The sum of the counts returned by two concurrent calls of roll",
                         rows - known.size(),
                         made);
                 known = known(hotel);
-                Require.equal(
+                Require.matches(
                         "roll",
+                        "roll() did not return 0 when no night was missing.",
                         "The count that roll returned when no night was missing",
                         0,
                         hotel.answer(roll(hotel, 0, first)));
@@ -260,8 +271,9 @@ final class Counting {
             requireWindow(hotel, Hotel.TODAY, known);
         });
         Hotel bare = Scenes.hotel(solution, any, Faults.none(), 0, 3).open().tick(false);
-        Require.equal(
+        Require.matches(
                 "roll",
+                "roll() did not return 0 when there was no room type.",
                 "The count that roll returned when there was no room type",
                 0,
                 bare.answer(roll(bare, 0, Hotel.TODAY)));
@@ -285,8 +297,10 @@ final class Counting {
                 "hold must be rejected before roll has created a night, and succeed afterwards. It returned " + early
                         + ", and then " + late + ".");
         large.store().seed(Schema.ROOM_TYPES, Schema.roomTypeId(100, 1), new RoomTypeRow(4, 8_000));
-        Require.equal(
+        Require.matches(
                 "roll",
+                "After a room type had been added, a second roll() on the same day did not return the number of"
+                        + " nights that the new type needs.",
                 "The count that a second roll on the same day returned after a room type had been added",
                 9,
                 large.answer(roll(large, 0, Hotel.TODAY)));

@@ -62,16 +62,18 @@ final class Expiry {
             }
             hotel.runFor(ends.get(0) - 500 - hotel.now());
             for (int i = 0; i < 3; i++) {
-                Require.equal(
+                Require.matches(
                         "expiry",
-                        "The status of a hold shortly before its end",
+                        "Shortly before its expiresAt, an unpaid hold was no longer PENDING_HOLD. tick() must not"
+                                + " expire it early.",
                         "Before its end, the status of hold r" + i,
                         Status.PENDING_HOLD,
                         hotel.reservation("r" + i).status());
             }
             hotel.runFor(ends.get(2) - 500 - hotel.now());
-            Require.equal(
+            Require.matches(
                     "pay",
+                    "pay() did not return CONFIRMED for a guest who paid with a good card shortly before expiresAt.",
                     "The answer to a guest who pays half a second before the end",
                     PayReply.CONFIRMED,
                     hotel.answer(hotel.pay(0, "r2", "visa")));
@@ -85,23 +87,28 @@ final class Expiry {
                                 + " rooms: it is " + hotel.reservation("r" + i).status() + ".");
             }
             hotel.settle();
-            Require.equal(
+            Require.matches(
                     "expiry",
+                    "After the unpaid holds had expired, the reserved count of a night was not just the rooms of the"
+                            + " guest who had paid.",
                     "The number of rooms reserved when only one guest has paid",
                     hotel.reservation("r2").request().rooms(),
                     hotel.night(FIRST).reserved());
-            Require.equal(
+            Require.matches(
                     "expiry",
+                    "A repeated hold() did not return Already(EXPIRED) for a hold that had expired.",
                     "The answer to a repeated request for a hold that has expired",
                     new HoldReply.Already(Status.EXPIRED),
                     hotel.answer(hotel.hold(0, hotel.reservation("r0").request())));
-            Require.equal(
+            Require.matches(
                     "expiry",
+                    "pay() did not return EXPIRED for a hold that had expired.",
                     "The answer to a payment for an expired hold",
                     PayReply.EXPIRED,
                     hotel.answer(hotel.pay(1, "r0", "visa")));
-            Require.equal(
+            Require.matches(
                     "expiry",
+                    "cancel() did not return Refused(EXPIRED) for a hold that had expired.",
                     "The answer to the cancellation of an expired hold",
                     new CancelReply.Refused(Status.EXPIRED),
                     hotel.answer(hotel.cancel(0, "r0")));
@@ -117,13 +124,15 @@ final class Expiry {
             held(hotel, i % 2, "r" + i, 1, 1);
         }
         for (int i = 0; i < 12; i++) {
-            Require.equal(
+            Require.matches(
                     "pay",
+                    "pay() did not return CONFIRMED for a guest who paid for a hold in time with a good card.",
                     "The answer to a guest who pays in time",
                     PayReply.CONFIRMED,
                     hotel.answer(hotel.pay(i % 2, "r" + i, "visa")));
-            Require.equal(
+            Require.matches(
                     "cancel",
+                    "cancel() did not return Canceled with a refund of 0 for an unpaid hold.",
                     "The answer to a guest who cancels a hold",
                     new CancelReply.Canceled(0),
                     hotel.answer(hotel.cancel(i % 2, "r" + (12 + i))));

@@ -184,8 +184,9 @@ final class Holds {
                         "Four guests each sent the same request twice, and there are four rooms. Every hold must"
                                 + " return Held, but one returned " + reply + ".");
                 if (i % 2 == 1) {
-                    Require.equal(
+                    Require.matches(
                             "hold",
+                            "A repeated hold() on another instance did not return the same reply as the first call.",
                             "The answer to the same request from another instance",
                             hotel.answer("hold", holds.get(i - 1)),
                             reply);
@@ -215,14 +216,16 @@ final class Holds {
                     new HoldRequest("r0", first.guest(), 1, 2, first.checkIn(), first.checkOut(), 1),
                     new HoldRequest("r0", first.guest(), 1, 1, first.checkIn().minusDays(1), first.checkOut(), 1));
             HoldRequest other = others.get(random.nextInt(others.size()));
-            Require.equal(
+            Require.matches(
                     "hold",
+                    "hold() did not return Rejected(ID_REUSED) for a different request with a known reservation id.",
                     "The answer to a different request that reuses a reservation id",
                     new HoldReply.Rejected(Code.ID_REUSED),
                     hotel.answer(hotel.hold(0, other)));
             hotel.answer(hotel.cancel(0, "r0"));
-            Require.equal(
+            Require.matches(
                     "hold",
+                    "A repeated hold() did not return Already(CANCELED) for a reservation that had been canceled.",
                     "The answer to a request whose reservation was canceled",
                     new HoldReply.Already(Status.CANCELED),
                     hotel.answer(hotel.hold(1, first)));

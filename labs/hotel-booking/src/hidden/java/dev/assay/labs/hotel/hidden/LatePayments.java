@@ -155,29 +155,32 @@ final class LatePayments {
                                 + " from expiresAt on, even if no tick has run. The answer was different.",
                         "At expiresAt + " + late + " ms, pay must return " + (late < 0 ? "CONFIRMED" : "EXPIRED") + ","
                                 + " but returned " + reply + ".");
-                Require.equal(
+                Require.matches(
                         "pay",
-                        "The status after a payment just before, at or after the end of an unswept hold",
+                        "After pay() on a hold that no tick had swept, the status was not CONFIRMED for a payment"
+                                + " before expiresAt, or EXPIRED for one at or after it.",
                         "The status after a payment " + late + " ms after the end",
                         late < 0 ? Status.CONFIRMED : Status.EXPIRED,
                         hotel.reservation("r1").status());
-                Require.equal(
+                Require.matches(
                         "pay",
-                        "The number of rooms reserved after a payment just before, at or after the end of an unswept"
-                                + " hold",
+                        "After pay() on a hold that no tick had swept, its rooms must stay reserved if the payment"
+                                + " came before expiresAt, and be released otherwise. The reserved count differed.",
                         "The number of rooms reserved after a payment " + late + " ms after the end",
                         late < 0 ? 2 : 0,
                         hotel.night(FIRST).reserved());
-                Require.equal(
+                Require.matches(
                         "pay",
+                        "Near the end of a hold, a repeated pay() did not return the same reply as the first call.",
                         "The answer to a repeated payment near the end of the hold",
                         reply,
                         hotel.answer(hotel.pay(0, "r1", "visa")));
                 hotel.tick(true);
                 hotel.settle();
-                Require.equal(
+                Require.matches(
                         "pay",
-                        "The number of payments at the provider after a guest paid near the end of the hold",
+                        "pay() must create one payment at the provider before expiresAt, and none at or after it. The"
+                                + " number of payments differed.",
                         "The payments made " + late + " ms after the end",
                         late < 0 ? 1 : 0,
                         hotel.psp().payments().size());
@@ -194,8 +197,9 @@ final class LatePayments {
         long untilLast = Expiry.held(hotel, 0, "r1", 2, 2) - 1 - hotel.now();
         sweepLater(hotel, untilLast);
         hotel.runFor(untilLast);
-        Require.equal(
+        Require.matches(
                 "expiry",
+                "After a tick() one millisecond before expiresAt, the hold was no longer PENDING_HOLD.",
                 "The status of a hold after a tick one millisecond before its end",
                 Status.PENDING_HOLD,
                 hotel.reservation("r1").status());
@@ -217,8 +221,10 @@ final class LatePayments {
                             + " Refused(EXPIRED) with status EXPIRED. It gave neither.",
                     "Canceling a hold that has ended must give Canceled(0) and CANCELED, or Refused(EXPIRED) and"
                             + " EXPIRED. cancel returned " + reply + ", and the reservation is " + status + ".");
-            Require.equal(
+            Require.matches(
                     "cancel",
+                    "After cancel() of a hold that had ended but was not yet swept, its rooms were not released"
+                            + " exactly once.",
                     "The number of rooms reserved after a hold that had ended was canceled",
                     0,
                     hotel.night(FIRST).reserved());
@@ -233,8 +239,10 @@ final class LatePayments {
                     "A repeated request for an unswept hold that ended at " + end + " must get the original Held or"
                             + " Already(EXPIRED), but hold returned "
                             + reply + ".");
-            Require.equal(
+            Require.matches(
                     "pay",
+                    "pay() did not return EXPIRED after the guest had repeated hold() for a hold that had ended. A"
+                            + " repeated request must not extend the hold.",
                     "The answer to a guest who asks again for a hold that has ended, and then pays",
                     PayReply.EXPIRED,
                     hotel.answer(hotel.pay(0, "r1", "visa")));

@@ -145,8 +145,9 @@ final class Payments {
                                 + " card. The card was '" + card + "' and the reservation is " + status + ", but pay"
                                 + " returned " + again + ".");
                 if (card.equals(CardBank.DECLINED)) {
-                    Require.equal(
+                    Require.matches(
                             "cancel",
+                            "cancel() did not return Declined for a reservation whose card had been declined.",
                             "The answer to a guest who cancels after the card was declined",
                             new CancelReply.Declined(),
                             hotel.answer(hotel.cancel(0, id)));
@@ -175,8 +176,10 @@ final class Payments {
         }
         isOut[0] = false;
         hotel.tick(true).settle();
-        hotel.reservations().forEach(row -> Require.equal(
+        hotel.reservations().forEach(row -> Require.matches(
                 "pay",
+                "After an outage of the provider had ended, tick() did not bring a reservation that was paid for"
+                        + " during the outage to CONFIRMED.",
                 "The final status of a reservation that was paid for while the provider refused every call",
                 Status.CONFIRMED,
                 row.status()));
@@ -204,7 +207,12 @@ final class Payments {
                         + ".");
         hotel.runFor(late);
         hotel.settle();
-        Require.equal("pay", "The status of a reservation whose first authorization arrived late", Status.CONFIRMED,
+        Require.matches(
+                "pay",
+                "A reservation did not end as CONFIRMED although its card was good and its first authorization only"
+                        + " arrived late.",
+                "The status of a reservation whose first authorization arrived late",
+                Status.CONFIRMED,
                 hotel.reservation("r1").status());
     }
 
@@ -228,8 +236,12 @@ final class Payments {
                     reply == PayReply.CANCELED,
                     "The bank refused the capture, but pay did not return CANCELED.",
                     "The bank refused the capture, so pay must return CANCELED, but it returned " + reply + ".");
-            Require.equal(
-                    "pay", "The answer to a good card", PayReply.CONFIRMED, hotel.answer(hotel.pay(1, "r2", "visa")));
+            Require.matches(
+                    "pay",
+                    "pay() did not return CONFIRMED for a guest who paid for a hold in time with a good card.",
+                    "The answer to a good card",
+                    PayReply.CONFIRMED,
+                    hotel.answer(hotel.pay(1, "r2", "visa")));
             hotel.settle();
             Status status = hotel.reservation("r1").status();
             Require.that(
@@ -237,25 +249,30 @@ final class Payments {
                     status == Status.CANCELED,
                     "The bank refused to capture, and the reservation was not canceled.",
                     "Capture was refused but the reservation stays " + status + ".");
-            Require.equal(
+            Require.matches(
                     "I1",
+                    "After the bank had refused one of two guests' captures, the reserved count of a night was not"
+                            + " just the rooms of the other guest.",
                     "The number of rooms reserved when one of two guests could not pay",
                     1,
                     hotel.night(FIRST).reserved());
-            Require.equal(
+            Require.matches(
                     "cancel",
+                    "After the bank had refused the capture, cancel() did not return Canceled with a refund of 0.",
                     "The answer to a guest who cancels after the bank refused",
                     new CancelReply.Canceled(0),
                     hotel.answer(hotel.cancel(0, "r1")));
-            Require.equal(
+            Require.matches(
                     "pay",
+                    "After the bank had refused the capture, a repeated pay() did not return CANCELED.",
                     "The answer to a guest who pays again after the bank refused",
                     PayReply.CANCELED,
                     hotel.answer(hotel.pay(0, "r1", "visa")));
             hotel.settle();
             requireManual(hotel);
-            Require.equal(
+            Require.matches(
                     "pay",
+                    "pay() did not return NOT_FOUND for an unknown reservation id.",
                     "pay's reply for an unknown id",
                     PayReply.NOT_FOUND,
                     hotel.answer(hotel.pay(0, "r3", "visa")));

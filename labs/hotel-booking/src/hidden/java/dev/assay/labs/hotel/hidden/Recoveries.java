@@ -78,8 +78,10 @@ final class Recoveries {
         hotel.runFor(120_000);
         int asked = hotel.psp().asked().size();
         hotel.runFor(60_000);
-        Require.equal(
+        Require.matches(
                 "pay",
+                "The service called the provider again after every payment had finished. A finished payment needs no"
+                        + " more calls.",
                 "The number of provider calls after the payment had finished",
                 0,
                 hotel.psp().asked().size() - asked);
@@ -93,8 +95,12 @@ final class Recoveries {
     private static void refunded(HotelSolution solution, Schedule schedule, Trigger trigger, long idleMillis) {
         Hotel hotel = Scenes.hotel(solution, schedule, trigger, 0, 3).open().tick(false);
         Payments.held(hotel, "r1");
-        Require.equal(
-                "pay", "The answer to a guest who pays", PayReply.CONFIRMED, hotel.answer(hotel.pay(0, "r1", "visa")));
+        Require.matches(
+                "pay",
+                "pay() did not return CONFIRMED for a guest who paid for a hold in time with a good card.",
+                "The answer to a guest who pays",
+                PayReply.CONFIRMED,
+                hotel.answer(hotel.pay(0, "r1", "visa")));
         trigger.arm();
         Request<CancelReply> cancel = hotel.cancel(0, "r1");
         hotel.world().runUntil(() -> cancel.state() != Request.State.RUNNING, 60_000);
@@ -133,8 +139,10 @@ final class Recoveries {
                         + " did with the card.",
                 "Two minutes after a crash, a reservation paid with the card '" + card + "' must be "
                         + Payments.becomes(card) + ", but is " + end + ".");
-        Require.equal(
+        Require.matches(
                 "I1",
+                "After recovery from a crash during pay(), the rooms must be reserved if the reservation is"
+                        + " CONFIRMED, and released otherwise. The reserved count differed.",
                 "The number of rooms reserved after recovery from a crash during a payment",
                 end == Status.CONFIRMED ? 1 : 0,
                 hotel.night(FIRST).reserved());
@@ -156,8 +164,12 @@ final class Recoveries {
                 "Nights that were held for 201.00 have become more expensive; a guest who repeats the hold request is"
                         + " told " + again + ".");
         int before = hotel.world().calls().size();
-        Require.equal(
-                "pay", "The answer to a guest who pays", PayReply.CONFIRMED, hotel.answer(hotel.pay(0, "r1", "visa")));
+        Require.matches(
+                "pay",
+                "pay() did not return CONFIRMED for a guest who paid for a hold in time with a good card.",
+                "The answer to a guest who pays",
+                PayReply.CONFIRMED,
+                hotel.answer(hotel.pay(0, "r1", "visa")));
         List<PortCall> calls = hotel.world().calls().subList(before, hotel.world().calls().size());
         long ofStore = calls.stream().filter(call -> call.port().equals("store")).count();
         Require.that(
@@ -170,25 +182,31 @@ final class Recoveries {
                 calls.size() - ofStore <= 2,
                 "A payment without faults made more than two provider calls.",
                 "A payment took " + (calls.size() - ofStore) + " calls of the provider; two are allowed.");
-        Require.equal(
+        Require.matches(
                 "pay",
+                "Without faults, pay() returned CONFIRMED before the provider had exactly one payment for the"
+                        + " reservation, in the status CAPTURED.",
                 "The status of a payment at the provider when pay returns",
                 PspStatus.CAPTURED,
                 hotel.psp().payments("r1").getFirst().status());
         int asked = hotel.psp().asked().size();
-        Require.equal(
+        Require.matches(
                 "pay",
+                "A second pay(), with another card, did not return CONFIRMED for a reservation that was already paid.",
                 "The answer to a guest who pays twice",
                 PayReply.CONFIRMED,
                 hotel.answer(hotel.pay(1, "r1", "mastercard")));
-        Require.equal(
+        Require.matches(
                 "hold",
+                "A repeated hold() did not return Already(CONFIRMED) for a reservation that was paid.",
                 "The answer to a repeated hold request after payment",
                 new HoldReply.Already(Status.CONFIRMED),
                 hotel.answer(hotel.hold(0, Hotel.stay("r1", FIRST, 2, 1))));
         hotel.tick(true).runFor(60_000);
-        Require.equal(
+        Require.matches(
                 "pay",
+                "The service called the provider again after every payment had finished. A finished payment needs no"
+                        + " more calls.",
                 "The number of provider calls after the payment had finished",
                 0,
                 hotel.psp().asked().size() - asked);

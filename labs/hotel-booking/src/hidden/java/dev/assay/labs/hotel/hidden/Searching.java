@@ -86,9 +86,10 @@ final class Searching {
             long type = 1 + random.nextInt(2);
             LocalDate checkIn = Scenes.day(random.nextInt(DAYS));
             LocalDate checkOut = checkIn.plusDays(1 + random.nextInt(4));
-            Require.equal(
+            Require.matches(
                     "offer",
-                    "The offer for a stay, after a stream of changes,",
+                    "After a stream of changes, offer() did not return the rooms left and the prices that follow from"
+                            + " the highest version of each night, or an empty result if a night is not on sale.",
                     when + ", the offer of hotel " + hotel + ", type " + type + ", from " + checkIn + " to " + checkOut,
                     model.offer(hotel, type, checkIn, checkOut),
                     view.offer(hotel, type, checkIn, checkOut));
@@ -101,9 +102,10 @@ final class Searching {
                     }
                 }
             }
-            Require.equal(
+            Require.matches(
                     "search",
-                    "The list that hotelsWith returned after a stream of changes",
+                    "After a stream of changes, hotelsWith() did not return exactly the hotels that have a room type"
+                            + " with enough rooms on every night, each once and in ascending order.",
                     when + ", the hotels with " + rooms + " rooms from " + checkIn + " to " + checkOut,
                     List.copyOf(hotels),
                     view.hotelsWith(checkIn, checkOut, rooms));
@@ -306,8 +308,10 @@ final class Searching {
         SearchView large = view(solution, 0);
         fill(small, 1);
         fill(large, 40);
-        Require.equal(
+        Require.matches(
                 "offer",
+                "For a long stay whose nights are all on sale, offer() did not return the rooms left and the prices"
+                        + " of those nights.",
                 "The offer for thirty nights that are all on sale",
                 Optional.of(new Offer(7, 9_000, 9_000, 270_000, 30)),
                 large.offer(1, 1, Scenes.day(0), Scenes.day(30)));

@@ -72,8 +72,9 @@ final class SingleHolds {
                     expiresAt >= began + 60_000 && expiresAt <= hotel.now() + 60_000,
                     "A hold did not end HotelConfig.holdMillis after it was made.",
                     "With holdMillis = 60000, a hold ends " + (expiresAt - hotel.now()) + " ms after its answer.");
-            Require.equal(
+            Require.matches(
                     "hold",
+                    "After hold() returned Held, the reservation was not PENDING_HOLD.",
                     "The status of a hold",
                     Status.PENDING_HOLD,
                     hotel.reservation("r1").status());
@@ -84,9 +85,10 @@ final class SingleHolds {
                         i != nights || reserved == 0,
                         "A hold reserved rooms for the night of its check-out date.",
                         "The check-out day " + FIRST.plusDays(i) + " was reserved.");
-                Require.equal(
+                Require.matches(
                         "nights",
-                        "The number of rooms reserved on a night after a single hold",
+                        "After a single hold(), the reserved count was not the requested rooms on each night of the"
+                                + " stay and 0 on the other nights.",
                         "The number of rooms reserved on " + FIRST.plusDays(i),
                         i < nights ? rooms : 0,
                         reserved);
@@ -97,28 +99,35 @@ final class SingleHolds {
                     "A hold of n nights made more than 3n + 8 store calls, without contention or faults.",
                     "A hold of " + nights + " nights took " + calls + " calls of the store; at most "
                             + (3 * nights + 8) + " are allowed.");
-            Require.equal(
+            Require.matches(
                     "hold",
+                    "A repeated hold() on another instance did not return the same reply as the first call.",
                     "The answer to the same request again",
                     reply,
                     hotel.answer(hotel.hold(1, Hotel.stay("r1", FIRST, nights, rooms))));
-            Require.equal(
+            Require.matches(
                     "hold",
+                    "When only a later night of the stay had too few rooms, hold() did not return SoldOut with the"
+                            + " first such night.",
                     "The answer to a guest whose first night has just enough rooms and whose second night has too few",
                     new HoldReply.SoldOut(FIRST.plusDays(1)),
                     hotel.answer(hotel.hold(1, Hotel.stay("r2", FIRST, 3, 6 - rooms))));
-            Require.equal(
+            Require.matches(
                     "hold",
+                    "When every night of the stay had too few rooms, hold() did not return SoldOut with the first"
+                            + " night.",
                     "The answer to a guest who wants more rooms than any night of the stay has",
                     new HoldReply.SoldOut(FIRST),
                     hotel.answer(hotel.hold(1, Hotel.stay("r3", FIRST, 3, 7))));
-            Require.equal(
+            Require.matches(
                     "status",
+                    "status() did not return an empty result for an unknown reservation id.",
                     "The status of an unknown reservation",
                     Optional.empty(),
                     hotel.answer(server.request("status", service -> service.status("nobody"))));
-            Require.equal(
+            Require.matches(
                     "status",
+                    "status() on another instance did not return PENDING_HOLD for a new hold.",
                     "The result of status() for a hold",
                     Optional.of(Status.PENDING_HOLD),
                     hotel.answer(hotel.server(1).request("status", service -> service.status("r1"))));
@@ -177,9 +186,10 @@ final class SingleHolds {
         invalid.add(new HoldRequest("r1", "g", 1, 1, FIRST, out, HoldRequest.MOST_ROOMS + 1));
         for (HoldRequest request : invalid) {
             Request<HoldReply> asked = hotel.server(0).request("hold " + request, service -> service.hold(request));
-            Require.equal(
+            Require.matches(
                     "refusal",
-                    "The answer to a hold request that breaks one of the rules in HoldRequest",
+                    "hold() did not return Rejected(INVALID) for a request that breaks one of the rules in"
+                            + " HoldRequest.",
                     "The answer to " + request,
                     new HoldReply.Rejected(Code.INVALID),
                     hotel.answer(asked));
@@ -223,48 +233,55 @@ final class SingleHolds {
                 "refusal",
                 isRefused(hotel, service -> service.adjust(1, -1, FIRST, 5) == null),
                 "adjust accepted a negative room type id. It must throw IllegalArgumentException.");
-        Require.equal("adjust", "The answer to a change of a night that is not on sale", OptionalInt.empty(),
+        Require.matches(
+                "adjust",
+                "adjust() did not return an empty result for a night that is not on sale.",
+                "The answer to a change of a night that is not on sale",
+                OptionalInt.empty(),
                 hotel.answer(hotel.server(0).request("adjust", service -> service.adjust(3, 1, FIRST, 5))));
         for (String id : new String[] {null, "", "r 1", "unknown", longest + "x"}) {
-            Require.equal(
+            Require.matches(
                     "refusal",
-                    "The answer to a cancellation for a null, malformed or unknown id",
+                    "cancel() did not return NotFound for a reservation id that is null, malformed or unknown.",
                     "The answer to a guest who cancels the id " + id,
                     new CancelReply.NotFound(),
                     hotel.answer(hotel.cancel(0, id)));
         }
         for (String id : new String[] {null, "", "r 1", longest + "x"}) {
-            Require.equal(
+            Require.matches(
                     "refusal",
-                    "pay's reply for a null or malformed id",
+                    "pay() did not return NOT_FOUND for a reservation id that is null or malformed.",
                     "pay's reply for the id " + id,
                     PayReply.NOT_FOUND,
                     hotel.answer(hotel.pay(0, id, "visa")));
         }
         for (String id : List.of("", "r 1", longest + "x")) {
-            Require.equal(
+            Require.matches(
                     "status",
-                    "The result of status() for a malformed id",
+                    "status() did not return an empty result for a malformed reservation id.",
                     "The status of '" + id + "', which can be no reservation's id,",
                     Optional.empty(),
                     hotel.answer(hotel.server(0).request("status", service -> service.status(id))));
         }
         for (String card : new String[] {null, "", "  "}) {
-            Require.equal(
+            Require.matches(
                     "refusal",
-                    "The answer to a payment with a null or blank card",
+                    "pay() did not return INVALID for a card that is null or blank.",
                     "The answer to a guest who pays with the card '" + card + "'",
                     PayReply.INVALID,
                     hotel.answer(hotel.pay(0, longest, card)));
         }
-        Require.equal(
+        Require.matches(
                 "refusal",
+                "After pay() with a null or blank card, the hold was no longer PENDING_HOLD. An invalid call must"
+                        + " change nothing.",
                 "The status of a hold after payments with an invalid card",
                 Status.PENDING_HOLD,
                 hotel.reservation(longest).status());
         statuses(hotel, longest, Status.PENDING_HOLD);
-        Require.equal(
+        Require.matches(
                 "cancel",
+                "cancel() did not return Canceled with a refund of 0 for an unpaid hold.",
                 "The answer to a guest who cancels a hold",
                 new CancelReply.Canceled(0),
                 hotel.answer(hotel.cancel(0, longest)));
@@ -290,8 +307,10 @@ final class SingleHolds {
                 left > 44_000 && left <= 45_000,
                 "A hold did not end HotelConfig.holdMillis after it was made.",
                 "With holdMillis = 45000, a hold ends " + left + " ms after its answer.");
-        Require.equal(
+        Require.matches(
                 "adjust",
+                "After all rooms of a sold-out night were closed, adjust() did not return the number of rooms sold"
+                        + " above the new capacity.",
                 "The result of adjust after all rooms of a sold-out night were closed",
                 OptionalInt.of(request.rooms()),
                 hotel.answer(hotel.server(0).request("adjust", service -> service.adjust(0, 7, checkIn, 0))));
@@ -314,8 +333,10 @@ final class SingleHolds {
 
     private static void statuses(Hotel hotel, String id, Status status) {
         for (int i = 0; i < 2; i++) {
-            Require.equal(
+            Require.matches(
                     "status",
+                    "status() did not return the current status on every instance: PENDING_HOLD before cancel(), and"
+                            + " CANCELED after it.",
                     "The result of status(), on each instance, before and after a cancellation",
                     Optional.of(status),
                     hotel.answer(hotel.server(i).request("status", service -> service.status(id))));
@@ -323,9 +344,9 @@ final class SingleHolds {
     }
 
     private static void rejected(Hotel hotel, Code code, HoldRequest request) {
-        Require.equal(
+        Require.matches(
                 "refusal",
-                "The answer to a valid request with a night that is not on sale",
+                "hold() did not return Rejected(NOT_ON_SALE) for a valid request with a night that is not on sale.",
                 "The answer to " + request,
                 new HoldReply.Rejected(code),
                 hotel.answer(hotel.hold(1, request)));

@@ -69,7 +69,12 @@ final class Calculations {
         LocalDate checkOut = checkIn.plusDays(count);
         List<LocalDate> nights = Returned.list("The list of nights", LocalDate.class, stays.nights(checkIn, checkOut));
         String call = "nights(" + checkIn + ", " + checkOut + ")";
-        Require.equal("nights", "The number of nights of a stay", "The size of " + call, count, nights.size());
+        Require.matches(
+                "nights",
+                "nights() did not return one date for each night from check-in up to, but not including, check-out.",
+                "The size of " + call,
+                count,
+                nights.size());
         for (int i = 0; i < count; i++) {
             if (!nights.get(i).equals(checkIn.plusDays(i))) {
                 throw Violation.of(
@@ -111,7 +116,12 @@ final class Calculations {
                 .multiply(BigInteger.valueOf(rooms));
         String call = "price(" + nights + ", " + rooms + ")";
         if (price.bitLength() < Long.SIZE) {
-            Require.equal("price", "The price of a stay", call, price.longValue(), stays.price(nights, rooms));
+            Require.matches(
+                    "price",
+                    "price() did not return the sum of the nights' rates times the number of rooms.",
+                    call,
+                    price.longValue(),
+                    stays.price(nights, rooms));
         } else {
             Require.refused(
                     "A price that overflows a long", call, ArithmeticException.class, () -> stays.price(nights, rooms));
@@ -239,14 +249,22 @@ final class Calculations {
                     if (!expected.equals(actual)) {
                         String what = "The newest changes of these nights are " + newest + ". With " + overbookBp
                                 + " basis points, the offer from " + checkIn + " to " + checkOut;
-                        Require.equal("offer", "The offer for a stay", what, expected, actual);
+                        Require.matches(
+                                "offer",
+                                "After a stream of changes, offer() did not return the rooms left and the prices that"
+                                        + " follow from the highest version of each night, or an empty result if a"
+                                        + " night is not on sale.",
+                                what,
+                                expected,
+                                actual);
                     }
                     expected.filter(offer -> offer.roomsLeft() >= rooms).ifPresent(offer -> withRooms.add(hotel));
                 }
             }
-            Require.equal(
+            Require.matches(
                     "search",
-                    "The list that hotelsWith returned",
+                    "After a stream of changes, hotelsWith() did not return exactly the hotels that have a room type"
+                            + " with enough rooms on every night, each once and in ascending order.",
                     "hotelsWith(" + checkIn + ", " + checkOut + ", " + rooms + ")",
                     List.copyOf(withRooms),
                     Returned.list("The list of hotels", Long.class, view.hotelsWith(checkIn, checkOut, rooms)));

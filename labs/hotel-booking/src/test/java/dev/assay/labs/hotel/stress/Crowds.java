@@ -118,8 +118,10 @@ final class Crowds {
         hotel.runFor(120_000);
         int asked = hotel.psp().asked().size();
         WorkloadPart.run("C", hotel::requireCheapTicks);
-        Require.equal(
+        Require.matches(
                 "pay",
+                "The service called the provider again after every payment had finished. A finished payment needs no"
+                        + " more calls.",
                 "The number of provider calls after every payment had finished",
                 0,
                 hotel.psp().asked().size() - asked);

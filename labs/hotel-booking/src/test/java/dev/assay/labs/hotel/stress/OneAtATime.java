@@ -128,9 +128,10 @@ final class OneAtATime {
                 case CardBank.REFUSED -> PayReply.CANCELED;
                 default -> PayReply.CONFIRMED;
             };
-            Require.equal(
+            Require.matches(
                     "pay",
-                    "The answer to a payment",
+                    "For a payment in time, pay() did not return what the bank decided: CONFIRMED for a good card,"
+                            + " DECLINED for a declined one, or CANCELED if the capture was refused.",
                     "The answer to paying for " + id + " in time with the card '" + card + "'",
                     expected,
                     reply);
@@ -138,8 +139,10 @@ final class OneAtATime {
         if (begins && reply == PayReply.CONFIRMED) {
             requireCost(hotel, before, "store", 24, "A payment");
             requireCost(hotel, before, "psp", 2, "A payment");
-            Require.equal(
+            Require.matches(
                     "pay",
+                    "Without faults, pay() returned CONFIRMED before the provider had exactly one payment for the"
+                            + " reservation, in the status CAPTURED.",
                     "The status of the payment at the provider when pay returns",
                     List.of(PspStatus.CAPTURED),
                     hotel.psp().payments(id).stream().map(PspPayment::status).toList());
@@ -173,15 +176,15 @@ final class OneAtATime {
                 "r" + Draw.text(random, " /.:|", 1),
                 "r_1")) {
             requests.add(new HoldRequest(id, "g", 1, 1, in, out, 1));
-            Require.equal(
+            Require.matches(
                     "refusal",
-                    "The answer to a payment for a malformed id",
+                    "pay() did not return NOT_FOUND for a reservation id that is null or malformed.",
                     "pay(" + id + ")",
                     PayReply.NOT_FOUND,
                     hotel.answer(hotel.pay(0, id, "visa")));
-            Require.equal(
+            Require.matches(
                     "refusal",
-                    "The answer to a cancellation for a malformed id",
+                    "cancel() did not return NotFound for a reservation id that is null, malformed or unknown.",
                     "cancel(" + id + ")",
                     new CancelReply.NotFound(),
                     hotel.answer(hotel.cancel(0, id)));
@@ -192,8 +195,9 @@ final class OneAtATime {
         WorkloadPart.run("B", () -> hotel.answer(chain.desk.hold(0, stay)));
         for (String blank : Arrays.asList(null, "", " \t")) {
             requests.add(new HoldRequest("bad", blank, 1, 1, in, out, 1));
-            Require.equal(
+            Require.matches(
                     "refusal",
+                    "pay() did not return INVALID for a card that is null or blank.",
                     "The answer to a payment with a null or blank card",
                     PayReply.INVALID,
                     hotel.answer(hotel.pay(0, stay.reservationId(), blank)));
@@ -216,9 +220,10 @@ final class OneAtATime {
             Hotel hotel, RandomStream random, HoldRequest stay, long negative, List<HoldRequest> requests) {
         LocalDate in = stay.checkIn();
         for (HoldRequest request : requests) {
-            Require.equal(
+            Require.matches(
                     "refusal",
-                    "The answer to an invalid hold request",
+                    "hold() did not return Rejected(INVALID) for a request that breaks one of the rules in"
+                            + " HoldRequest.",
                     "With at most " + hotel.config().maxNights() + " nights, the answer to " + request,
                     new HoldReply.Rejected(HoldReply.Code.INVALID),
                     hotel.answer(hotel.server(0).request("hold", service -> service.hold(request))));

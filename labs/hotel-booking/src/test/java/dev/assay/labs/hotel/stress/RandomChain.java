@@ -127,8 +127,9 @@ final class RandomChain {
     void rollAlone(int server, LocalDate today) {
         int before = hotel.store().rows(Schema.INVENTORY).size();
         int reported = hotel.answer(desk.roll(server, today));
-        Require.equal(
+        Require.matches(
                 "roll",
+                "roll() did not return the number of nights that it had created.",
                 "The count that roll returned",
                 hotel.store().rows(Schema.INVENTORY).size() - before,
                 reported);

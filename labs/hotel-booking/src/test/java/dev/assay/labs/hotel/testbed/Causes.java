@@ -106,9 +106,9 @@ final class Causes {
                 .mapToLong(date ->
                         nights.latest(FrontDesk.nightId(row.request(), date)).rateCents())
                 .sum();
-        Require.equal(
+        Require.matches(
                 "hold",
-                "The price of a hold",
+                "hold() did not store a price equal to the sum of the nights' rates times the number of rooms.",
                 "The price of " + row.request(),
                 perRoom * row.request().rooms(),
                 row.totalCents());
@@ -169,9 +169,9 @@ final class Causes {
                     type != null,
                     "A night was created outside the window of every call of roll.",
                     "The night " + id + " was created, but is not in the window of any call of roll.");
-            Require.equal(
+            Require.matches(
                     "roll",
-                    "A new night",
+                    "roll() did not create a night with its room type's rooms and rate, and with 0 rooms reserved.",
                     "The new night " + id,
                     new NightRow(type.rooms(), 0, type.rateCents()),
                     after);

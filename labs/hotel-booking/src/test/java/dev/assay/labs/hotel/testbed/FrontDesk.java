@@ -217,9 +217,10 @@ public final class FrontDesk {
         }
         String situation =
                 isFree ? "was confirmed and canceled in time" : "was not both confirmed and canceled in time";
-        Require.equal(
+        Require.matches(
                 "cancel",
-                "The refund promised to a guest who canceled",
+                "cancel() must promise the full price if the reservation was confirmed and canceled in the free"
+                        + " period, and 0 otherwise. It promised another refund.",
                 "The refund for " + id + ", which " + situation + ",",
                 isFree ? row.totalCents() : 0,
                 promised);

@@ -12,6 +12,7 @@ import dev.assay.kit.port.Versioned;
 import dev.assay.labs.keyvalue.KeyValueSolution;
 import dev.assay.labs.keyvalue.testbed.KeyValueSystem;
 import dev.assay.labs.keyvalue.testbed.Trouble;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Explorer;
 import dev.assay.simulator.service.Fault;
@@ -58,11 +59,23 @@ final class Clerk {
     }
 
     private static void result(String what, PutResult expected, PutResult actual) {
-        Require.equal("put", what, expected, actual);
+        Require.matches(
+                "put",
+                FixedText.of(what, " must be ", expected.name(), ", but the clerk's put() returned something else."),
+                what,
+                expected,
+                actual);
     }
 
     private static void found(String what, Versioned<String> expected, Versioned<String> actual) {
-        Require.equal("get", what, expected, actual);
+        Require.matches(
+                "get",
+                FixedText.of(
+                        what,
+                        " must be the key's current version and value, but the clerk's get() returned something else."),
+                what,
+                expected,
+                actual);
     }
 
     @Test

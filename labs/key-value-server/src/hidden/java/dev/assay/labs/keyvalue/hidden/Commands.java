@@ -62,7 +62,11 @@ final class Commands {
                         + "number than all its earlier ones.",
                 "execute must run the new " + command + " once, but ran "
                         + executed.subList(before, executed.size()) + ".");
-        Require.equal("answer", "The answer to a new command", "The answer to " + command, "answer " + executed.size(),
+        Require.matches(
+                "answer",
+                "For a new command, execute() did not return the application's answer.",
+                "The answer to " + command,
+                "answer " + executed.size(),
                 answer);
         return answer;
     }
@@ -77,8 +81,13 @@ final class Commands {
     }
 
     private static void repeats(CommandServer server, List<String> executed, Command command, String answer) {
-        Require.equal("answer", "The answer to a repetition of a client's latest command",
-                "The answer to the repeated " + command, answer, ignores(server, executed, command));
+        Require.matches(
+                "answer",
+                "For a repetition of a client's latest command, execute() did not return the answer that it gave the"
+                        + " first time.",
+                "The answer to the repeated " + command,
+                answer,
+                ignores(server, executed, command));
     }
 
     @Test

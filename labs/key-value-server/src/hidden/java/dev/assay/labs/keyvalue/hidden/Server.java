@@ -24,11 +24,16 @@ final class Server {
     }
 
     private static void get(KeyValueServer server, String key, long version, String value) {
-        Require.equal("get",
+        Require.matches(
+                "get",
                 version == 0
-                        ? "The result of get for a key without a successful write"
-                        : "The version or value that get returned after a series of writes",
-                "get(\"" + key + "\")", new Versioned<>(version, value), server.get(key));
+                        ? "For a key without a successful write, the server's get() did not return version 0 and an"
+                                + " empty value."
+                        : "The server's get() did not return the last value written, with the number of successful"
+                                + " writes as its version.",
+                "get(\"" + key + "\")",
+                new Versioned<>(version, value),
+                server.get(key));
     }
 
     @Test

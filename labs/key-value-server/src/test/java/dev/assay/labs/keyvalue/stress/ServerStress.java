@@ -57,18 +57,20 @@ final class ServerStress {
             for (int step = 0; step < 40; step++) {
                 String key = Draw.from(random, keys);
                 List<String> values = written.computeIfAbsent(key, _ -> new ArrayList<>());
-                Require.equal(
+                Require.matches(
                         "get",
-                        "The result of get",
+                        "The server's get() did not return the last value written and the number of successful"
+                                + " writes, or an empty value and version 0 for a new key.",
                         "get(" + quoted(key) + ") " + previous,
                         new Versioned<>(values.size(), values.isEmpty() ? "" : values.getLast()),
                         server.get(key));
                 String value = Draw.from(random, Inputs.TEXTS);
                 long version = values.size() + Draw.from(random, VERSION_OFFSETS);
                 String call = "put(" + quoted(key) + ", " + quoted(value) + ", " + version + ")";
-                Require.equal(
+                Require.matches(
                         "put",
-                        "The result of put",
+                        "The server's put() must return true if the given version is the key's current version, and"
+                                + " false otherwise. It did the opposite.",
                         call + " on a key with version " + values.size(),
                         version == values.size(),
                         server.put(key, value, version));
@@ -108,9 +110,10 @@ final class ServerStress {
                         + earlier.stream().map(one -> one.command().number()).toList() + ",";
                 int before = executed.size();
                 String answer = server.execute(command);
-                Require.equal(
+                Require.matches(
                         "once",
-                        "The list of commands that execute passed to the application",
+                        "execute() must pass a new command to the application exactly once, and a repeated or older"
+                                + " command not at all. It did not.",
                         "The list of texts that execute passed to the application for " + what,
                         isNew ? List.of(command.text()) : List.of(),
                         executed.subList(before, executed.size()));
@@ -118,9 +121,10 @@ final class ServerStress {
                     earlier.add(new Answered(command, answerTo.apply(command.text())));
                 }
                 if (command.equals(earlier.getLast().command())) {
-                    Require.equal(
+                    Require.matches(
                             "answer",
-                            "The answer to a client's latest command",
+                            "For a client's latest command, new or repeated, execute() did not return the"
+                                    + " application's answer to that command.",
                             "The result of execute for " + what,
                             earlier.getLast().answer(),
                             answer);

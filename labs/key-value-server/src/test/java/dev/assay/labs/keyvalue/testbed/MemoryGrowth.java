@@ -31,15 +31,15 @@ public final class MemoryGrowth {
     /** Writes one key so many more times after the first ten, and has as many writes refused. */
     public static void requireBounded(KeyValueServer server, int writes) {
         requireBounded(server, writes, "The server's memory grew with the number of writes to a single key.", at -> {
-            Require.equal(
+            Require.matches(
                     "put",
-                    "The result of a write over the current version",
+                    "The server's put() did not return true for a write over the key's current version.",
                     "The result of put over the current version, " + at + ",",
                     true,
                     server.put("k", "value " + at, at));
-            Require.equal(
+            Require.matches(
                     "put",
-                    "The result of a write over an old version",
+                    "The server's put() did not return false for a write over an old version.",
                     "The result of a second put over version " + at,
                     false,
                     server.put("k", "late " + at, at));
@@ -52,8 +52,9 @@ public final class MemoryGrowth {
                 server,
                 commands,
                 "The server's memory grew with the number of commands of a single client.",
-                at -> Require.equal(
+                at -> Require.matches(
                         "answer",
+                        "For a new command, execute() did not return the application's answer.",
                         "The result of execute() for a new command",
                         "done: text " + at,
                         server.execute(new Command("a", at + 1, "text " + at))));

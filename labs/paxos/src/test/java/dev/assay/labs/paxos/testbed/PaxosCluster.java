@@ -245,8 +245,8 @@ public final class PaxosCluster {
             throw Violation.of(
                     "garbage",
                     FixedText.of("A server did not discard in time what all servers had applied, after ", after, "."),
-                    ("Stable.discard: all servers have applied slot %d, but %,d ms later S%d has discarded only up to"
-                                    + " slot %d (after %s).")
+                    ("All servers have applied slot %d, but %,d ms later S%d has discarded only up to slot %d"
+                                    + " (after %s). It must call Stable.discard.")
                             .formatted(target, TIME_LIMIT_MILLIS, late, disks[late].discarded(), after));
         }
     }

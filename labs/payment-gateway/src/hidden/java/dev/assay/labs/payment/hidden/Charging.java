@@ -71,7 +71,12 @@ final class Charging {
                         "11 s after order oc" + i + "_0 became " + status + ", the journal has "
                                 + (isBooked ? "an" : "no") + "  entry for it.");
             }
-            Require.equal("reason", "The reason of a declined order", Cards.CODE, shop.audit().view("oc2_0").reason());
+            Require.matches(
+                    "reason",
+                    "For a declined order, status() did not give the provider's decline code as the reason.",
+                    "The reason of a declined order",
+                    Cards.CODE,
+                    shop.audit().view("oc2_0").reason());
             shop.settle(120_000);
             shop.audit().creates(1, 3);
             for (int feeBps : new int[] {0, 275, 10_000}) {
@@ -168,20 +173,26 @@ final class Charging {
         }
         shop.world().runFor(1_000);
         for (int i = 0; i < all.size(); i++) {
-            Require.equal(
+            Require.matches(
                     "invalid",
-                    "The answer to an invalid payment request",
+                    "For an invalid request, pay() did not return Rejected with the code INVALID.",
                     "The answer to " + all.get(i),
                     new PayReply.Rejected(PayReply.Code.INVALID),
                     Shop.answer(asked.get(i)));
         }
-        Require.equal(
+        Require.matches(
                 "invalid",
+                "status() did not return null for an order that appeared only in invalid requests. They must store"
+                        + " nothing.",
                 "The result of status() for an order that appeared only in invalid requests",
                 null,
                 Shop.answer(status));
-        unnamed.forEach(one -> Require.equal(
-                "invalid", "The result of status() for a null or malformed name", one.what(), null, Shop.answer(one)));
+        unnamed.forEach(one -> Require.matches(
+                "invalid",
+                "status() did not return null for an order id that is null or malformed.",
+                one.what(),
+                null,
+                Shop.answer(one)));
         shop.pay(Orders.single("cx", Cards.GOOD, "s1", "1.00")); // its name is free
         shop.world().runFor(1_000);
     }
@@ -310,8 +321,10 @@ final class Charging {
         var again = shop.pay(new PaymentRequest(loser, "b1", Cards.GOOD, List.of(new OrderSpec("fresh", "s2", "4.00",
                 "USD"))));
         shop.settle(300_000);
-        Require.equal(
+        Require.matches(
                 "order",
+                "After a checkout was rejected with ORDER_EXISTS, status() did not return null for its other order. A"
+                        + " rejected checkout must store nothing.",
                 "The result of status() for the other order of a checkout that was rejected with ORDER_EXISTS",
                 null,
                 Shop.answer(left));

@@ -57,8 +57,10 @@ final class Events {
             shop.audit().requireStatus("oc1_0", OrderStatus.SUCCESS);
             shop.audit().requireStatus("oc2_0", OrderStatus.FAILED);
             shop.audit().requireStatus("oc3_0", OrderStatus.SUCCESS);
-            Require.equal(
+            Require.matches(
                     "redirect",
+                    "For a PENDING order that needs no action from the buyer, status() did not give an empty redirect"
+                            + " URL.",
                     "The redirect URL of a pending order that needs no action from the buyer",
                     "",
                     shop.audit().view("oc5_0").redirectUrl());
@@ -75,16 +77,18 @@ final class Events {
         shop.runFor(3_000);
         shop.audit().requireStatus("oc1_0", OrderStatus.PENDING);
         String page = shop.psp().payments().getFirst().redirectUrl();
-        Require.equal(
+        Require.matches(
                 "redirect",
+                "For an order that waits for the buyer, status() did not give the provider's redirect URL.",
                 "The redirect URL of an order that waits for the buyer",
                 page,
                 shop.audit().view("oc1_0").redirectUrl());
         shop.runFor(10_000);
         shop.settle(60_000);
         shop.audit().requireStatus("oc1_0", OrderStatus.SUCCESS);
-        Require.equal(
+        Require.matches(
                 "redirect",
+                "After the buyer had paid on the provider's page, status() did not give an empty redirect URL.",
                 "The redirect URL of an order that has been paid",
                 "",
                 shop.audit().view("oc1_0").redirectUrl());
@@ -101,8 +105,12 @@ final class Events {
                     String body) {
         long ageMillis = clock(shop, instance) - timestamp;
         WebhookReply reply = reply(shop, shop.webhook(instance, timestamp, signature, body));
-        Require.equal("webhook", FixedText.of("The answer to ", kind),
-                "The answer to " + kind + ", sent " + ageMillis + " ms ago,", expected, reply);
+        Require.matches(
+                "webhook",
+                FixedText.of("webhook() did not return ", expected.name(), " for ", kind, "."),
+                "The answer to " + kind + ", sent " + ageMillis + " ms ago,",
+                expected,
+                reply);
     }
 
     @Test

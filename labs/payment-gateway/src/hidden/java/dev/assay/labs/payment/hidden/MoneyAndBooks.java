@@ -192,7 +192,11 @@ final class MoneyAndBooks {
                 entry("e1", leg("x", Long.MAX_VALUE, "USD"), leg("y", Long.MAX_VALUE, "USD"), leg("z", 2, "USD")));
         refused(ledger, "an entry that is balanced but for a leg at which its sum overflows", type,
                 entry("e1", leg("x", Long.MAX_VALUE, "USD"), leg("y", 1, "USD"), leg("z", -Long.MAX_VALUE, "USD")));
-        Require.equal("ledger", "The answer to an entry in two currencies, balanced in each", Posted.POSTED,
+        Require.matches(
+                "ledger",
+                "post() did not return POSTED for an entry in two currencies that is balanced in each.",
+                "The answer to an entry in two currencies, balanced in each",
+                Posted.POSTED,
                 ledger.post(entry("e1", leg("a", 3, "USD"), leg("b", -3, "USD"), leg("a", 4, "EUR"),
                         leg("c", -4, "EUR"))));
         schedules.forEach(schedule -> {
@@ -223,16 +227,18 @@ final class MoneyAndBooks {
                 }
             }
             expected.forEach((currency, balances) -> {
-                balances.forEach((account, balance) -> Require.equal(
+                balances.forEach((account, balance) -> Require.matches(
                         "ledger",
-                        "The balance of an account after several entries",
+                        "After several entries, Ledger.balance() did not return the sum of the account's legs in that"
+                                + " currency.",
                         "balance(" + account + ", " + currency + ")",
                         balance,
                         books.balance(account, currency)));
                 balances.values().removeIf(balance -> balance == 0);
-                Require.equal(
+                Require.matches(
                         "ledger",
-                        "The trial balance after several entries",
+                        "After several entries, trialBalance() did not return exactly the accounts whose balance in"
+                                + " that currency is not 0, each with its balance.",
                         "The trial balance in " + currency,
                         balances,
                         trial(books, currency));
@@ -256,22 +262,37 @@ final class MoneyAndBooks {
                     "USD"), leg("platform:fees", -1, "USD")));
             JournalEntry first = new JournalEntry("e1", legs, 5);
             JournalEntry same = new JournalEntry("e1", List.copyOf(legs), 5);
-            Require.equal("ledger", "The answer to a new entry", Posted.POSTED, ledger.post(first));
+            Require.matches(
+                    "ledger",
+                    "post() did not return POSTED for a valid entry with a new id.",
+                    "The answer to a new entry",
+                    Posted.POSTED,
+                    ledger.post(first));
             legs.set(0, leg("buyer:b", 1, "USD"));
             legs.remove(2);
-            Require.equal(
+            Require.matches(
                     "ledger",
+                    "Ledger.balance() did not return the posted amount after the caller had changed its list of legs."
+                            + " The ledger must keep its own copy.",
                     "The balance of an account after the caller had changed its list of legs",
                     amount,
                     ledger.balance("buyer:b", "USD"));
-            Require.equal(
+            Require.matches(
                     "ledger",
+                    "Ledger.balance() did not return the posted amount after the caller had changed its list of legs."
+                            + " The ledger must keep its own copy.",
                     "The balance of an account after the caller had changed its list of legs",
                     -1L,
                     ledger.balance("platform:fees", "USD"));
-            Require.equal("ledger", "The answer to the same entry again", Posted.ALREADY_POSTED, ledger.post(same));
-            Require.equal(
+            Require.matches(
                     "ledger",
+                    "post() did not return ALREADY_POSTED for an entry that equals one that was posted before.",
+                    "The answer to the same entry again",
+                    Posted.ALREADY_POSTED,
+                    ledger.post(same));
+            Require.matches(
+                    "ledger",
+                    "After the same entry was posted twice, Ledger.balance() did not count it exactly once.",
                     "The balance of an account after the same entry was posted twice",
                     1 - amount,
                     ledger.balance("seller:s1", "USD"));
@@ -282,30 +303,73 @@ final class MoneyAndBooks {
             List<JournalEntry> before = ledger.entries();
             entries(ledger);
             JournalEntry reversal = ledger.reversal("e1", "e0", 9); // a name that sorts before e1
-            Require.equal("ledger", "The journal entry for a reversal", new JournalEntry("e0", List.of(leg("buyer:b",
-                    -amount, "USD"),
-                    leg("seller:s1", amount - 1, "USD"), leg("platform:fees", 1, "USD")), 9), reversal);
-            Require.equal("ledger", "The number of entries after asking for a reversal", 1, entries(ledger).size());
+            Require.matches(
+                    "ledger",
+                    "reversal() did not return an entry with the new id and time, and the original legs in the same"
+                            + " order with opposite signs.",
+                    "The journal entry for a reversal",
+                    new JournalEntry("e0", List.of(leg("buyer:b",
+                            -amount, "USD"),
+                            leg("seller:s1", amount - 1, "USD"), leg("platform:fees", 1, "USD")), 9),
+                    reversal);
+            Require.matches(
+                    "ledger",
+                    "The number of entries() changed after reversal(), which must only build an entry and not post"
+                            + " it.",
+                    "The number of entries after asking for a reversal",
+                    1,
+                    entries(ledger).size());
             Refusal.of("The reversal of an unknown entry", () -> ledger.reversal("e9", "e3", 0));
             Refusal.of("A reversal with a blank id", () -> ledger.reversal("e1", " ", 0));
             Refusal.of("A reversal without id (null)", () -> ledger.reversal("e1", null, 0));
             ledger.post(reversal);
-            Require.equal("ledger", "The trial balance after a reversal", Map.of(), trial(ledger, "USD"));
-            Require.equal("ledger", "The order of the entries in the ledger", List.of("e1", "e0"),
+            Require.matches(
+                    "ledger",
+                    "After the only entry and its reversal were posted, trialBalance() was not empty. It must leave"
+                            + " out balances of 0.",
+                    "The trial balance after a reversal",
+                    Map.of(),
+                    trial(ledger, "USD"));
+            Require.matches(
+                    "ledger",
+                    "entries() did not return exactly the posted entries, in the order in which they were posted.",
+                    "The order of the entries in the ledger",
+                    List.of("e1", "e0"),
                     entries(ledger).stream()
-                    .map(JournalEntry::id).toList());
-            Require.equal("ledger", "The number of entries in a list from before the reversal", 1, before.size());
-            Require.equal("ledger", "The balance of an unknown account", 0L, ledger.balance("nobody", "USD"));
+                            .map(JournalEntry::id).toList());
+            Require.matches(
+                    "ledger",
+                    "A list that entries() had returned changed with a later post(). It must be a snapshot.",
+                    "The number of entries in a list from before the reversal",
+                    1,
+                    before.size());
+            Require.matches(
+                    "ledger",
+                    "Ledger.balance() did not return 0 for an account without entries.",
+                    "The balance of an unknown account",
+                    0L,
+                    ledger.balance("nobody", "USD"));
             Refusal.of("balance of no account", () -> ledger.balance(null, "USD"));
             Refusal.of("balance in no currency", () -> ledger.balance("buyer:b", null));
             Refusal.of("A trial balance of no currency", () -> ledger.trialBalance(null));
             cannotChange("entries()", () -> ledger.entries().clear());
             cannotChange("the legs of entries()", () -> ledger.entries().getFirst().legs().clear());
             cannotChange("trialBalance()", () -> ledger.trialBalance("USD").put("x", 1L));
-            Require.equal("ledger", "The number of entries at the end", 2, entries(ledger).size());
-            Require.equal("ledger", "After all later calls, the number of legs in the ledger's first entry", 3,
+            Require.matches(
+                    "ledger",
+                    "After refused calls and attempts to change returned lists, entries() did not have just the"
+                            + " posted entries.",
+                    "The number of entries at the end",
+                    2,
+                    entries(ledger).size());
+            Require.matches(
+                    "ledger",
+                    "After later calls, the first of entries() no longer had the legs that were posted. A posted"
+                            + " entry must never change.",
+                    "After all later calls, the number of legs in the ledger's first entry",
+                    3,
                     entries(ledger).getFirst()
-                    .legs().size());
+                            .legs().size());
         });
     }
 }

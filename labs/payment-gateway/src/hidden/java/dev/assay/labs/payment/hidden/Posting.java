@@ -78,7 +78,13 @@ final class Posting {
             shop.fund("s0", usd(900));
             var full = shop.server(0).request("balance", service -> service.balance("s0", "USD"));
             shop.world().runFor(1_000);
-            Require.equal("balance", "The balance of a funded wallet", usd(900), Shop.answer(full));
+            Require.matches(
+                    "balance",
+                    "PaymentService.balance() did not return the amount in the seller's wallet, in the requested"
+                            + " currency.",
+                    "The balance of a funded wallet",
+                    usd(900),
+                    Shop.answer(full));
             List<Client.Conversation<PayoutStatus>> answers = new ArrayList<>();
             for (int i = 0; i < 6; i++) {
                 for (int twice = 0; twice < 2; twice++) {
@@ -112,18 +118,33 @@ final class Posting {
                             new Money(300, "EUR")));
             var again = shop.payoutAt(1, known, "s0", "bank", usd(300));
             shop.world().runFor(1_000);
-            other.forEach(one -> Require.equal("payouts", "The answer to a known payout with other arguments",
-                    PayoutStatus.REJECTED, Shop.answer(one)));
-            Require.equal("payouts", "The answer to a payout that was paid", PayoutStatus.PAID, Shop.answer(again));
+            other.forEach(one -> Require.matches(
+                    "payouts",
+                    "payout() did not return REJECTED for a known payout id with another seller, bank account or"
+                            + " amount.",
+                    "The answer to a known payout with other arguments",
+                    PayoutStatus.REJECTED,
+                    Shop.answer(one)));
+            Require.matches(
+                    "payouts",
+                    "A repeated payout() did not return PAID for a payout that had been paid.",
+                    "The answer to a payout that was paid",
+                    PayoutStatus.PAID,
+                    Shop.answer(again));
             var balance = shop.server(0).request("balance", service -> service.balance("s0", "USD"));
             var nothing = shop.server(0).request("balance", service -> service.balance("s9", "JPY"));
             shop.settle(60_000);
-            Require.equal(
+            Require.matches(
                     "balance",
+                    "After a wallet had been paid out completely, balance() did not return 0 in its currency.",
                     "The balance of a wallet that had been paid out completely",
                     usd(0),
                     Shop.answer(balance));
-            Require.equal("balance", "balance() for a seller who has no wallet", new Money(0, "JPY"),
+            Require.matches(
+                    "balance",
+                    "For a seller without a wallet, balance() did not return 0 in the requested currency.",
+                    "balance() for a seller who has no wallet",
+                    new Money(0, "JPY"),
                     Shop.answer(nothing));
             String poor = List.of("p0", "p1", "p2", "p3", "p4", "p5").stream()
                     .filter(name -> shop.psp().transfers().stream().noneMatch(one -> one.reference().equals(name)))
@@ -138,12 +159,17 @@ final class Posting {
             var asked = shop.payoutAt(0, poor, "s0", "bank", usd(300));
             var refused = shop.payoutAt(1, "refused", "s0", Cards.NO_ACCOUNT, usd(300));
             shop.settle(60_000);
-            Require.equal(
+            Require.matches(
                     "payouts",
+                    "payout() did not return INSUFFICIENT_FUNDS for a currency in which the seller has no money.",
                     "The answer to a payout in a currency that the seller does not have",
                     PayoutStatus.INSUFFICIENT_FUNDS,
                     Shop.answer(euros));
-            Require.equal("payouts", "The answer to a payout that the bank has refused", PayoutStatus.FAILED,
+            Require.matches(
+                    "payouts",
+                    "payout() did not return FAILED for a payout that the bank had rejected.",
+                    "The answer to a payout that the bank has refused",
+                    PayoutStatus.FAILED,
                     Shop.answer(refused));
             Require.that(
                     "payouts",
@@ -191,13 +217,17 @@ final class Posting {
             return null;
         });
         shop.world().runFor(1_000);
-        asked.forEach((what, one) -> Require.equal(
+        asked.forEach((what, one) -> Require.matches(
                 "payouts",
-                "The answer to a payout with an invalid argument",
+                "payout() did not return REJECTED for an invalid argument.",
                 "The answer to " + what,
                 PayoutStatus.REJECTED,
                 Shop.answer(one)));
-        Require.equal("payouts", "The answer to a payout of a seller without wallet", PayoutStatus.INSUFFICIENT_FUNDS,
+        Require.matches(
+                "payouts",
+                "payout() did not return INSUFFICIENT_FUNDS for a seller without a wallet.",
+                "The answer to a payout of a seller without wallet",
+                PayoutStatus.INSUFFICIENT_FUNDS,
                 Shop.answer(poor));
         Require.that(
                 "answer",

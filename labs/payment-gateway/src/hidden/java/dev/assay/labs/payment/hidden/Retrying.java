@@ -70,8 +70,10 @@ final class Retrying {
         shop.pay(Orders.single("c2", card, "s1", "7.00"));
         shop.runFor(5 * MINUTE);
         shop.audit().requireStatus("oc2_0", OrderStatus.NEEDS_REVIEW);
-        Require.equal(
+        Require.matches(
                 "tries",
+                "While the provider did not respond, the service did not call create exactly maxAttempts times for an"
+                        + " order.",
                 "The number of create calls for an order that got no answer",
                 6,
                 shop.audit().creates("oc2_0"));
@@ -98,8 +100,9 @@ final class Retrying {
         shop.world().runFor(17 * MINUTE);
         shop.settle(5 * MINUTE);
         shop.audit().requireStatus("oc2_0", last);
-        Require.equal(
+        Require.matches(
                 "tries",
+                "The service called create again for an order that it had given up after maxAttempts attempts.",
                 "The total number of create calls for an order that had been given up",
                 6,
                 shop.audit().creates("oc2_0"));
@@ -195,8 +198,10 @@ final class Retrying {
     private static void requireWaits(Shop shop, long lasts, String what) {
         PaymentConfig config = shop.config();
         List<Long> times = shop.psp().asked().stream().map(SimulatedPsp.Asked::atMillis).toList();
-        Require.equal(
+        Require.matches(
                 "tries",
+                "While the provider did not respond, the service did not call create exactly maxAttempts times for an"
+                        + " order.",
                 "The number of create calls for an order that was never answered",
                 config.maxAttempts(),
                 times.size());

@@ -124,9 +124,13 @@ final class Gateway {
         shop.world().runUntil(() -> request.state() != Request.State.RUNNING, 60_000);
         String what = "With a tolerance of " + tolerance + " ms, the answer to the event '" + body + "', " + age
                 + " ms old and with " + (flaw == 1 ? "a wrong" : "the right") + " signature,";
-        Require.equal(
+        Require.matches(
                 "webhook",
-                "The answer to an event",
+                flaw <= 1
+                        ? "webhook() did not return BAD_SIGNATURE for an event with a wrong signature or a time"
+                                + " outside the tolerance."
+                        : "webhook() did not return OK for a correctly signed event within the tolerance, even if it"
+                                + " is irrelevant.",
                 what,
                 flaw <= 1 ? WebhookReply.BAD_SIGNATURE : WebhookReply.OK,
                 Shop.answer(request));

@@ -123,20 +123,27 @@ final class Libraries {
                 invalid(ledger, entry, random);
                 List<JournalEntry> earlier = ledger.entries();
                 List<Leg> callers = new ArrayList<>(entry.legs());
-                Require.equal(
+                Require.matches(
                         "ledger",
+                        "post() did not return POSTED for a valid entry with a new id.",
                         "The answer to a new entry",
                         Posted.POSTED,
                         ledger.post(new JournalEntry(id, callers, entry.postedAt())));
                 callers.clear();
-                Require.equal(
+                Require.matches(
                         "ledger",
+                        "A list that entries() had returned changed with a later post(). It must be a snapshot.",
                         "The size of a list that entries() returned before a post",
                         posted.size(),
                         earlier.size());
                 posted.add(entry);
                 JournalEntry old = Draw.from(random, posted);
-                Require.equal("ledger", "The answer to the same entry again", Posted.ALREADY_POSTED, ledger.post(old));
+                Require.matches(
+                        "ledger",
+                        "post() did not return ALREADY_POSTED for an entry that equals one that was posted before.",
+                        "The answer to the same entry again",
+                        Posted.ALREADY_POSTED,
+                        ledger.post(old));
                 JournalEntry other = random.chance(500)
                         ? balanced(old.id(), random)
                         : new JournalEntry(old.id(), old.legs(), old.postedAt() + 1);
@@ -178,8 +185,10 @@ final class Libraries {
                 .map(leg -> new Leg(leg.account(), -leg.minor(), leg.currency()))
                 .toList();
         JournalEntry expected = new JournalEntry(id, opposite, random.nextInt(1_000));
-        Require.equal(
+        Require.matches(
                 "ledger",
+                "reversal() did not return an entry with the new id and time, and the original legs in the same order"
+                        + " with opposite signs.",
                 "The journal entry for a reversal",
                 expected,
                 ledger.reversal(old.id(), id, expected.postedAt()));
@@ -234,7 +243,12 @@ final class Libraries {
     }
 
     private static void requireBooks(Ledger ledger, List<JournalEntry> posted) {
-        Require.equal("ledger", "The list of entries", posted, LedgerChecks.entries(ledger));
+        Require.matches(
+                "ledger",
+                "entries() did not return exactly the posted entries, in the order in which they were posted.",
+                "The list of entries",
+                posted,
+                LedgerChecks.entries(ledger));
         for (String currency : List.of("USD", "EUR")) {
             Map<String, Long> nonZero = new TreeMap<>();
             for (String account : ACCOUNTS) {
@@ -244,9 +258,10 @@ final class Libraries {
                                 leg.account().equals(account) && leg.currency().equals(currency))
                         .mapToLong(Leg::minor)
                         .sum();
-                Require.equal(
+                Require.matches(
                         "ledger",
-                        "The balance of an account",
+                        "After several entries, Ledger.balance() did not return the sum of the account's legs in that"
+                                + " currency.",
                         "balance(" + account + ", " + currency + ")",
                         sum,
                         ledger.balance(account, currency));
@@ -254,7 +269,13 @@ final class Libraries {
                     nonZero.put(account, sum);
                 }
             }
-            Require.equal("ledger", "The trial balance", nonZero, LedgerChecks.trial(ledger, currency));
+            Require.matches(
+                    "ledger",
+                    "After several entries, trialBalance() did not return exactly the accounts whose balance in that"
+                            + " currency is not 0, each with its balance.",
+                    "The trial balance",
+                    nonZero,
+                    LedgerChecks.trial(ledger, currency));
         }
     }
 

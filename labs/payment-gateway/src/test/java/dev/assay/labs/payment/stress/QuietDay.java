@@ -78,18 +78,18 @@ final class QuietDay {
     void invalidRequests(RandomStream random) {
         PaymentRequest valid = Inputs.checkout(random, 98, 1, Cards.GOOD);
         for (PaymentRequest request : Inputs.invalid(random, valid)) {
-            Require.equal(
+            Require.matches(
                     "invalid",
-                    "The answer to an invalid request",
+                    "For an invalid request, pay() did not return Rejected with the code INVALID.",
                     "The answer to " + request,
                     new PayReply.Rejected(PayReply.Code.INVALID),
                     ask("pay", service -> service.pay(request)));
         }
         Money one = new Money(1, "USD");
         for (String name : Inputs.invalidNames(random)) {
-            Require.equal(
+            Require.matches(
                     "invalid",
-                    "The result of status() for a malformed name",
+                    "status() did not return null for an order id that is null or malformed.",
                     "status(" + name + ")",
                     null,
                     answer(shop.status(name)));
@@ -113,9 +113,10 @@ final class QuietDay {
     private void requireRejected(String id, Payout payout) {
         PayoutStatus status =
                 ask("payout", service -> service.payout(id, payout.seller(), payout.bankAccount(), payout.amount()));
-        Require.equal(
+        Require.matches(
                 "payouts",
-                "The answer to an invalid payout, or to a known one with other arguments",
+                "payout() did not return REJECTED for an invalid argument, or for a known payout id with other"
+                        + " arguments.",
                 "The answer to " + payout + " with the id " + id,
                 PayoutStatus.REJECTED,
                 status);
@@ -130,15 +131,19 @@ final class QuietDay {
                         random, number, Draw.oneOf(random, 1, 1, 1, 1, 2, 3, 20), Draw.from(random, Inputs.CARDS)));
             case 3 -> repeat(known);
             case 4 ->
-                Require.equal(
+                Require.matches(
                         "name",
+                        "pay() did not return Rejected with KEY_REUSED for a different request with a known checkout"
+                                + " id.",
                         "The answer to another request with a known checkout id",
                         new PayReply.Rejected(PayReply.Code.KEY_REUSED),
                         answer(shop.payAt(0, Inputs.namesake(random, known))));
             case 5 -> {
                 PaymentRequest rival = Inputs.rival(random, number, known);
-                Require.equal(
+                Require.matches(
                         "order",
+                        "pay() did not return Rejected with ORDER_EXISTS for a checkout that contains another"
+                                + " checkout's order.",
                         "The answer to a checkout with another checkout's order",
                         new PayReply.Rejected(PayReply.Code.ORDER_EXISTS),
                         answer(shop.payAt(0, rival)));
@@ -249,18 +254,26 @@ final class QuietDay {
             boolean isImmediate = List.of(Cards.GOOD, Cards.DECLINED).contains(request.cardToken());
             WorkloadPart.run(
                     isImmediate ? "B" : "C",
-                    () -> Require.equal(
+                    () -> Require.matches(
                             "status",
-                            "The status of an order",
+                            "Without faults, status() of an order was not the status that the provider's response or"
+                                    + " event calls for.",
                             "The status of " + what,
                             outcome(request),
                             view.status()));
             if (request.cardToken().equals(Cards.DECLINED)) {
-                Require.equal("reason", "The reason of a declined order", Cards.CODE, view.reason());
+                Require.matches(
+                        "reason",
+                        "For a declined order, status() did not give the provider's decline code as the reason.",
+                        "The reason of a declined order",
+                        Cards.CODE,
+                        view.reason());
             }
             if (request.cardToken().equals(Cards.STUCK)) {
-                Require.equal(
+                Require.matches(
                         "tries",
+                        "The service did not call create exactly once for an order that became PENDING. A PENDING"
+                                + " order must not be retried.",
                         "The number of create calls for a PENDING order",
                         1,
                         shop.audit().creates(order.orderId()));
@@ -293,21 +306,28 @@ final class QuietDay {
         PayoutStatus first = send(id, payout);
         String what = "With " + balance + " in the wallet, the answer to " + payout;
         if (minor > balance) {
-            Require.equal(
+            Require.matches(
                     "payouts",
-                    "The answer to a payout of more than the wallet holds",
+                    "payout() did not return INSUFFICIENT_FUNDS for more money than the wallet holds.",
                     what,
                     PayoutStatus.INSUFFICIENT_FUNDS,
                     first);
             return;
         }
         if (first != PayoutStatus.IN_PROGRESS) {
-            Require.equal("payouts", "The answer to a payout", what, payout.outcome(), first);
+            Require.matches(
+                    "payouts",
+                    "For a payout that the wallet covers, payout() returned neither IN_PROGRESS nor the bank's"
+                            + " decision (PAID or FAILED).",
+                    what,
+                    payout.outcome(),
+                    first);
         }
         payouts.put(id, payout);
         waitUntil(() -> shop.ledger().committed(Schema.JOURNAL, "settle:" + id) != null, MAX_WAIT_SECONDS);
-        Require.equal(
+        Require.matches(
                 "payouts",
+                "After the bank had decided, a repeated payout() did not return its decision (PAID or FAILED).",
                 "The answer to a repeated payout after the bank has decided",
                 payout.outcome(),
                 send(id, payout));
@@ -315,13 +335,16 @@ final class QuietDay {
                 .filter(transfer -> transfer.reference().equals(id))
                 .map(PspTransfer::amount)
                 .toList();
-        Require.equal(
+        Require.matches(
                 "payouts",
+                "The provider did not get exactly one transfer, of the requested amount, for a payout.",
                 "The list of amounts that were transferred for a payout",
                 List.of(payout.amount()),
                 transferred);
-        Require.equal(
+        Require.matches(
                 "payouts",
+                "After a payout was settled, balance() was not reduced by its amount if it was PAID, or restored if"
+                        + " it FAILED.",
                 "The balance after a payout",
                 payout.outcome() == PayoutStatus.PAID ? balance - minor : balance,
                 balance(seller, currency));
@@ -334,8 +357,10 @@ final class QuietDay {
     private long balance(String seller, String currency) {
         Row<WalletRow> wallet = shop.ledger().committed(Schema.WALLET, Schema.wallet(seller, currency));
         Money expected = new Money(wallet == null ? 0 : wallet.value().minor(), currency);
-        Require.equal(
+        Require.matches(
                 "balance",
+                "PaymentService.balance() did not return the amount in the seller's wallet, in the requested"
+                        + " currency.",
                 "The result of balance()",
                 expected,
                 ask("balance", service -> service.balance(seller, currency)));

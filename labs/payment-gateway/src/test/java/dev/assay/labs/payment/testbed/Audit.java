@@ -549,9 +549,13 @@ public final class Audit {
     /** Requires that an order was last seen in this state. */
     public void requireStatus(String orderId, OrderStatus status) {
         OrderView view = view(orderId);
-        Require.equal(
+        Require.matches(
                 "status",
-                FixedText.of("The status of an order that had to be ", status.name()),
+                FixedText.of(
+                        "status() had to report an order as ",
+                        status.name(),
+                        " after the provider's responses and events in this test, but it reported another status or"
+                                + " none."),
                 "The status of order " + orderId,
                 status,
                 view == null ? null : view.status());

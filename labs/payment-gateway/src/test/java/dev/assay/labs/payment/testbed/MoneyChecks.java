@@ -30,12 +30,12 @@ public final class MoneyChecks {
                     "parse(\"" + text + "\", \"" + currency + "\") must be " + minor + " minor units, but was"
                             + " refused.");
         }
-        Require.equal(
+        Require.matches(
                 "parse",
-                "The result of parse() for a valid amount",
+                "For a valid amount, parse() did not return its exact number of minor units in the given currency.",
                 "parse(\"" + text + "\", \"" + currency + "\")",
-                "Money[minor=" + minor + ", currency=" + currency + "]",
-                String.valueOf(read));
+                new Money(minor, currency),
+                read);
     }
 
     /** Requires that an invalid amount or currency is refused. */
@@ -56,9 +56,10 @@ public final class MoneyChecks {
 
     /** Requires that an amount is written as expected. */
     public static void writes(MoneyCodec money, long minor, String currency, String expected) {
-        Require.equal(
+        Require.matches(
                 "format",
-                "The result of format()",
+                "format() did not write the amount with exactly as many decimals as its currency has, in the form"
+                        + " that MoneyCodec specifies.",
                 "format of " + minor + " minor units of " + currency,
                 expected,
                 money.format(new Money(minor, currency)));
@@ -68,12 +69,13 @@ public final class MoneyChecks {
     public static void fee(MoneyCodec money, long minor, int bps) {
         BigInteger expected =
                 BigInteger.valueOf(minor).multiply(BigInteger.valueOf(bps)).divide(BigInteger.valueOf(10_000));
-        Require.equal(
+        Require.matches(
                 "fee",
-                "The result of fee()",
+                "fee() did not return amount * bps / 10,000 in the amount's currency, computed exactly and rounded"
+                        + " down.",
                 "fee of " + minor + " minor units at " + bps + " bps",
-                "Money[minor=" + expected + ", currency=USD]",
-                String.valueOf(money.fee(new Money(minor, "USD"), bps)));
+                new Money(expected.longValueExact(), "USD"),
+                money.fee(new Money(minor, "USD"), bps));
     }
 
     /** Requires that a valid split loses nothing and rounds as the contract says. */
@@ -83,13 +85,18 @@ public final class MoneyChecks {
         BigInteger sum = BigInteger.ZERO;
         for (Money part : parts) {
             sum = sum.add(BigInteger.valueOf(part.minor()));
-            Require.equal("split", "The currency of a part", "USD", part.currency());
+            Require.matches(
+                    "split",
+                    "split() returned a part in another currency than the total's.",
+                    "The currency of a part",
+                    "USD",
+                    part.currency());
         }
         String what = "split of " + total + " minor units over "
                 + (weights.size() > 8 ? weights.size() + " weights" : weights);
-        Require.equal(
+        Require.matches(
                 "split",
-                "The number of parts of a split",
+                "split() did not return exactly one part for each weight.",
                 "The number of parts of the " + what,
                 weights.size(),
                 parts.size());

@@ -258,8 +258,10 @@ public final class Settlement {
                                 + inputs(i < expected.size() ? expected.get(i) : items.get(i)));
             }
         }
-        Require.equal(
+        Require.matches(
                 "net",
+                "In the result of reconcile(), netByCurrency was not the sum of net over the good lines of each"
+                        + " currency, with refunds counting as negative.",
                 "The map netByCurrency",
                 net,
                 new TreeMap<>(Returned.map("netByCurrency", String.class, Long.class, found.netByCurrency())));

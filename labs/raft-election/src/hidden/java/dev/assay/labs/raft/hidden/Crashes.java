@@ -115,7 +115,7 @@ final class Crashes {
                     "vote",
                     "A server crashed while it answered a vote request. After its restart it refused the same"
                             + " request, although no other candidate had the vote.",
-                    "S0 crashed while it answered S" + question.candidate() + ", which asks again. S0 denies it the"
+                    "S0 crashed while it answered S" + question.candidate() + ", which retries. S0 denies it the"
                             + " vote of term " + question.term() + ", which nobody else has; its disk says "
                             + bench.cluster().disk(0).hardState() + ".");
         }

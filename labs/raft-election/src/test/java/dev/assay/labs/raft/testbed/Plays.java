@@ -35,7 +35,7 @@ public final class Plays implements Playground<RaftSolution> {
                 new PreparedPlay("two-votes", "Does a vote survive a crash?", """
                         # S0 campaigns in term 1.
                         timer S0
-                        # So does S2, before it hears of that. Whoever gets the vote of S1 leads.
+                        # So does S2, before it hears of that. The one with the vote of S1 leads.
                         timer S2
                         # S1 votes for S0. Is the vote on its disk?
                         deliver S0 S1 RequestVote

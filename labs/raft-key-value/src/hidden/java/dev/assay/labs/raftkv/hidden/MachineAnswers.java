@@ -13,6 +13,7 @@ import dev.assay.labs.raftkv.KeyCommand.Put;
 import dev.assay.labs.raftkv.RaftKeyValueSolution;
 import dev.assay.labs.raftkv.testbed.Costs;
 import dev.assay.labs.raftkv.testbed.Snapshots;
+import dev.assay.simulator.FixedText;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +31,15 @@ final class MachineAnswers {
                         ? "The machine's answer to a write over the key's version"
                         : "The machine's answer to a write over another version than the key's";
         KeyAnswer expected = new KeyAnswer(new Versioned<>(version, value), wrote);
-        Require.equal("store", subject, "The machine's answer to " + command, expected, store.apply(command));
+        Require.matches(
+                "store",
+                FixedText.of(
+                        subject,
+                        " must have the key's version and value after the command, and say whether it wrote. apply()"
+                                + " returned something else."),
+                "The machine's answer to " + command,
+                expected,
+                store.apply(command));
     }
 
     @Test

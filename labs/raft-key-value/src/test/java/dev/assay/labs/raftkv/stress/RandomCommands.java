@@ -70,7 +70,13 @@ final class RandomCommands {
         if (!expected.equals(answer)) {
             String when = snapshots.isEmpty() ? "" : ", after snapshots were taken or restored,";
             String what = "The answer to " + command + " on a key with " + current + when;
-            Require.equal("store", "The machine's answer to a command", what, expected, answer);
+            Require.matches(
+                    "store",
+                    "The state machine's apply() did not return the key's version and value after the command, and"
+                            + " whether the command wrote.",
+                    what,
+                    expected,
+                    answer);
         }
     }
 }

@@ -80,7 +80,13 @@ public final class Costs {
         for (int version = 0; version < rounds; version++) {
             KeyAnswer written = new KeyAnswer(new Versioned<>(version + 1, "v" + version), true);
             KeyAnswer answer = machine.apply(new Put("k", "v" + version, version));
-            Require.equal("store", "The machine's answer to a write over the key's version", written, answer);
+            Require.matches(
+                    "store",
+                    "For a write over the key's current version, the state machine's apply() did not report a write"
+                            + " with the new value and the next version.",
+                    "The machine's answer to a write over the key's version",
+                    written,
+                    answer);
             machine.apply(new Get("r" + version));
             machine.apply(new Put("w" + version, "refused", 7));
         }

@@ -204,7 +204,13 @@ final class RandomLeaders {
         Snapshot saved = bench.disk().snapshot();
         if (saved.index() > 0) {
             Snapshot expected = new Snapshot(saved.index(), termAt((int) saved.index()), stateAfter(saved.index()));
-            Require.equal("M11", "The snapshot on a follower's disk", expected, saved);
+            Require.matches(
+                    "M11",
+                    "The snapshot on a follower's disk did not have the term of the entry at its index and the state"
+                            + " after applying the log up to that index.",
+                    "The snapshot on a follower's disk",
+                    expected,
+                    saved);
         }
     }
 

@@ -64,8 +64,9 @@ public final class CheckedFollower {
                 .mapToObj(index -> log.get(index).command())
                 .toList();
         List<String> applied = bench.applied();
-        Require.equal(
+        Require.matches(
                 "apply",
+                "A follower did not pass exactly the newly committed commands to apply(), once each and in log order.",
                 "The list of commands that a follower passed to apply()",
                 commands,
                 applied.subList(Math.max(0, applied.size() - commands.size()), applied.size()));

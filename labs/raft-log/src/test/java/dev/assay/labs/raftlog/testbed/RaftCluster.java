@@ -301,7 +301,13 @@ public final class RaftCluster {
         }
         if (answer != null && checksEachServer) {
             if (expected.accepted()) {
-                Require.equal("submit", "The result of a leader's submit()", expected, answer);
+                Require.matches(
+                        "submit",
+                        "A leader's submit() did not accept the command with the leader's current term and the next"
+                                + " index of its log.",
+                        "The result of a leader's submit()",
+                        expected,
+                        answer);
             } else {
                 Require.that("submit", !answer.accepted(), "A follower's or candidate's submit() accepted a command.");
             }

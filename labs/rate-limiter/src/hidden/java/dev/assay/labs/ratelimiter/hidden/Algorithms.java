@@ -73,8 +73,10 @@ final class Algorithms {
         for (int now = 0; now < 3_000; now++) {
             passed += thirds.tryAcquire(now) instanceof Allowed ? 1 : 0;
         }
-        Require.equal(
+        Require.matches(
                 "decision",
+                "Under constant demand, tryAcquire() of a token bucket did not allow exactly one request for each"
+                        + " token. Fractions of a token must carry over from call to call.",
                 "With one new token every 3 ms and one request per millisecond, the number of allowed requests out of"
                         + " 3,000",
                 1_000,
@@ -103,7 +105,11 @@ final class Algorithms {
         Require.that("cost", !afterShortGap.isCounted() || afterLongGap.stepsPerStepOf(afterShortGap) <= 5,
                 "tryAcquire() of a token bucket may cost at most 5 times as many instructions after 100 years as after"
                         + " 1 ms, but it cost more.");
-        Require.equal("decision", "tryAcquire() for all million tokens of a full bucket after 100 years",
+        Require.matches(
+                "decision",
+                "After a gap of 100 years, tryAcquire() for all tokens of a token bucket did not return Allowed with"
+                        + " 0 remaining. The bucket must be exactly full by then.",
+                "tryAcquire() for all million tokens of a full bucket after 100 years",
                 new Allowed(0),
                 idle.tryAcquire(36_500 * DAY_MS + 1, 1_000_000));
         Limiter slow = solution.tokenBucket(1_000, 1, 1_000);
@@ -416,7 +422,12 @@ final class Algorithms {
                 solution.slidingCounter(1, 10),
                 solution.gcra(1, 1, 10),
                 (now, permits) -> keyed.tryAcquire("key", now, permits))) {
-            Require.equal("decision", "The result of a first tryAcquire() for all permits", new Allowed(0),
+            Require.matches(
+                    "decision",
+                    "The first tryAcquire() of a new limiter, for all its permits, did not return Allowed with 0"
+                            + " remaining.",
+                    "The result of a first tryAcquire() for all permits",
+                    new Allowed(0),
                     limiter.tryAcquire(5, 1));
             for (long permits : new long[] {0, -1, 1_000_001, Long.MIN_VALUE, Long.MAX_VALUE}) {
                 Require.refused("tryAcquire() with a number of permits that is out of range",

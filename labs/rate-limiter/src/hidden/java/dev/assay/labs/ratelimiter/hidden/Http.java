@@ -29,10 +29,21 @@ final class Http {
         Require.that("http", response != null, FixedText.of("respond() returned null for ", what, "."));
         String status = FixedText.of("The status that respond() returned for ", what);
         String headers = FixedText.of("The set of headers that respond() returned for ", what);
-        Require.equal("http", status, status + ", " + Describe.verdict(verdict) + ",",
-                expected.status(), response.status());
-        Require.equal("http", headers, headers + ", " + Describe.verdict(verdict) + ",",
-                expected.headers(), response.headers());
+        Require.matches(
+                "http",
+                FixedText.of("respond() did not return the status that HttpGate specifies for ", what, "."),
+                status + ", " + Describe.verdict(verdict) + ",",
+                expected.status(),
+                response.status());
+        Require.matches(
+                "http",
+                FixedText.of(
+                        "respond() did not return exactly the headers and values that HttpGate specifies for ",
+                        what,
+                        "."),
+                headers + ", " + Describe.verdict(verdict) + ",",
+                expected.headers(),
+                response.headers());
     }
 
     @Test

@@ -44,9 +44,13 @@ final class Matching {
             String listed = Describe.rules(rules);
             for (int i = 0; i < 40; i++) {
                 Request request = request(random);
-                Require.equal("rule", "The result of match()",
+                Require.matches(
+                        "rule",
+                        "match() did not return the most specific rule that matches the request, or an empty result"
+                                + " if none matches.",
                         "Among " + listed + ", match() for " + Describe.request(request),
-                        best(rules, request), matcher.match(rules, request));
+                        best(rules, request),
+                        matcher.match(rules, request));
             }
         });
     }
@@ -209,9 +213,19 @@ final class Matching {
                             + ", but returned " + Describe.text(key) + " for both.");
         }
         Request more = new Request(rule.domain(), Map.of(first, user, second, ip, "agent", "curl"), 3);
-        Require.equal("key", "counterKey() for the same caller with another cost and one more attribute", key,
+        Require.matches(
+                "key",
+                "counterKey() returned another key for the same caller when the request had another cost and an"
+                        + " attribute that the rule does not name. Neither may affect the key.",
+                "counterKey() for the same caller with another cost and one more attribute",
+                key,
                 matcher.counterKey(rules, rule, more));
-        Require.equal("key", "counterKey() for the same caller after the other rules were removed", key,
+        Require.matches(
+                "key",
+                "counterKey() returned another key for the same caller and rule after the other rules were removed"
+                        + " from the list.",
+                "counterKey() for the same caller after the other rules were removed",
+                key,
                 matcher.counterKey(List.of(rule), rule, request));
     }
 
@@ -246,25 +260,55 @@ final class Matching {
         schedules.forEach(schedule -> {
             for (Rule bad : invalid) {
                 RunningCache cache = new RunningCache(solution, matcher(), schedule, List.of(GOOD), 1_000);
-                Require.equal("rules", "current() before the first rules were loaded", List.of(), cache.current());
+                Require.matches(
+                        "rules",
+                        "Before the first load, current() did not return an empty list.",
+                        "current() before the first rules were loaded",
+                        List.of(),
+                        cache.current());
                 cache.world().runFor(500);
-                Require.equal("rules", "current() after the first load", List.of(GOOD), cache.current());
+                Require.matches(
+                        "rules",
+                        "After the first load, which run() must start at once, current() did not return the loaded"
+                                + " rules.",
+                        "current() after the first load",
+                        List.of(GOOD),
+                        cache.current());
                 cache.source().change(List.of(numbered(8), bad, numbered(9)));
                 cache.world().runFor(3_000);
-                Require.equal(
+                Require.matches(
                         "rules",
+                        "After a list with an invalid rule was loaded, current() did not return the last valid list."
+                                + " The new list must be refused as a whole.",
                         "current() after a list with an invalid rule was loaded",
                         List.of(GOOD),
                         cache.current());
                 cache.source().change(List.of(numbered(7)));
                 cache.world().runFor(1_200);
-                Require.equal("rules", "current() after the list was fixed", List.of(numbered(7)), cache.current());
+                Require.matches(
+                        "rules",
+                        "One refresh interval after an invalid list was replaced by a valid one, current() did not"
+                                + " return the valid list.",
+                        "current() after the list was fixed",
+                        List.of(numbered(7)),
+                        cache.current());
                 cache.source().change(List.of());
                 cache.world().runFor(1_200);
-                Require.equal("rules", "current() after the source removed all rules", List.of(), cache.current());
+                Require.matches(
+                        "rules",
+                        "One refresh interval after the source removed all rules, current() did not return an empty"
+                                + " list. An empty list is valid.",
+                        "current() after the source removed all rules",
+                        List.of(),
+                        cache.current());
                 cache.source().change(List.of(bad));
                 cache.world().runFor(1_200);
-                Require.equal("rules", "current() after a list with only an invalid rule was loaded", List.of(),
+                Require.matches(
+                        "rules",
+                        "After a list with only an invalid rule was loaded, current() did not return the last valid"
+                                + " list, which was empty.",
+                        "current() after a list with only an invalid rule was loaded",
+                        List.of(),
                         cache.current());
             }
         });
@@ -283,8 +327,13 @@ final class Matching {
             long refresh = List.of(400L, 1_000L, 3_000L).get(random.nextInt(3));
             RunningCache cache = new RunningCache(solution, matcher(), schedule, List.of(numbered(1)), refresh);
             cache.world().runFor(120);
-            Require.equal("rules", "The rule that the cache matched 120 ms after run() started",
-                    Optional.of(1L), cache.limit());
+            Require.matches(
+                    "rules",
+                    "Shortly after run() started, the cache's match() did not return the source's rule. run() must"
+                            + " load the rules at once.",
+                    "The rule that the cache matched 120 ms after run() started",
+                    Optional.of(1L),
+                    cache.limit());
             long number = 1;
             for (int change = 0; change < 40; change++) {
                 if (change == 20) {
@@ -296,8 +345,10 @@ final class Matching {
                 if (change == 20) {
                     long before = number - 1;
                     cache.world().runFor(5 * refresh - 160);
-                    Require.equal(
+                    Require.matches(
                             "rules",
+                            "While the source was down, the cache's match() did not return the rule that was loaded"
+                                    + " last.",
                             "The rule that the cache matched while the source was down",
                             Optional.of(before),
                             cache.limit());
@@ -305,10 +356,14 @@ final class Matching {
                 }
                 // A refresh may be waiting for its time-out of 50 ms when the source comes back.
                 cache.world().runFor(refresh + 120 + random.nextInt(400));
-                Require.equal("rules", "The rule that the cache matched one refresh interval after a change",
+                Require.matches(
+                        "rules",
+                        "One refresh interval after the source changed, the cache's match() did not return the new"
+                                + " rule.",
                         "With a refresh interval of " + refresh + " ms, " + (refresh + 120)
                                 + " ms after a change, the limit of the rule that the cache matched",
-                        Optional.of(number), cache.limit());
+                        Optional.of(number),
+                        cache.limit());
             }
             cache.requireFewLoads();
         });

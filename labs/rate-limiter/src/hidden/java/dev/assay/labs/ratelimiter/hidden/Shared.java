@@ -85,10 +85,14 @@ final class Shared {
                 long passed = checks.stream()
                         .filter(check -> check.result().allowed())
                         .count();
-                Require.equal("limit", "The number of concurrent requests that check() allowed in one window",
+                Require.matches(
+                        "limit",
+                        "More concurrent requests than the limit arrived in one window, and check() did not allow"
+                                + " exactly as many as the limit.",
                         "Of 12 requests to " + machines + " machines in one window, with a limit of " + limit
                                 + ", the number that pass",
-                        Math.min(limit, 12), passed);
+                        Math.min(limit, 12),
+                        passed);
             }
         });
         Schedule any = Schedule.of(0);
@@ -102,10 +106,14 @@ final class Shared {
                 world.runFor(500);
                 Require.that("answer", one.isAnswered() && other.isAnswered(),
                         "check() threw or did not return. It must always return a verdict.");
-                Require.equal("limit", "The number of requests that check() allowed when two machines raced",
+                Require.matches(
+                        "limit",
+                        "When two machines raced with more requests than the limit, check() did not allow exactly as"
+                                + " many as the limit.",
                         "Of two requests on each of two machines, in one of all possible orders, with a limit of "
                                 + wanted + ", the number that pass",
-                        wanted, one.result() + other.result());
+                        wanted,
+                        one.result() + other.result());
             });
         }
     }
@@ -154,8 +162,10 @@ final class Shared {
             Asked tooMuch = new Asked("z", 100, fleet.check(0, List.of(rule), rule, of("z", 100)));
             world.runFor(1_000);
             SharedRules.requireAnswered(tooMuch);
-            Require.equal(
+            Require.matches(
                     "retry-after",
+                    "For a request that costs more than the limit, check() did not return a rejection with 0"
+                            + " remaining, retryAfterMs NEVER and degraded false.",
                     "The result of check() for a request that costs more than the limit",
                     new Verdict(false, 0, Rejected.NEVER, false),
                     tooMuch.check().result());

@@ -157,8 +157,10 @@ final class RuleStress {
                                     + ", but returned " + Describe.text(key) + " for both.");
                 }
                 attributes.put("agent", "curl");
-                Require.equal(
+                Require.matches(
                         "key",
+                        "counterKey() returned another key for the same caller and rule. The cost, attributes that"
+                                + " the rule does not name, and the other rules must not affect the key.",
                         "counterKey() for the same caller with another cost, an attribute that the rule does not name, and no other rules in the list",
                         key,
                         matcher.counterKey(List.of(rule), rule, new Request(rule.domain(), attributes, 2)));
@@ -188,9 +190,19 @@ final class RuleStress {
             RuleMatcher matcher = solution.rules();
             RunningCache cache = new RunningCache(solution, matcher, schedule, inForce, refresh);
             World world = cache.world();
-            Require.equal("rules", "current() before the first load", List.of(), cache.current());
+            Require.matches(
+                    "rules",
+                    "Before the first load, current() did not return an empty list.",
+                    "current() before the first load",
+                    List.of(),
+                    cache.current());
             world.runFor(120);
-            Require.equal("rules", "current() 120 ms after the start", inForce, cache.current());
+            Require.matches(
+                    "rules",
+                    "After the first load, which run() must start at once, current() did not return the loaded rules.",
+                    "current() 120 ms after the start",
+                    inForce,
+                    cache.current());
             for (int change = 0; change < 10; change++) {
                 List<Rule> next = new ArrayList<>(rules(random, VALUES, random.nextInt(3)));
                 boolean isValid = random.chance(600);
@@ -203,22 +215,30 @@ final class RuleStress {
                 cache.source().change(next);
                 if (outage > 0) {
                     world.runFor(outage - 80);
-                    Require.equal("rules", "current() while the source is down", inForce, cache.current());
+                    Require.matches(
+                            "rules",
+                            "While the source was down, current() did not return the last valid list.",
+                            "current() while the source is down",
+                            inForce,
+                            cache.current());
                     world.runFor(20);
                 }
                 world.runFor(refresh + 120);
                 inForce = isValid ? next : inForce;
-                Require.equal(
+                Require.matches(
                         "rules",
-                        "current() after a refresh",
+                        "One refresh interval after the source changed, current() did not return the last valid list"
+                                + " that the source had offered.",
                         "With refreshMs " + refresh + ", current() " + (refresh + 120)
                                 + " ms after the source changed to the " + (isValid ? "valid" : "invalid") + " list "
                                 + Describe.rules(next),
                         inForce,
                         cache.current());
                 Request request = new Request("api", Map.of("user", "u"), 1);
-                Require.equal(
+                Require.matches(
                         "rules",
+                        "The cache's match() did not return the rule that the RuleMatcher selects from the current"
+                                + " rules.",
                         "The limit of the rule that the cache's match() returned",
                         matcher.match(inForce, request).map(Rule::limit),
                         cache.limit());
@@ -252,9 +272,9 @@ final class RuleStress {
                 List.of("X-RateLimit-Limit", "X-RateLimit-Remaining", "Retry-After", "X-RateLimit-Retry-After");
         Map<String, String> headers = new TreeMap<>();
         IntStream.range(0, values.length).forEach(i -> headers.put(names.get(i), Long.toString(values[i])));
-        Require.equal(
+        Require.matches(
                 "http",
-                "The result of respond()",
+                "respond() did not return exactly the status and headers that HttpGate specifies for the verdict.",
                 "respond() for " + Describe.verdict(verdict) + (rule.isEmpty() ? " without a rule" : ""),
                 new Response(status, headers),
                 gate.respond(rule, verdict));
@@ -273,9 +293,10 @@ final class RuleStress {
             RetryPolicy policy = solution.retryPolicy(base, cap, maxAttempts);
             for (int tried = maxAttempts - 1; tried <= maxAttempts + 1; tried++) {
                 OptionalLong asked = Draw.oneOf(random, OptionalLong.empty(), OptionalLong.of(10));
-                Require.equal(
+                Require.matches(
                         "retry",
-                        "Whether nextDelayMs() returns a delay near maxAttempts",
+                        "nextDelayMs() must return a delay if attempt is below maxAttempts, and an empty result from"
+                                + " then on. It did the opposite near that boundary.",
                         "With maxAttempts " + maxAttempts + ", nextDelayMs(" + tried + ", ...).isPresent()",
                         tried < maxAttempts,
                         policy.nextDelayMs(tried, asked, random).isPresent());

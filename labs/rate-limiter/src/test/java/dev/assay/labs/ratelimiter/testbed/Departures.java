@@ -49,15 +49,17 @@ public final class Departures {
                         what + " must be Dropped, because the queue is full, but was " + scheduled + ".");
                 long departure = departures.isEmpty() ? seen : Math.max(seen, departures.getLast() + every);
                 departures.add(departure);
-                Require.equal(
+                Require.matches(
                         "departure",
-                        "departsAtMs in the result of offer()",
+                        "offer() did not set departsAtMs to the later of the current time and one drain interval"
+                                + " after the previous departure.",
                         what + " scheduled the request. Its departsAtMs",
                         departure,
                         scheduled.departsAtMs());
-                Require.equal(
+                Require.matches(
                         "waiting",
-                        "The number of waiting requests in the result of offer()",
+                        "offer() did not set waiting to the number of scheduled requests, including this one, that"
+                                + " depart after the current time.",
                         what + " scheduled the request. The number of waiting requests in the result",
                         after(seen),
                         scheduled.waiting());

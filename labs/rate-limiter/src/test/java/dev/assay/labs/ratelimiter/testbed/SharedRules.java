@@ -151,8 +151,10 @@ public final class SharedRules {
                         ? "The store did not answer, so check() must return a degraded verdict, but degraded was false."
                         : "The store answered, but check() returned a degraded verdict.");
         if (hadNoAnswer) {
-            Require.equal(
+            Require.matches(
                     "degraded",
+                    "When the store did not answer, check() did not return a degraded verdict that allows the"
+                            + " request, with 0 for remaining and retryAfterMs.",
                     "The verdict of check() when the store did not answer",
                     new Verdict(true, 0, 0, true),
                     verdict);

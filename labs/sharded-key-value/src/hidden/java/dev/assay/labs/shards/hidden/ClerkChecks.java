@@ -29,9 +29,18 @@ final class ClerkChecks {
     private static final String KEY = ShardKeys.in(0, "k");
     private static final Configuration WITHOUT_GROUP_ONE = new Configuration(2, List.of(40, 40, 2, 2, 3, 3));
     private static final List<Consumer<KeyValues>> OPERATIONS = List.of(
-            clerk -> Require.equal("get", "The value that was written before", new Versioned<>(1, "one"),
+            clerk -> Require.matches(
+                    "get",
+                    "A clerk's get() did not return the version and value that had been written before.",
+                    "The value that was written before",
+                    new Versioned<>(1, "one"),
                     clerk.get(KEY)),
-            clerk -> Require.equal("put", "The result of a write that reaches its owner once", PutResult.DONE,
+            clerk -> Require.matches(
+                    "put",
+                    "A clerk's put() did not return DONE for a write over the current version that reached the"
+                            + " shard's owner once.",
+                    "The result of a write that reaches its owner once",
+                    PutResult.DONE,
                     clerk.put(KEY, "two", 1)));
 
     /** A quick move is over before a clerk's time-out; during a slow one its next try is answered with NotHere. */
@@ -80,8 +89,13 @@ final class ClerkChecks {
                     system.world().runFor(60_000);
                     int before = client.calls();
                     client.run("visit every shard", ClerkChecks::visitEveryShard);
-                    Require.equal("calls", "The number of calls of a clerk that knows the configuration",
-                            3 * Configuration.SHARDS, client.calls() - before);
+                    Require.matches(
+                            "calls",
+                            "A clerk that already knew the current configuration did not make exactly one call for"
+                                    + " each get() or put().",
+                            "The number of calls of a clerk that knows the configuration",
+                            3 * Configuration.SHARDS,
+                            client.calls() - before);
                 }
             }
         }));
@@ -116,7 +130,13 @@ final class ClerkChecks {
         });
         client.failAt("put", second).run("put, get, put", clerk -> {
             clerk.put(KEY, "two", 1);
-            Require.equal("get", "The value after a write", new Versioned<>(2, "two"), clerk.get(KEY));
+            Require.matches(
+                    "get",
+                    "After a put() whose first attempts failed, a clerk's get() did not return the written value with"
+                            + " the version raised by exactly one.",
+                    "The value after a write",
+                    new Versioned<>(2, "two"),
+                    clerk.get(KEY));
             clerk.put(KEY, "late", 1);
         });
     }

@@ -73,9 +73,19 @@ final class GroupChecks {
         GroupReplica used = new GroupReplica(solution);
         used.apply(new Install(0, 5, Map.of()));
         used.restoreFrom(new GroupReplica(solution));
-        Require.equal("restore", "The answer to a Get after the snapshot of a new group was restored", new NotHere(),
+        Require.matches(
+                "restore",
+                "After restoring the snapshot of a new group, apply() did not answer a Get with NotHere. Restoring"
+                        + " must drop the shards that the replica had.",
+                "The answer to a Get after the snapshot of a new group was restored",
+                new NotHere(),
                 used.apply(new Get(ShardKeys.in(0, "k"))));
-        Require.equal("restore", "The answer to an Install after the snapshot of a new group was restored",
-                new Applied(), used.apply(new Install(0, 1, Map.of())));
+        Require.matches(
+                "restore",
+                "After restoring the snapshot of a new group, apply() did not answer an Install with Applied."
+                        + " Restoring must also reset the shards' configuration numbers.",
+                "The answer to an Install after the snapshot of a new group was restored",
+                new Applied(),
+                used.apply(new Install(0, 1, Map.of())));
     }
 }

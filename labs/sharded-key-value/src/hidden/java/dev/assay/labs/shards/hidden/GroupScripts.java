@@ -17,6 +17,7 @@ import dev.assay.labs.shards.GroupOperation.Put;
 import dev.assay.labs.shards.ShardsSolution;
 import dev.assay.labs.shards.testbed.ReplicatedGroup;
 import dev.assay.labs.shards.testbed.ShardKeys;
+import dev.assay.simulator.FixedText;
 import java.util.Map;
 
 /** Operations for one new group, each with the answer that the contract prescribes. */
@@ -38,7 +39,16 @@ final class GroupScripts {
     }
 
     private void require(String what, GroupOperation operation, GroupAnswer expected) {
-        Require.equal("group", what, expected, group.apply(operation));
+        Require.matches(
+                "group",
+                FixedText.of(
+                        what,
+                        " must be ",
+                        FixedText.nameOf(expected.getClass()),
+                        ". A group's apply() returned another kind of answer, or other contents."),
+                what,
+                expected,
+                group.apply(operation));
     }
 
     private void requireRefused(String what, GroupOperation... operations) {

@@ -99,7 +99,13 @@ final class RandomClerks {
         system.world().runFor(Draw.scaled(random, 0, 600_000));
         int before = client.calls();
         client.run("use a known owner", operation);
-        Require.equal("calls", "The number of calls of a clerk that knows the owner", 1, client.calls() - before);
+        Require.matches(
+                "calls",
+                "A clerk that already knew the current configuration did not make exactly one call for each get() or"
+                        + " put().",
+                "The number of calls of a clerk that knows the owner",
+                1,
+                client.calls() - before);
     }
 
     /** The first tries fail, and the shard may begin to move with the first one. */

@@ -95,7 +95,13 @@ final class RandomOperations {
             GroupOperation last = lastMove(operation.shard());
             String what = "The answer to " + operation + (last == null ? " of a new shard" : " after " + last)
                     + (isRestored ? ", on a replica that was restored from a snapshot," : "");
-            Require.equal("group", "A group's answer to an operation", what, expected, answer);
+            Require.matches(
+                    "group",
+                    "In a random series of operations, a group's apply() did not return the answer that follows from"
+                            + " the shard's state, its configuration number and the earlier writes.",
+                    what,
+                    expected,
+                    answer);
         }
         if (expected instanceof Applied || expected instanceof Frozen) {
             effects.add(operation);

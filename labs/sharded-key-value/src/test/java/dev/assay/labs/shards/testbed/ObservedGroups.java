@@ -174,7 +174,12 @@ final class ObservedGroups {
         for (String key : PROBES) {
             long version = written.containsKey(key) ? written.get(key).version() : 0;
             Put put = new Put(key, "v" + (version + 1), version);
-            Require.equal("put", "The owner's answer to a Put over the present version", new Applied(),
+            Require.matches(
+                    "put",
+                    "The group that owns a shard in the latest configuration did not answer Applied to a Put over the"
+                            + " key's current version.",
+                    "The owner's answer to a Put over the present version",
+                    new Applied(),
                     apply(configurations.latest().owner(put.shard()), put));
         }
     }

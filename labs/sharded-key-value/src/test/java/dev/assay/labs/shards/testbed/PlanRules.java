@@ -15,8 +15,9 @@ public final class PlanRules {
 
     /** Requires the next number, and an even share for each of the groups. */
     public static void requireBalanced(ShardsSolution solution, Configuration now, List<Integer> groups) {
-        Require.equal(
+        Require.matches(
                 "plan",
+                "plan() did not return a configuration whose number is the current number plus one.",
                 "The number of the plan",
                 now.number() + 1,
                 balancedPlan(solution, now, groups).number());
@@ -36,9 +37,10 @@ public final class PlanRules {
 
     /** Requires the same plan when the groups are given in the opposite order. */
     public static void requireRepeatable(ShardsSolution solution, Configuration now, List<Integer> groups) {
-        Require.equal(
+        Require.matches(
                 "plan",
-                "The plan for the same groups in another order",
+                "plan() returned different configurations for the same groups in different orders. The order must not"
+                        + " matter.",
                 "From " + now.text() + ", the plan for the groups " + groups + " in the opposite order",
                 balancedPlan(solution, now, groups),
                 planned(solution, now, groups.reversed()));
