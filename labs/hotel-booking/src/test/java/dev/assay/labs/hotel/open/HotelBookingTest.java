@@ -37,7 +37,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -96,8 +95,13 @@ final class HotelBookingTest {
 
     /** Injects a fault into the first call whose operation starts with this text. */
     private static Faults once(String operation, Fault fault) {
-        AtomicBoolean isFirst = new AtomicBoolean(true);
-        return call -> call.operation().startsWith(operation) && isFirst.getAndSet(false) ? fault : Faults.NONE;
+        return first(1, operation, fault);
+    }
+
+    /** Injects a fault into the first few calls whose operation starts with this text. */
+    private static Faults first(int count, String operation, Fault fault) {
+        int[] callsLeft = {count};
+        return call -> call.operation().startsWith(operation) && callsLeft[0]-- > 0 ? fault : Faults.NONE;
     }
 
     /** Runs a request without faults, and then once for each of its writes, with a crash right after that write. */
@@ -469,6 +473,19 @@ final class HotelBookingTest {
                     hotel.answer(hotel.cancel(0, "r3")));
             held(hotel, waiting);
             hotel.settle();
+
+            // One instance pauses before the second call of cancel, while the other cancels the same hold.
+            int[] callsLeft = {-1};
+            Fault pause = new Fault.Pause(1_000);
+            Hotel racing = withHold(solution, schedule,
+                    call -> call.instance().equals("a") && callsLeft[0]-- == 0 ? pause : Faults.NONE).tick(false);
+            callsLeft[0] = 1;
+            racing.cancel(0, "r1");
+            racing.runFor(100);
+            racing.cancel(1, "r1");
+            racing.runFor(3_000);
+            Require.equal("cancel", "After two concurrent cancellations of one hold, the number of rooms reserved", 0,
+                    racing.night(FIRST).reserved());
         });
     }
 
@@ -523,7 +540,9 @@ final class HotelBookingTest {
     @Check(id = "P20", title = "A guest pays too late, before the sweeper has run")
     void tooLate(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            Hotel hotel = open(solution, schedule).tick(false);
+            // Calls take no time here, so pay runs exactly at expiresAt.
+            World.Setup instant = setup(solution, schedule).withLatency(Latency.NONE);
+            Hotel hotel = hotel(solution, schedule, instant, 4).open().tick(false);
             hotel.runFor(held(hotel, "r1").expiresAt() - hotel.now());
             Require.equal("pay", "pay's reply at the end of the hold", PayReply.EXPIRED,
                     hotel.answer(hotel.pay(0, "r1", "visa")));
@@ -569,13 +588,13 @@ final class HotelBookingTest {
         schedules.forEach(schedule -> {
             for (Faults faults : List.of(
                     once("create", new Fault.LostReply()),
-                    once("create", new Fault.Refused()),
+                    first(2, "create", new Fault.Refused()), // the first retry fails too
                     once("capture", new Fault.LostRequest()))) {
                 Hotel hotel = withHold(solution, schedule, faults);
                 hotel.pay(0, "r1", "visa");
                 hotel.runFor(11_000);
                 hotel.settle();
-                Require.equal("pay", "After one failed provider call, the final status of a paid reservation",
+                Require.equal("pay", "After failed provider calls, the final status of a paid reservation",
                         Status.CONFIRMED, hotel.reservation("r1").status());
             }
         });

@@ -63,7 +63,7 @@ final class RaftElectionTest {
             Bench bench = new Bench(solution, 5, schedule, new HardState(3, RaftNode.NONE), 1, 3).boot();
             vote(bench, 1, new RequestVote(2, 2, 3), false, 3, "the request's term is old");
             vote(bench, 1, new RequestVote(3, 2, 3), true, 3, "S0 has not voted in term 3");
-            vote(bench, 1, new RequestVote(3, 2, 3), true, 3, "S0 has already voted for S1, which asks again");
+            vote(bench, 1, new RequestVote(3, 2, 3), true, 3, "S0 has already voted for S1, which retries its request");
             vote(bench, 2, new RequestVote(3, 8, 3), false, 3, "S0 has voted for S1 in term 3");
             vote(bench, 2, new RequestVote(7, 5, 1), false, 7, "S2 has a higher term but an older log");
         });
@@ -305,6 +305,17 @@ final class RaftElectionTest {
             bench.ask(2, new AppendEntries(term + 1), AppendEntriesReply.class);
             long next = bench.awaitCampaign("its leader's last heartbeat", LATEST_CAMPAIGN_MILLIS) + 1;
             vote(bench, 1, new RequestVote(next, 0, 0), true, next, "the term is new, and S0's leader is silent");
+            // Heartbeats of an older term do not restart the timer, so S0 campaigns in the meantime.
+            for (long elapsed = 0; elapsed < LATEST_CAMPAIGN_MILLIS; elapsed += 100) {
+                bench.deliver(2, new AppendEntries(term - 1)).runFor(100);
+            }
+            if (!bench.hasSent(0, sent -> sent instanceof RequestVote request && request.term() > next)) {
+                throw Violation.of(
+                        "timeout",
+                        "A server did not campaign in time while it received only heartbeats of an older term.",
+                        "S0 did not campaign within " + LATEST_CAMPAIGN_MILLIS + " ms while it received only heartbeats"
+                                + " of an older term. They must not restart its election timer.");
+            }
         });
     }
 

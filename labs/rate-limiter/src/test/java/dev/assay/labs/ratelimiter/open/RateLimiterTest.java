@@ -344,6 +344,14 @@ final class RateLimiterTest {
             edge.request(0, "k"); // admitted: a new window has begun
             edge.runFor(50);
             edge.request(1, "k");
+
+            // Here every message takes 300 ms, so a report can arrive after its window has ended.
+            EdgeMonitor slow =
+                    new EdgeMonitor(solution, 2, 1, 1_000, 100, 300, LinkOptions.delay(300_000, 300_000), schedule);
+            slow.runFor(850);
+            slow.request(0, "k");
+            slow.runFor(450);
+            slow.request(1, "k"); // admitted: region 0's admission belongs to the previous window
         });
     }
 
