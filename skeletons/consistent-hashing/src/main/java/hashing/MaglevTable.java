@@ -28,6 +28,7 @@ final class MaglevTable implements Maglev {
 
     @Override
     public String owner(String key) {
+        java.util.Objects.requireNonNull(key);
         // TODO Return the table's entry at the key's unsigned hash modulo the size of the table.
         throw new UnsupportedOperationException("MaglevTable.owner");
     }

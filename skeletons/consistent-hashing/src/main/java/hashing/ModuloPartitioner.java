@@ -20,6 +20,7 @@ final class ModuloPartitioner implements Partitioner {
 
     @Override
     public String owner(String key) {
+        Objects.requireNonNull(key);
         // TODO Return the node whose index is the key's hash modulo the number of nodes. Read the hash as
         // unsigned.
         throw new UnsupportedOperationException("ModuloPartitioner.owner");
@@ -27,6 +28,8 @@ final class ModuloPartitioner implements Partitioner {
 
     /** How many of the keys have a different owner after the change. */
     static int moved(Partitioner before, Partitioner after, List<String> keys) {
+        Objects.requireNonNull(before);
+        Objects.requireNonNull(after);
         // TODO Count the keys for which before and after return different owners.
         throw new UnsupportedOperationException("ModuloPartitioner.moved");
     }

@@ -27,7 +27,7 @@ final class Rooms {
     /** Reserves rooms in each of these nights; false if another transaction has changed one. */
     boolean take(Tx tx, List<Row<NightRow>> nights, int rooms) {
         // TODO Add the rooms to each night's reserved count. Use tx.replace with the version that was read,
-        // and return false if it fails; or lock the nights before you check them.
+        // and return false if it fails; or change `of` to take a Tx and lock each night.
         throw new UnsupportedOperationException("Rooms.take");
     }
 

@@ -95,8 +95,9 @@ final class Payments implements PaymentService {
 
     @Override
     public WebhookReply webhook(long timestampMillis, String signatureHex, String body) {
-        // TODO Check the signature and the timestamp, parse the body, and record the event with
-        // charges.finish. Until then this method returns null, so that the tests of step B can run without it.
+        // TODO Check the signature and the timestamp, parse the body, build a PspPayment from the event,
+        // and pass it to charges.finish. Until then this method returns null, so that the tests of step B can
+        // run without it.
         return null;
     }
 

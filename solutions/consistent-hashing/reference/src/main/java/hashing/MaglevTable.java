@@ -47,6 +47,7 @@ final class MaglevTable implements Maglev {
     @Override
     public String owner(String key) {
         // BEGIN SOLUTION
+        // STUB: java.util.Objects.requireNonNull(key);
         // STUB: // TODO Return the table's entry at the key's unsigned hash modulo the size of the table.
         // STUB: throw new UnsupportedOperationException("MaglevTable.owner");
         return table[(int) Long.remainderUnsigned(hasher.hash(key), table.length)];

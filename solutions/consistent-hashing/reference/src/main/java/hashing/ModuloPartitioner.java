@@ -21,6 +21,7 @@ final class ModuloPartitioner implements Partitioner {
     @Override
     public String owner(String key) {
         // BEGIN SOLUTION
+        // STUB: Objects.requireNonNull(key);
         // STUB: // TODO Return the node whose index is the key's hash modulo the number of nodes. Read the hash as
         // STUB: // unsigned.
         // STUB: throw new UnsupportedOperationException("ModuloPartitioner.owner");
@@ -31,6 +32,8 @@ final class ModuloPartitioner implements Partitioner {
     /** How many of the keys have a different owner after the change. */
     static int moved(Partitioner before, Partitioner after, List<String> keys) {
         // BEGIN SOLUTION
+        // STUB: Objects.requireNonNull(before);
+        // STUB: Objects.requireNonNull(after);
         // STUB: // TODO Count the keys for which before and after return different owners.
         // STUB: throw new UnsupportedOperationException("ModuloPartitioner.moved");
         int moved = 0;

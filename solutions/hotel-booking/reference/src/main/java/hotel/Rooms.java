@@ -33,7 +33,7 @@ final class Rooms {
     boolean take(Tx tx, List<Row<NightRow>> nights, int rooms) {
         // BEGIN SOLUTION
         // STUB: // TODO Add the rooms to each night's reserved count. Use tx.replace with the version that was read,
-        // STUB: // and return false if it fails; or lock the nights before you check them.
+        // STUB: // and return false if it fails; or change `of` to take a Tx and lock each night.
         // STUB: throw new UnsupportedOperationException("Rooms.take");
         for (Row<NightRow> night : nights) {
             if (!tx.replace(Schema.INVENTORY, night.id(), night.version(), reserving(night.value(), rooms))) {

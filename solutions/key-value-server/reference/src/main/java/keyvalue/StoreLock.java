@@ -32,7 +32,7 @@ final class StoreLock implements Lock {
     @Override
     public void acquire() {
         // BEGIN SOLUTION
-        // STUB: // TODO Poll the key until the lock is free, then write a unique name from ids.next() into it.
+        // STUB: // TODO Poll the key until the lock is free, then write a unique holder id from ids.next() into it.
         // STUB: // Return only when you hold the lock. How do you find that out if the write returns MAYBE?
         // STUB: throw new UnsupportedOperationException("StoreLock.acquire");
         String me = ids.next();
@@ -56,6 +56,7 @@ final class StoreLock implements Lock {
     public void release() {
         // BEGIN SOLUTION
         // STUB: // TODO Write FREE to the key, over the version that the key had once you acquired the lock.
+        // STUB: // Keep that version in a field.
         // STUB: throw new UnsupportedOperationException("StoreLock.release");
         // Only the holder writes this version over, so whatever the answer is, the lock is free now.
         store.put(key, FREE, heldVersion);

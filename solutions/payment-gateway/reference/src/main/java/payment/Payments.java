@@ -167,8 +167,9 @@ final class Payments implements PaymentService {
     @Override
     public WebhookReply webhook(long timestampMillis, String signatureHex, String body) {
         // BEGIN SOLUTION
-        // STUB: // TODO Check the signature and the timestamp, parse the body, and record the event with
-        // STUB: // charges.finish. Until then this method returns null, so that the tests of step B can run without it.
+        // STUB: // TODO Check the signature and the timestamp, parse the body, build a PspPayment from the event,
+        // STUB: // and pass it to charges.finish. Until then this method returns null, so that the tests of step B can
+        // STUB: // run without it.
         // STUB: return null;
         if (signatureHex == null || body == null) {
             return WebhookReply.BAD_SIGNATURE;

@@ -50,7 +50,7 @@ public final class RaftServer implements RaftNode {
             // STUB: case RequestVote request -> {} // TODO Step 2: Decide on the vote, save it, and send the reply.
             // STUB: case RequestVoteReply reply -> {} // TODO Step 3: Record a granted vote, and lead with a majority.
             // STUB: case AppendEntries heartbeat -> {} // TODO Step 4: Follow the sender unless its term is old. Reply.
-            // STUB: case AppendEntriesReply reply -> {} // Step 5: Only its term matters. Adopt it if it is higher.
+            // STUB: case AppendEntriesReply reply -> {} // TODO Step 5: Adopt a higher term, here and in all cases above.
             case RequestVote request -> answerVoteRequest(from, request);
             case RequestVoteReply reply -> countVote(from, reply);
             case AppendEntries heartbeat -> answerHeartbeat(from, heartbeat);

@@ -11,7 +11,7 @@ package dev.assay.kit;
  * <p>A context belongs to its node, and may be used only while one of the node's handlers runs. The context of an
  * earlier boot, and every object obtained from it, throws an {@link IllegalStateException}.
  *
- * @param <M> the messages of the lab, a sealed interface of records
+ * @param <M> the type of the lab's messages, which are records
  */
 public interface Context<M> {
     /** This node's id, {@code 0 <= self() < clusterSize()}. It is the same after a restart. */

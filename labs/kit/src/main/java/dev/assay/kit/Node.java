@@ -7,7 +7,7 @@ package dev.assay.kit;
  * <p>A crash drops the object: the next boot constructs a new one and calls {@link #start} again. Only what the lab
  * declares durable survives.
  *
- * @param <M> the messages of the lab, a sealed interface of records
+ * @param <M> the type of the lab's messages, which are records
  * @param <C> the lab's context
  */
 public interface Node<M, C extends Context<M>> {

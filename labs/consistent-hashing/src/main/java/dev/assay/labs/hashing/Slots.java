@@ -6,7 +6,7 @@ import java.util.Map;
 /**
  * Hash slots as in Redis Cluster: there are 16,384 of them, and each is explicitly assigned to a node. You choose which
  * slots move when nodes join and leave. No more slots may move than necessary (a node that joins gets its share,
- * rounded down), and afterwards no node has two slots more than another.
+ * rounded down), and afterwards the nodes' numbers of slots differ by at most one.
  */
 public interface Slots {
     /** How many slots there are. */

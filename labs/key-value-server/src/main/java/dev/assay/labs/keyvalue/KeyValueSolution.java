@@ -14,7 +14,7 @@ public interface KeyValueSolution {
     /**
      * A client of the store, which retries until it has an answer, however long that takes. Between two attempts it
      * sleeps 10 to 1,000 ms. After a timeout it has already waited 200 ms, so it may skip the sleep; the 200 ms do not
-     * count towards the upper limit. If no call is lost, each of its methods calls the server once.
+     * count towards the upper limit. If its first call gets a reply, each of its methods calls the server once.
      *
      * @param server the connection to the server, which may not be your implementation
      */

@@ -6,7 +6,8 @@ public interface Worker {
      * Asks for a task, does it, reports it, and so on. It returns when it is told {@link Task.Exit}, and only then.
      *
      * <ul>
-     *   <li>It reports an attempt only when all of its files are complete and have their final names.
+     *   <li>It reports an attempt only when all of its files are complete and have their final names. A map's files
+     *       need no rename: the name that it reports is final.
      *   <li>It reports every attempt, however long it took, and asks for the next task only when the report was
      *       answered.
      *   <li>It retries a call to the coordinator until it is answered, however often it fails. It does not repeat the

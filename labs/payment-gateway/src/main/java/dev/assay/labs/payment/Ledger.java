@@ -11,7 +11,8 @@ public interface Ledger {
      * change.
      *
      * @throws IllegalArgumentException if the entry is null or invalid, or the sum of its legs in a currency does not
-     *     fit a {@code long}; nothing changes
+     *     fit a {@code long}; nothing changes. A balanced entry in which only a partial sum overflows may be
+     *     accepted or rejected.
      * @throws IllegalStateException if another entry has this id; nothing changes. An entry that equals the stored
      *     one, including its time, is {@link Posted#ALREADY_POSTED} instead.
      */

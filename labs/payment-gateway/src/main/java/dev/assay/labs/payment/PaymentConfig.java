@@ -22,7 +22,7 @@ public record PaymentConfig(
         long pspKeyTtlMillis,
         String webhookSecret,
         long webhookToleranceMillis) {
-    /** 2.9 %, 1 s to 60 s, 6 calls, 30 s, 24 h, 5 min. */
+    /** 2.9 %, 1 s to 60 s, 6 attempts, 30 s, 24 h, 5 min. */
     public static PaymentConfig standard() {
         return new PaymentConfig(290, 1_000, 60_000, 6, 30_000, 86_400_000, "whsec_lab", 300_000);
     }

@@ -64,8 +64,8 @@ public interface PaymentService extends Service {
     /**
      * Handles an event from the provider. Events can be duplicated and reordered, and can arrive before the response to
      * the call that caused them. The reply is BAD_SIGNATURE unless the signature is {@code hmacHex(webhookSecret,
-     * timestampMillis + "." + body)} and the time is at most the tolerance away from this machine's clock. Null also
-     * counts as a bad signature.
+     * timestampMillis + "." + body)} and the time is at most the tolerance away from this machine's clock. A null
+     * signature or body also counts as a bad signature.
      *
      * <p>The reply is OK, without any effect, if the body is not an event, has a type that {@link WebhookEvent} does
      * not list, or is about an unknown order. If the captured amount or currency differs from the order's, the order

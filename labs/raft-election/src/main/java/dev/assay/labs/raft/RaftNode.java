@@ -23,7 +23,7 @@ import dev.assay.kit.Node;
  *
  * <p><b>Replies</b> must be sent within 20 ms, whatever your role. A {@link RequestVote} or {@link AppendEntries} of an
  * older term is answered with your term and {@code granted}/{@code success} false. If the candidate that has your vote
- * in this term asks again, grant the vote again, because the first reply may have been lost. One exception is allowed
+ * in this term retries, grant the vote again, because the first reply may have been lost. One exception is allowed
  * but not required (Raft thesis, section 4.2.3): a leader, or a server that has heard from its leader within the
  * shortest election timeout, may ignore or deny vote requests of higher terms and stay in its own term.
  *

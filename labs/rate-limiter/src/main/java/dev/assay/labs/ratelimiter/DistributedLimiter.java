@@ -12,7 +12,8 @@ import java.util.List;
  *   <li>Never more than the limit passes in a window (a fixed window, or any interval of W milliseconds for a sliding
  *       log), whatever machines do at the same time. A request is rejected only if allowing it would exceed the limit.
  *       A rejected request consumes nothing.
- *   <li>If the store does not answer, the request passes as degraded, without a retry.
+ *   <li>If the store does not answer, the request passes as degraded, without a retry. A request that costs more
+ *       than the limit may instead be rejected without calling the store.
  *   <li>Every key expires: two windows after the last request nothing is left in the store, even if machines crash.
  * </ul>
  */

@@ -12,7 +12,7 @@ import dev.assay.kit.Node;
  *   <li>A request is admitted if and only if the number of admissions that this region knows of, its own plus those
  *       that other regions have reported, is below the limit.
  *   <li>A region reports its admissions to every other region within the sync interval, in at most three messages for
- *       each interval and peer.
+ *       each interval and peer. It need not report an admission whose window has ended by then.
  *   <li>It keeps at most the counts of four windows.
  * </ul>
  */

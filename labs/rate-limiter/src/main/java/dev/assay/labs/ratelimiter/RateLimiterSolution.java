@@ -45,7 +45,7 @@ public interface RateLimiterSolution {
 
     /**
      * The generic cell rate algorithm. It makes the same decisions as {@link #tokenBucket} with these numbers, and
-     * keeps no more than two numbers.
+     * keeps no more than two numbers besides its parameters.
      */
     @SameProcess
     Limiter gcra(long burst, long tokens, long periodMs);

@@ -127,8 +127,8 @@ final class TransactionsTest {
             id = "P4",
             title = "A coordinator crashes, another client reads, and the first client retries",
             hint = "If all earlier tests pass, check the decision. Record it before any shard applies the writes."
-                    + " Whoever meets a lock follows it. A retry of a committed transaction returns the recorded"
-                    + " reads, and does not run again.",
+                    + " A coordinator that finds a lock must follow that decision. A retry of a committed"
+                    + " transaction returns the recorded reads, and does not run again.",
             hintFor = "serializable")
     void crash(TransactionsSolution solution, Schedules schedules) {
         atEveryCall(schedules, Deployment.of(solution), new Fault.CrashAfter(), TransactionsTest::readAndRetry);
