@@ -52,7 +52,7 @@ final class LiveBoard implements LeaderboardService {
     public void consume(int partition) {
         // TODO Loop forever: read a batch from the log, store its valid events and the new position in one
         // transaction, and then count the events in memory. After a PortException or TxAborted, sleep briefly
-        // and retry the same batch.
+        // and retry from the same offset.
         throw new UnsupportedOperationException("LiveBoard.consume");
     }
 

@@ -84,7 +84,7 @@ final class LiveBoard implements LeaderboardService {
         // BEGIN SOLUTION
         // STUB: // TODO Loop forever: read a batch from the log, store its valid events and the new position in one
         // STUB: // transaction, and then count the events in memory. After a PortException or TxAborted, sleep briefly
-        // STUB: // and retry the same batch.
+        // STUB: // and retry from the same offset.
         // STUB: throw new UnsupportedOperationException("LiveBoard.consume");
         while (true) {
             try {

@@ -28,7 +28,7 @@ public interface Estimates {
 
     /**
      * How many levels does a skip list of a million members have, if one node in four of each level is also on the
-     * next? Give the logarithm.
+     * next? Give the logarithm, without rounding it.
      */
     double skipListLevels();
 

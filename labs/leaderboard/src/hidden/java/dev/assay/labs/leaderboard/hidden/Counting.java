@@ -266,18 +266,30 @@ final class Counting {
             Truth truth = Truth.of(arena);
             truth.requireAtRest(arena, "3 s after the last event");
             Server<LeaderboardService> server = arena.servers().getFirst();
-            Require.equal("month", "top() for a month without wins", List.of(),
+            Require.matches(
+                    "month",
+                    "top() did not return an empty list for a month without wins.",
+                    "top() for a month without wins",
+                    List.of(),
                     Truth.ask(arena, server, "top", s -> s.top("2026-03", 10)));
-            Require.equal("month", "rank() in a month without wins", -1L,
+            Require.matches(
+                    "month",
+                    "rank() did not return -1 for a month without wins.",
+                    "rank() in a month without wins",
+                    -1L,
                     Truth.ask(arena, server, "rank", s -> s.rank("2026-03", "u1")));
             List<Ranked> leap = truth.board("2024-02");
-            Require.equal(
+            Require.matches(
                     "month",
+                    "For an earlier month with one winner, around() did not return just that user, with"
+                            + " that month's score.",
                     "The result of around() for an earlier month in which only that user has won",
                     leap,
                     Truth.ask(arena, server, "around", s -> s.around("2024-02", "u2", 2, 2)));
-            Require.equal(
+            Require.matches(
                     "month",
+                    "For an earlier month in which one friend has won, friends() did not return just that"
+                            + " user, with that month's score.",
                     "The result of friends() for an earlier month in which only one of them has won",
                     leap,
                     Truth.ask(arena, server, "friends", s -> s.friends("2024-02", Set.of("u1", "u2"), 2)));
@@ -416,9 +428,10 @@ final class Counting {
                 }
                 int k = random.nextInt(5);
                 List<Ranked> circle = Truth.of(arena).board(JANUARY, friends::contains);
-                Require.equal(
+                Require.matches(
                         "friends",
-                        "The result of friends()",
+                        "friends() did not return the best k of the given users who have won, ranked only"
+                                + " against each other.",
                         "The best " + k + " of " + friends.stream().sorted().toList(),
                         circle.subList(0, Math.min(k, circle.size())),
                         Truth.ask(arena, server, "friends", s -> s.friends(JANUARY, friends, k)));
@@ -426,15 +439,16 @@ final class Counting {
                 int above = random.nextInt(4);
                 int below = random.nextInt(4);
                 String user = board.get(own).userId();
-                Require.equal(
+                Require.matches(
                         "around",
-                        "The result of around()",
+                        "around() did not return the user and the requested neighbours in the board's"
+                                + " order, with their ranks on the whole board.",
                         "around(" + user + ", " + above + ", " + below + ")",
                         board.subList(Math.max(0, own - above), Math.min(board.size(), own + below + 1)),
                         Truth.ask(arena, server, "around", s -> s.around(JANUARY, user, above, below)));
-                Require.equal(
+                Require.matches(
                         "top",
-                        "The result of top()",
+                        "top() did not return the first k users by score, then time, then larger id, with their ranks.",
                         "top(" + k + ")",
                         board.subList(0, Math.min(k, board.size())),
                         Truth.ask(arena, server, "top", s -> s.top(JANUARY, k)));
@@ -442,31 +456,33 @@ final class Counting {
             int most = Integer.MAX_VALUE;
             Set<String> all = board.stream().map(Ranked::userId).collect(Collectors.toSet());
             String last = board.getLast().userId();
-            Require.equal(
+            Require.matches(
                     "top",
-                    "The result of top() for a very large k",
+                    "top() did not return the whole board for a very large k.",
                     "top(" + most + ")",
                     board,
                     Truth.ask(arena, server, "top", s -> s.top(JANUARY, most)));
-            Require.equal(
+            Require.matches(
                     "friends",
-                    "The result of friends() for a very large k",
+                    "friends() did not return all the given users who have won for a very large k.",
                     "The best " + most + " of everybody",
                     board,
                     Truth.ask(arena, server, "friends", s -> s.friends(JANUARY, all, most)));
-            Require.equal(
+            Require.matches(
                     "around",
-                    "The result of around() for very large counts",
+                    "around() did not return the whole board for very large counts.",
                     "around(" + last + ", " + most + ", " + most + ")",
                     board,
                     Truth.ask(arena, server, "around", s -> s.around(JANUARY, last, most, most)));
-            Require.equal(
+            Require.matches(
                     "around",
+                    "around() did not return an empty list for a user without wins.",
                     "The result of around() for a user without wins",
                     List.of(),
                     Truth.ask(arena, server, "around", s -> s.around(JANUARY, "nobody", 2, 2)));
-            Require.equal(
+            Require.matches(
                     "rank",
+                    "rank() did not return -1 for a user without wins.",
                     "The rank of a user without wins",
                     -1L,
                     Truth.ask(arena, server, "rank", s -> s.rank(JANUARY, "nobody")));

@@ -131,9 +131,9 @@ final class Packing {
             RandomStream random = schedule.stream("values");
             Period period = Period.random(random);
             ScoreCodec codec = period.codec(solution);
-            Require.equal(
+            Require.matches(
                     "limit",
-                    "The result of maxScore()",
+                    "maxScore() did not return the largest score that fits into the bits that the time leaves of 53.",
                     "The largest score in " + period.inWords(),
                     period.maxScore(),
                     codec.maxScore());
@@ -146,15 +146,15 @@ final class Packing {
                         packed >= 0 && packed < END && packed == Math.rint(packed),
                         "pack() returned something other than a whole number from 0 to 2^53 - 1.",
                         "A packed number must be a whole number from 0 to 2^53 - 1, but is " + packed + ".");
-                Require.equal(
+                Require.matches(
                         "round trip",
-                        "score() of a number from pack()",
+                        "score() did not return the score that was given to pack().",
                         "The score of " + shown(score, time, period),
                         score,
                         codec.score(packed));
-                Require.equal(
+                Require.matches(
                         "round trip",
-                        "reachedAt() of a number from pack()",
+                        "reachedAt() did not return the start of the tick that contains the time given to pack().",
                         "The time of " + shown(score, time, period) + " in a period from " + period.start,
                         period.start + period.tick(time) * period.resolution,
                         codec.reachedAt(packed));
@@ -172,17 +172,17 @@ final class Packing {
 
     private static void limit(LeaderboardSolution solution, Period period, long maxScore, String what) {
         ScoreCodec codec = period.codec(solution);
-        Require.equal(
+        Require.matches(
                 "limit",
-                "The result of maxScore() for a period at a boundary (a power of two, a single tick, or a partial last"
-                        + " tick)",
+                "For a period at a boundary (a power of two, a single tick, or a partial last tick),"
+                        + " maxScore() did not return the largest score that fits beside the bits of ticks - 1.",
                 "maxScore for " + what,
                 maxScore,
                 codec.maxScore());
         double best = codec.pack(maxScore, period.start);
-        Require.equal(
+        Require.matches(
                 "limit",
-                "The largest score, packed and read again,",
+                "After pack() of maxScore(), score() did not return that score.",
                 "The largest score that can be packed for " + what + ", read again",
                 maxScore,
                 codec.score(best));

@@ -89,6 +89,9 @@ final class Publishing {
                 }
             }
             int pushes = arena.frames().size() - from;
+            arena.win("last", "u0", 1_000);
+            arena.world().runUntil(() -> arena.frames().size() > from + pushes, pushedAfter(arena));
+            requireCurrent(arena, "At the moment when a push reached the clients");
             arena.world().runFor(pushedAfter(arena));
             requireOrderly(arena, "Under load");
             requireTrue(arena, "After 6 s of load and 4.9 s of quiet");
@@ -259,8 +262,10 @@ final class Publishing {
         Server<LeaderboardService> server = arena.counting("a");
         arena.win("e1", "u1", 5);
         arena.world().runFor(1_100);
-        Require.equal(
+        Require.matches(
                 "current",
+                "In a new month, on an instance that has never pushed, current() did not return version 0,"
+                        + " that month and no rows.",
                 "The result of current() in a new month, on an instance that has never pushed,",
                 new Snapshot(0, "2026-02", List.of()),
                 Truth.ask(arena, server, "current", LeaderboardService::current));

@@ -41,49 +41,137 @@ final class RankedSets {
             keeps = "the example that everybody can follow by hand")
     void byHand(LeaderboardSolution solution) {
         RankedSet set = solution.rankedSet();
-        Require.equal("empty", "The size of a set without members", 0, set.size());
-        Require.equal("empty", "The rank of an unknown member in an empty set", -1L, set.rank("a"));
+        Require.matches(
+                "empty",
+                "size() did not return 0 for an empty set.",
+                "The size of a set without members",
+                0,
+                set.size());
+        Require.matches(
+                "empty",
+                "rank() did not return -1 for an unknown member of an empty set.",
+                "The rank of an unknown member in an empty set",
+                -1L,
+                set.rank("a"));
         set.set("a", 5);
         set.set("d", 7);
         set.set("c", 5);
         set.set("b", 5);
         set.set("e", -3);
-        Require.equal(
+        Require.matches(
                 "ranks",
+                "With tied scores, rank() did not return 1 plus the number of strictly higher scores.",
                 "The list of ranks in a set with tied scores",
                 List.of(1L, 2L, 2L, 2L, 5L),
                 ranks(set, "d", "a", "b", "c", "e"));
-        Require.equal("order", "The order of a set with tied scores", List.of("d", "c", "b", "a", "e"), order(set));
-        Require.equal("above", "The result of countAbove() in a set with tied scores", 1L, set.countAbove(5));
-        Require.equal("above", "The result of countAbove() in a set with tied scores", 4L, set.countAbove(4));
-        Require.equal("above", "The result of countAbove() in a set with tied scores", 1L, set.countAbove(6));
-        Require.equal("above", "The result of countAbove() in a set with tied scores", 0L, set.countAbove(7));
-        Require.equal("above", "The result of countAbove(Long.MIN_VALUE)", 5L, set.countAbove(Long.MIN_VALUE));
-        Require.equal("above", "The result of countAbove(Long.MAX_VALUE)", 0L, set.countAbove(Long.MAX_VALUE));
-        Require.equal("add", "The new score that add() returned", 9L, set.add("b", 4));
-        Require.equal(
+        Require.matches(
+                "order",
+                "With tied scores, range() did not list higher scores first, and the larger name first"
+                        + " among equal scores.",
+                "The order of a set with tied scores",
+                List.of("d", "c", "b", "a", "e"),
+                order(set));
+        Require.matches(
+                "above",
+                "With tied scores, countAbove() did not return the number of members with a strictly higher score.",
+                "The result of countAbove() in a set with tied scores",
+                1L,
+                set.countAbove(5));
+        Require.matches(
+                "above",
+                "With tied scores, countAbove() did not return the number of members with a strictly higher score.",
+                "The result of countAbove() in a set with tied scores",
+                4L,
+                set.countAbove(4));
+        Require.matches(
+                "above",
+                "With tied scores, countAbove() did not return the number of members with a strictly higher score.",
+                "The result of countAbove() in a set with tied scores",
+                1L,
+                set.countAbove(6));
+        Require.matches(
+                "above",
+                "With tied scores, countAbove() did not return the number of members with a strictly higher score.",
+                "The result of countAbove() in a set with tied scores",
+                0L,
+                set.countAbove(7));
+        Require.matches(
+                "above",
+                "countAbove(Long.MIN_VALUE) did not return the number of members with a strictly higher score.",
+                "The result of countAbove(Long.MIN_VALUE)",
+                5L,
+                set.countAbove(Long.MIN_VALUE));
+        Require.matches(
+                "above",
+                "countAbove(Long.MAX_VALUE) did not return 0.",
+                "The result of countAbove(Long.MAX_VALUE)",
+                0L,
+                set.countAbove(Long.MAX_VALUE));
+        Require.matches(
+                "add",
+                "add() did not return the member's old score plus the amount.",
+                "The new score that add() returned",
+                9L,
+                set.add("b", 4));
+        Require.matches(
                 "ranks",
+                "After add() raised a score, rank() did not return 1 plus the number of strictly higher scores.",
                 "The list of ranks after add() raised a score",
                 List.of(1L, 2L, 3L, 3L, 5L),
                 ranks(set, "b", "d", "a", "c", "e"));
-        Require.equal("add", "The new score that add() returned", -4L, set.add("b", -13));
-        Require.equal(
+        Require.matches(
+                "add",
+                "add() did not return the member's old score plus the amount.",
+                "The new score that add() returned",
+                -4L,
+                set.add("b", -13));
+        Require.matches(
                 "ranks",
+                "After add() lowered a score, rank() did not return 1 plus the number of strictly higher scores.",
                 "The list of ranks after add() lowered a score",
                 List.of(1L, 2L, 2L, 4L, 5L),
                 ranks(set, "d", "a", "c", "e", "b"));
-        Require.equal("remove", "The result of removing a member", true, set.remove("d"));
-        Require.equal("remove", "The result of removing a member again", false, set.remove("d"));
-        Require.equal("score", "The score of a removed member", null, set.score("d"));
-        Require.equal(
+        Require.matches(
+                "remove",
+                "remove() did not return true for a member of the set.",
+                "The result of removing a member",
+                true,
+                set.remove("d"));
+        Require.matches(
+                "remove",
+                "remove() did not return false for a member that had already been removed.",
+                "The result of removing a member again",
+                false,
+                set.remove("d"));
+        Require.matches(
+                "score",
+                "score() did not return null for a removed member.",
+                "The score of a removed member",
+                null,
+                set.score("d"));
+        Require.matches(
                 "ranks",
+                "After remove(), rank() did not return -1 for the removed member and 1 plus the number of"
+                        + " higher scores for the others.",
                 "The list of ranks after a removal",
                 List.of(-1L, 1L, 1L, 3L, 4L),
                 ranks(set, "d", "a", "c", "e", "b"));
-        Require.equal("size", "The size after a removal", 4, set.size());
-        Require.equal("add", "The result of add() for a member that had been removed", 2L, set.add("d", 2));
-        Require.equal(
+        Require.matches(
+                "size",
+                "After remove(), size() did not return the number of remaining members.",
+                "The size after a removal",
+                4,
+                set.size());
+        Require.matches(
+                "add",
+                "add() did not start from 0 for a member that had been removed.",
+                "The result of add() for a member that had been removed",
+                2L,
+                set.add("d", 2));
+        Require.matches(
                 "order",
+                "After a removed member was added again, range() did not list the members by score, and"
+                        + " then by larger name.",
                 "The order after a removed member was added again",
                 List.of("c", "a", "d", "e", "b"),
                 order(set));
@@ -91,8 +179,9 @@ final class RankedSets {
         set.set("_", 5);
         set.set("9", 5);
         set.set("aa", 5);
-        Require.equal(
+        Require.matches(
                 "order",
+                "Among equal scores, range() did not list the larger name first, as String.compareTo orders names.",
                 "The order of members with equal scores, where the larger name comes first,",
                 List.of("c", "aa", "a", "_", "A", "9", "d", "e", "b"),
                 order(set));
@@ -116,8 +205,13 @@ final class RankedSets {
                 String done = operation(random, set, list, members, scores);
                 compare("op " + i + ": after " + done, random, set, list, members, scores);
             }
-            Require.equal("order", "The result of range() over the whole set after many random operations",
-                    list.range(0, 400), set.range(0, 400));
+            Require.matches(
+                    "order",
+                    "After many random operations, range() over the whole set did not list all members in"
+                            + " order, with their scores and ranks.",
+                    "The result of range() over the whole set after many random operations",
+                    list.range(0, 400),
+                    set.range(0, 400));
         });
     }
 
@@ -132,9 +226,10 @@ final class RankedSets {
             }
             case 4, 5, 6 -> {
                 String what = "add(" + member + ", " + score + ")";
-                Require.equal(
+                Require.matches(
                         "add",
-                        "The result of add() during random operations",
+                        "During random operations, add() did not return the member's old score (0 for a"
+                                + " new member) plus the amount.",
                         what,
                         list.add(member, score),
                         set.add(member, score));
@@ -142,9 +237,9 @@ final class RankedSets {
             }
             default -> {
                 String what = "remove(" + member + ")";
-                Require.equal(
+                Require.matches(
                         "remove",
-                        "The result of remove() during random operations",
+                        "During random operations, remove() did not return whether the member had been in the set.",
                         what,
                         list.remove(member),
                         set.remove(member));
@@ -161,39 +256,44 @@ final class RankedSets {
             long from = random.nextInt(members);
             int count = random.nextInt(6);
             switch (random.nextInt(6)) {
-                case 0 -> Require.equal(
+                case 0 -> Require.matches(
                         "rank",
-                        "The result of rank() after random operations",
+                        "After random operations, rank() did not return 1 plus the number of strictly"
+                                + " higher scores, or -1 for an unknown member.",
                         after + " rank(" + member + ")",
                         list.rank(member),
                         set.rank(member));
-                case 1 -> Require.equal(
+                case 1 -> Require.matches(
                         "above",
-                        "The result of countAbove() after random operations",
+                        "After random operations, countAbove() did not return the number of members with a"
+                                + " strictly higher score.",
                         after + " countAbove(" + score + ")",
                         list.countAbove(score),
                         set.countAbove(score));
-                case 2 -> Require.equal(
+                case 2 -> Require.matches(
                         "range",
-                        "The result of range() after random operations",
+                        "After random operations, range() did not return the members at the requested"
+                                + " positions, with their scores and ranks.",
                         after + " range(" + from + ", " + count + ")",
                         list.range(from, count),
                         set.range(from, count));
-                case 3 -> Require.equal(
+                case 3 -> Require.matches(
                         "around",
-                        "The result of around() after random operations",
+                        "After random operations, around() did not return the member and the requested"
+                                + " neighbours. At either end of the set, the window must be truncated, not shifted.",
                         after + " around(" + member + ", 2, " + count + ")",
                         list.around(member, 2, count),
                         set.around(member, 2, count));
-                case 4 -> Require.equal(
+                case 4 -> Require.matches(
                         "score",
-                        "The result of score() after random operations",
+                        "After random operations, score() did not return the member's current score, or"
+                                + " null for an unknown member.",
                         after + " score(" + member + ")",
                         list.score(member),
                         set.score(member));
-                default -> Require.equal(
+                default -> Require.matches(
                         "size",
-                        "The result of size() after random operations",
+                        "After random operations, size() did not return the number of members.",
                         after + " size()",
                         list.size(),
                         set.size());
@@ -218,8 +318,19 @@ final class RankedSets {
         for (int i = n - 1; i >= 0; i--) {
             set.set("n" + i, 10L * i);
         }
-        Require.equal("ranks", "The result of rank() for the member with the lowest score", (long) n, set.rank("n0"));
-        Require.equal("above", "The result of countAbove() for the lowest score", n - 1L, set.countAbove(0));
+        Require.matches(
+                "ranks",
+                "In a large set, rank() of the member with the lowest score did not return 1 plus the"
+                        + " number of higher scores.",
+                "The result of rank() for the member with the lowest score",
+                (long) n,
+                set.rank("n0"));
+        Require.matches(
+                "above",
+                "In a large set, countAbove() of the lowest score did not return the number of higher scores.",
+                "The result of countAbove() for the lowest score",
+                n - 1L,
+                set.countAbove(0));
         return set;
     }
 
@@ -269,7 +380,12 @@ final class RankedSets {
                 "The set's memory grew with the number of members that had been added and removed again.",
                 "After 5,000 guests who came and left a set of 64 members takes " + emptied / Math.max(1, before)
                         + " times as much memory.");
-        Require.equal("rank", "The rank of the best member after many updates and removals", 1L, busy.rank("n7"));
+        Require.matches(
+                "rank",
+                "After many updates and removals, rank() did not return 1 for the best member.",
+                "The rank of the best member after many updates and removals",
+                1L,
+                busy.rank("n7"));
     }
 
     private static RankedSet tied(LeaderboardSolution solution, int n) {
@@ -311,29 +427,44 @@ final class RankedSets {
             }
             for (int from = 0; from <= n + 1; from++) {
                 for (int count : new int[] {0, 1, 3, n, Integer.MAX_VALUE}) {
-                    Require.equal(
+                    Require.matches(
                             "range",
-                            "The result of range() near the end of the set, or with a count of 0 or Integer.MAX_VALUE,",
+                            "Near the end of the set, or with a count of 0 or Integer.MAX_VALUE, range()"
+                                    + " did not return exactly the members at the requested positions.",
                             "With " + n + " members range(" + from + ", " + count + ")",
                             list.range(from, Math.min(count, 100)),
                             set.range(from, count));
                 }
             }
-            Require.equal("range", "range() far past the end", List.of(), set.range(Long.MAX_VALUE, 10));
+            Require.matches(
+                    "range",
+                    "range() did not return an empty list for a position far past the end.",
+                    "range() far past the end",
+                    List.of(),
+                    set.range(Long.MAX_VALUE, 10));
             for (int i = 0; i < n; i++) {
                 int above = random.nextInt(4);
                 int below = random.nextInt(4);
-                Require.equal(
+                Require.matches(
                         "around",
-                        "The result of around() in a small set",
+                        "In a small set, around() did not return the member and the requested neighbours."
+                                + " At either end of the set, the window must be truncated, not shifted.",
                         "With " + n + " members around(u" + i + ", " + above + ", " + below + ")",
                         list.around("u" + i, above, below),
                         set.around("u" + i, above, below));
             }
-            Require.equal("around", "around() with more neighbours than there are", list.range(0, n),
+            Require.matches(
+                    "around",
+                    "around() did not return the whole set when both counts were Integer.MAX_VALUE.",
+                    "around() with more neighbours than there are",
+                    list.range(0, n),
                     set.around("u0", Integer.MAX_VALUE, Integer.MAX_VALUE));
-            Require.equal(
-                    "around", "The result of around() for an unknown member", List.of(), set.around("nobody", 3, 3));
+            Require.matches(
+                    "around",
+                    "around() did not return an empty list for an unknown member.",
+                    "The result of around() for an unknown member",
+                    List.of(),
+                    set.around("nobody", 3, 3));
         });
         arguments(solution);
     }
@@ -343,13 +474,33 @@ final class RankedSets {
         String longest = "A-Z_09".repeat(11).substring(0, 64);
         set.set(longest, Long.MIN_VALUE);
         set.set("max", Long.MAX_VALUE);
-        Require.equal("rank", "rank() in a set with the scores Long.MIN_VALUE and Long.MAX_VALUE", 2L,
+        Require.matches(
+                "rank",
+                "With the scores Long.MIN_VALUE and Long.MAX_VALUE in the set, rank() did not return 1"
+                        + " plus the number of higher scores.",
+                "rank() in a set with the scores Long.MIN_VALUE and Long.MAX_VALUE",
+                2L,
                 set.rank(longest));
-        Require.equal("above", "The result of countAbove(Long.MIN_VALUE)", 1L, set.countAbove(Long.MIN_VALUE));
+        Require.matches(
+                "above",
+                "countAbove(Long.MIN_VALUE) did not return the number of members with a strictly higher score.",
+                "The result of countAbove(Long.MIN_VALUE)",
+                1L,
+                set.countAbove(Long.MIN_VALUE));
         Require.refused("add() beyond Long.MAX_VALUE", ArithmeticException.class, () -> set.add("max", 1));
         Require.refused("add() below Long.MIN_VALUE", ArithmeticException.class, () -> set.add(longest, -1));
-        Require.equal("add", "A member's score after a refused add()", Long.MAX_VALUE, set.score("max"));
-        Require.equal("rank", "A member's rank after a refused add()", 1L, set.rank("max"));
+        Require.matches(
+                "add",
+                "An add() that overflowed changed the member's score. It must change nothing.",
+                "A member's score after a refused add()",
+                Long.MAX_VALUE,
+                set.score("max"));
+        Require.matches(
+                "rank",
+                "An add() that overflowed changed the member's rank. It must change nothing.",
+                "A member's rank after a refused add()",
+                1L,
+                set.rank("max"));
         for (String name : new String[] {null, "", longest + "x", "a b", "ä", "a:b", "a\u0000"}) {
             String what = "The name '" + name + "' in ";
             Require.refused(
@@ -387,6 +538,11 @@ final class RankedSets {
         Require.refused("A range of -1", IllegalArgumentException.class, () -> set.range(0, -1));
         Require.refused("-1 neighbours above", IllegalArgumentException.class, () -> set.around("max", -1, 1));
         Require.refused("-1 neighbours below", IllegalArgumentException.class, () -> set.around("max", 1, -1));
-        Require.equal("size", "size() after calls with invalid arguments", 2, set.size());
+        Require.matches(
+                "size",
+                "Calls with invalid arguments changed size(). They must change nothing.",
+                "size() after calls with invalid arguments",
+                2,
+                set.size());
     }
 }

@@ -79,8 +79,10 @@ final class Shards {
                 "top() failed or did not return while users were being moved, although no shard failed.");
         bench.requireContent();
         bench.requireAnswers();
-        Require.equal(
+        Require.matches(
                 "top",
+                "top() in a process that had moved no user differed from top() in the process that had."
+                        + " Both must read the shards.",
                 "The result of top() in a process that has moved no user",
                 bench.ask("top(3)", one -> one.top(3)),
                 bench.ask("top(3)", one -> other.top(3)));
@@ -108,9 +110,9 @@ final class Shards {
         List<Ranked> expected = list.range(0, best);
         List<Ranked> actual = bench.ask("top(" + best + ")", one -> one.top(best));
         bench.requireNobodyMissing(best, expected, actual);
-        Require.equal(
+        Require.matches(
                 "top",
-                "The result of top() when all of the best users are on one shard",
+                "With all of the best users on one shard, top() did not return the k highest totals in order.",
                 "top(" + best + ") when all of them are on one shard",
                 expected,
                 actual);
@@ -185,19 +187,25 @@ final class Shards {
         Client.Conversation<Long> rank = client.ask(() -> bench.mover().begin("rank",
                 () -> bench.board().rank(last.userId(), last.score())));
         bench.world().runUntil(() -> Stream.of(top, again, rank).allMatch(one -> one.answer().isPresent()), 60_000);
-        Require.equal(
+        Require.matches(
                 "top",
+                "While calls to the shards were failing, top() did not return the k highest totals. It"
+                        + " must let a shard's exception propagate, and answer correctly when it is retried.",
                 "The result of top() while calls of the shards were failing",
                 list.range(0, 5),
                 top.answer().orElse(null));
-        Require.equal(
+        Require.matches(
                 "top",
+                "While calls to the shards were failing, top() did not return the k highest totals. It"
+                        + " must let a shard's exception propagate, and answer correctly when it is retried.",
                 "The result of top() while calls of the shards were failing",
                 list.range(0, 6),
                 again.answer().orElse(null));
-        Require.equal(
+        Require.matches(
                 "rank",
-                "The result of rank() while calls of the shards were failing",
+                "While calls to the shards were failing, rank() did not return 1 plus the number of higher"
+                        + " totals. It must let a shard's exception propagate, and answer correctly when it is"
+                        + " retried.",
                 "While calls fail, the rank of " + last.userId() + " with " + last.score(),
                 last.rank(),
                 rank.answer().orElse(null));
@@ -272,8 +280,9 @@ final class Shards {
                 bench.move("polygenelubricants", 1); // whose hash has no absolute value
                 bench.requireContent();
                 bench.requireAnswers();
-                Require.equal(
+                Require.matches(
                         "rank",
+                        "rank() did not return 1 for a user with the largest allowed total.",
                         "The rank of another user with the largest total",
                         1L,
                         bench.ask("rank", one -> one.rank("other", 1L << 53)));

@@ -42,6 +42,7 @@ final class PublishingTest {
             int pushes = arena.frames().size();
             arena.win("e1", "ann", 5);
             arena.world().runUntil(() -> arena.frames().size() > pushes, Pushes.pushedAfter(arena));
+            Pushes.requireCurrent(arena, "At the moment when a push reached the clients");
             arena.win("e2", "bob", 3);
             arena.win("e3", "cid", 1);
             requirePushed(arena, Pushes.pushedAfter(arena), "two wins that came right after a push, with topK 2");

@@ -53,7 +53,12 @@ final class Libraries {
                         + change(set, list, random, Draw.from(random, names), scores.getAsLong()) + ": ";
                 compare(set, list, random, after, Draw.from(random, names), scores.getAsLong());
             }
-            Require.equal("order", "The result of range(0, 200)", list.range(0, 200), set.range(0, 200));
+            Require.matches(
+                    "order",
+                    "range() over the whole set did not list all members in order, with their scores and ranks.",
+                    "The result of range(0, 200)",
+                    list.range(0, 200),
+                    set.range(0, 200));
         });
     }
 
@@ -65,8 +70,12 @@ final class Libraries {
             return "set(" + name + ", " + score + ")";
         }
         if (kind < 6) {
-            Require.equal(
-                    "remove", "The result of remove()", "remove(" + name + ")", list.remove(name), set.remove(name));
+            Require.matches(
+                    "remove",
+                    "remove() did not return whether the member had been in the set.",
+                    "remove(" + name + ")",
+                    list.remove(name),
+                    set.remove(name));
             return "remove(" + name + ")";
         }
         if (kind < 7) {
@@ -76,7 +85,12 @@ final class Libraries {
         String call = "add(" + name + ", " + score + ")";
         BigInteger old = BigInteger.valueOf(Objects.requireNonNullElse(list.score(name), 0L));
         if (old.add(BigInteger.valueOf(score)).bitLength() < Long.SIZE) {
-            Require.equal("add", "The result of add()", call, list.add(name, score), set.add(name, score));
+            Require.matches(
+                    "add",
+                    "add() did not return the member's old score (0 for a new member) plus the amount.",
+                    call,
+                    list.add(name, score),
+                    set.add(name, score));
         } else {
             Require.refused(
                     "add() with a sum that overflows",
@@ -110,28 +124,39 @@ final class Libraries {
 
     private static void compare(
             RankedSet set, SortedList list, RandomStream random, String after, String name, long score) {
-        Require.equal("size", "The result of size()", after + "size()", list.size(), set.size());
-        Require.equal(
-                "score", "The result of score()", after + "score(" + name + ")", list.score(name), set.score(name));
-        Require.equal("rank", "The result of rank()", after + "rank(" + name + ")", list.rank(name), set.rank(name));
-        Require.equal(
+        Require.matches(
+                "size", "size() did not return the number of members.", after + "size()", list.size(), set.size());
+        Require.matches(
+                "score",
+                "score() did not return the member's current score, or null for an unknown member.",
+                after + "score(" + name + ")",
+                list.score(name),
+                set.score(name));
+        Require.matches(
+                "rank",
+                "rank() did not return 1 plus the number of strictly higher scores, or -1 for an unknown member.",
+                after + "rank(" + name + ")",
+                list.rank(name),
+                set.rank(name));
+        Require.matches(
                 "above",
-                "The result of countAbove()",
+                "countAbove() did not return the number of members with a strictly higher score.",
                 after + "countAbove(" + score + ")",
                 list.countAbove(score),
                 set.countAbove(score));
         long from = random.chance(50) ? Draw.scaled(random, 0, Long.MAX_VALUE) : random.nextInt(list.size() + 2);
         int count = count(random);
-        Require.equal(
+        Require.matches(
                 "range",
-                "The result of range()",
+                "range() did not return the members at the requested positions, with their scores and ranks.",
                 after + "range(" + from + ", " + count + ")",
                 list.range(Math.min(from, list.size()), count),
                 set.range(from, count));
         int above = count(random);
-        Require.equal(
+        Require.matches(
                 "around",
-                "The result of around()",
+                "around() did not return the member and the requested neighbours. At either end of the"
+                        + " set, the window must be truncated, not shifted.",
                 after + "around(" + name + ", " + above + ", " + count + ")",
                 list.around(name, above, Math.min(count, list.size())),
                 set.around(name, above, count));
@@ -210,16 +235,21 @@ final class Libraries {
 
         void check(LeaderboardSolution solution, RandomStream random, long maxScore) {
             ScoreCodec codec = solution.codec(start, end, resolution);
-            Require.equal("limit", "The result of maxScore()", "maxScore() for " + this, maxScore, codec.maxScore());
+            Require.matches(
+                    "limit",
+                    "maxScore() did not return the largest score that fits into the bits that the time leaves of 53.",
+                    "maxScore() for " + this,
+                    maxScore,
+                    codec.maxScore());
             for (int i = 0; i < 4; i++) {
                 long score = Draw.scaled(random, 0, maxScore);
                 long other = Math.max(0, score - random.nextInt(2));
                 long time = Draw.scaled(random, start, end - 1);
                 long then = Draw.scaled(random, start, end - 1);
                 int expected = score != other ? 1 : Long.compare(tickStart(then), tickStart(time));
-                Require.equal(
+                Require.matches(
                         "order",
-                        "The order of two results of pack()",
+                        "Two results of pack() were not ordered by higher score, and then by earlier tick.",
                         "For " + this + ", the sign of pack(" + score + ", " + time + ") - pack(" + other + ", " + then
                                 + ")",
                         expected,
@@ -249,10 +279,15 @@ final class Libraries {
                     packed >= 0 && packed < EXACT_END && packed == Math.rint(packed),
                     "pack() returned something other than a whole number from 0 to 2^53 - 1.",
                     call + " is " + packed + ", which is not a whole number from 0 to 2^53 - 1.");
-            Require.equal("round trip", "The result of score()", "score() of " + call, score, codec.score(packed));
-            Require.equal(
+            Require.matches(
                     "round trip",
-                    "The result of reachedAt()",
+                    "score() did not return the score that was given to pack().",
+                    "score() of " + call,
+                    score,
+                    codec.score(packed));
+            Require.matches(
+                    "round trip",
+                    "reachedAt() did not return the start of the tick that contains the time given to pack().",
                     "reachedAt() of " + call,
                     tickStart(time),
                     codec.reachedAt(packed));

@@ -105,33 +105,37 @@ final class LiveBoards {
                 .toList()) {
             List<Ranked> board = truth.board(month);
             int k = Libraries.count(random);
-            Require.equal(
+            Require.matches(
                     "top",
-                    "The result of top()",
+                    "top() did not return the month's first k users by score, then time, then larger id,"
+                            + " with their ranks.",
                     "top(" + month + ", " + k + ")",
                     board.stream().limit(k).toList(),
                     Truth.ask(arena, server, "top", service -> service.top(month, k)));
             Set<String> friends = new TreeSet<>(
                     games.users.stream().filter(user -> random.chance(500)).toList());
             friends.add("no-wins");
-            Require.equal(
+            Require.matches(
                     "friends",
-                    "The result of friends()",
+                    "friends() did not return the best k of the given users who have won, ranked only"
+                            + " against each other.",
                     "friends(" + month + ", " + friends + ", " + k + ")",
                     truth.board(month, friends::contains).stream().limit(k).toList(),
                     Truth.ask(arena, server, "friends", service -> service.friends(month, friends, k)));
             String user = Draw.from(random, games.users);
             int own = board.stream().map(Ranked::userId).toList().indexOf(user);
             int above = Libraries.count(random);
-            Require.equal(
+            Require.matches(
                     "rank",
-                    "The result of rank()",
+                    "rank() did not return 1 plus the number of users who are better by score and time, or"
+                            + " -1 for a user without wins.",
                     "rank(" + month + ", " + user + ")",
                     own < 0 ? -1 : board.get(own).rank(),
                     Truth.ask(arena, server, "rank", service -> service.rank(month, user)));
-            Require.equal(
+            Require.matches(
                     "around",
-                    "The result of around()",
+                    "around() did not return the user and the requested neighbours in the board's order,"
+                            + " or an empty list for a user without wins.",
                     "around(" + month + ", " + user + ", " + above + ", " + k + ")",
                     own < 0
                             ? List.of()
@@ -234,8 +238,10 @@ final class LiveBoards {
         Server<LeaderboardService> server = arena.counting("c");
         arena.world().runFor(5_000);
         Require.that("start", server.isUp(), "start() had not returned after 5 s, although nothing failed.");
-        Require.equal(
+        Require.matches(
                 "current",
+                "On an instance that has never pushed, current() did not return version 0, the current"
+                        + " month and no rows.",
                 "current() on an instance that has never pushed",
                 new Snapshot(0, Truth.month(arena.now()), List.of()),
                 Truth.ask(arena, server, "current", LeaderboardService::current));

@@ -154,17 +154,17 @@ final class ShardedBoards {
                     "During " + call + ", " + read.what() + " must list each user only once, but was " + listed + ".");
         }
         if (top.isAnswered()) {
-            Require.equal(
+            Require.matches(
                     "top",
-                    "The result of top()",
+                    "After a move, top() did not return the k highest totals in order, with their ranks.",
                     "After " + call + ", " + top.what(),
                     bench.sorted().range(0, k),
                     top.result());
         }
         if (rank.isAnswered()) {
-            Require.equal(
+            Require.matches(
                     "rank",
-                    "The result of rank()",
+                    "After a move, rank() did not return 1 plus the number of higher totals.",
                     "After " + call + ", " + rank.what(),
                     bench.sorted().rank(user),
                     rank.result());

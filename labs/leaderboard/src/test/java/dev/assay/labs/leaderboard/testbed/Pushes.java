@@ -116,14 +116,20 @@ public final class Pushes {
                         + ", publish() had pushed nothing. The first push is due throttle + 1 s after a start, even if the board is empty.");
         String period = Truth.month(arena.now());
         Snapshot last = arena.frames().getLast().snapshot();
-        Require.equal(
-                "period", "The period of the last push", when + ", the last push's period", period, last.period());
+        Require.matches(
+                "period",
+                "After the deadline for publishing every change, the last push of publish() was not for"
+                        + " the current month. A new month is a change, even if the rows are the same.",
+                when + ", the last push's period",
+                period,
+                last.period());
         List<SnapshotRow> expected = expectedRows(arena, period);
         if (!expected.equals(last.rows())) {
             requireCounted(arena, period, when);
-            Require.equal(
+            Require.matches(
                     "stale",
-                    "After the deadline for publishing every change, the list of rows in the last push",
+                    "After the deadline for publishing every change, the last push of publish() did not"
+                            + " have the current top rows and nicknames.",
                     when + ", publish() had last pushed "
                             + (arena.world().nowMillis()
                                     - arena.frames().getLast().calledAt()) + " ms ago. The list of rows in that push",
@@ -133,9 +139,10 @@ public final class Pushes {
         requireCurrent(arena, when);
         Server<LeaderboardService> publisher = arena.servers().getFirst();
         if (publisher.isUp()) {
-            Require.equal(
+            Require.matches(
                     "current",
-                    "After the deadline for publishing every change, the list of rows in current()",
+                    "After the deadline for publishing every change, current() did not have the current"
+                            + " top rows and nicknames.",
                     when + ", the rows of current()",
                     expected,
                     Truth.ask(arena, publisher, "current", LeaderboardService::current)
@@ -148,9 +155,10 @@ public final class Pushes {
         int k = arena.config().topK();
         for (Server<LeaderboardService> server : arena.servers()) {
             if (server.isUp()) {
-                Require.equal(
+                Require.matches(
                         "board",
-                        "The result of top(), which pushes are built from,",
+                        "top(), which pushes are built from, did not return the board that the distinct"
+                                + " valid events in the log give.",
                         when + ", top() for " + period + " on instance "
                                 + server.instance().name(),
                         Truth.of(arena).board(period).stream().limit(k).toList(),

@@ -140,7 +140,12 @@ public final class ShardBench {
                     "After move() has succeeded, '" + user + "' must be on exactly one shard, but was on " + copies
                             + ".");
         }
-        Require.equal("content", "The number of members on all shards", totals.size(), members);
+        Require.matches(
+                "content",
+                "After all calls of move() had succeeded, the shards did not hold each user exactly once.",
+                "The number of members on all shards",
+                totals.size(),
+                members);
     }
 
     /** Every answer is that of a sorted list, and as cheap as it has to be. */
@@ -151,9 +156,9 @@ public final class ShardBench {
         }
         totals.forEach((user, total) -> {
             int calls = isHashed ? shards.size() : shards.size() - band(total);
-            Require.equal(
+            Require.matches(
                     "rank",
-                    "The result of rank()",
+                    "rank() did not return 1 plus the number of users with a higher total.",
                     "rank(" + user + ", " + total + ")",
                     list.rank(user),
                     ask("rank(" + user + ", " + total + ")", calls, one -> one.rank(user, total)));
@@ -174,7 +179,13 @@ public final class ShardBench {
         List<Ranked> actual = ask("top(" + k + ")", isHashed ? shards.size() : bands, one -> one.top(k));
         requireFewMembers(k, before);
         requireNobodyMissing(k, expected, actual);
-        Require.equal("top", "The result of top()", "top(" + k + ")", expected, actual);
+        Require.matches(
+                "top",
+                "top() did not return the k highest totals with their ranks, and the larger id first among"
+                        + " equal totals.",
+                "top(" + k + ")",
+                expected,
+                actual);
     }
 
     /** No shard is asked for more than k members. */
@@ -203,9 +214,9 @@ public final class ShardBench {
         if (band(expected.getFirst().score()) > 0) {
             ask("zadd", one -> shards.getFirst().zadd(KEY, 0, best));
             List<Ranked> actual = ask("top", one -> one.top(totals.size()));
-            Require.equal(
+            Require.matches(
                     "top",
-                    "The number of users in top() while one user is in two bands",
+                    "While one user was in two bands, top() did not list every user exactly once.",
                     "While " + best + " is in two bands, the number of users in top(" + totals.size() + ")",
                     totals.size(),
                     actual.size());

@@ -206,9 +206,9 @@ public final class Truth {
                     "consume() had not stored a valid event in USER_SCORE by its deadline.",
                     when + ", consume() must have stored event '" + id + "' (partition " + one.partition() + ", offset "
                             + one.offset() + "), but USER_SCORE has no such row.");
-            Require.equal(
+            Require.matches(
                     "rows",
-                    "The row of an event in USER_SCORE, which must be the first valid copy in the log,",
+                    "consume() did not store the first valid copy of an event as its row in USER_SCORE.",
                     when + ", the row '" + id + "' in USER_SCORE (the first valid event with that id)",
                     expected,
                     rows.get(id));
@@ -240,17 +240,18 @@ public final class Truth {
             for (Ranked one : expected) {
                 requireSum(month, name, one, actual, when);
             }
-            Require.equal(
+            Require.matches(
                     "board",
-                    "The order or the ranks in the result of top()",
+                    "top() had the right scores, but not the right order or ranks. Users are ordered by"
+                            + " score, then by the time of their latest event in the month, then by larger id.",
                     when + ", top() for " + month + " on instance " + name,
                     expected,
                     actual);
             for (Ranked one : expected) {
                 long rank = ask(arena, server, "rank", service -> service.rank(month, one.userId()));
-                Require.equal(
+                Require.matches(
                         "rank",
-                        "The result of rank() for a user with wins",
+                        "rank() did not return 1 plus the number of users who are strictly better by score and time.",
                         when + ", rank() of " + one.userId() + " for " + month + " on instance " + name,
                         one.rank(),
                         rank);
