@@ -43,7 +43,7 @@ final class Handset implements ChatDevice {
     @Override
     public void onFrame(Frame frame) {
         // TODO Show a delivered message if it is the next in its conversation, and ignore it if it is old. If
-        // it reveals a gap, fetch the missing messages with Request.Sync.
+        // it reveals a gap, fetch the missing messages with Request.Sync. In step 6, acknowledge what you show.
         throw new UnsupportedOperationException("Handset.onFrame");
     }
 
@@ -72,6 +72,7 @@ final class Handset implements ChatDevice {
     @Override
     public void onTimer(String name) {
         // TODO Send the next heartbeat if the device is online, and set the timer again.
+        // In step 6, also handle any timers that you use to delay receipts.
     }
 
     @Override
@@ -110,7 +111,7 @@ final class Handset implements ChatDevice {
 
     private void synced(Request.Sync sync, Reply reply) {
         // TODO Show the messages of the page that are new. If the page has more, fetch the next one from its
-        // coveredUpTo.
+        // coveredUpTo. In step 6, acknowledge what you show.
     }
 
     private void acked(Request.Ack ack, Reply reply) {
@@ -123,5 +124,6 @@ final class Handset implements ChatDevice {
 
     private void beaten(Reply reply) {
         // TODO Compare each head with what the device has shown, and fetch the messages that are missing.
+        // In step 6, also acknowledge what was shown before a crash.
     }
 }

@@ -21,12 +21,13 @@ final class Ratchet implements Session {
         this.state = state;
     }
 
-    static Ratchet initiator(Crypto crypto, byte[] sharedSecret, byte[] theirPublic, Supplier<byte[]> keys) {
+    static Ratchet initiator(Crypto crypto, byte[] sharedSecret, byte[] theirPublic, Supplier<byte[]> keys)
+            throws BadMessage {
         requireKey("a shared secret", sharedSecret);
         requireKey("a public key", theirPublic);
         Ratchet ratchet = new Ratchet(crypto, keys, new RatchetState());
         // TODO Set the root key and both sides' keys in ratchet.state, derive the first sending chain, and
-        // return the ratchet. If crypto.dh refuses theirPublic, throw IllegalArgumentException.
+        // return the ratchet. Let a BadMessage from crypto.dh propagate; Solution handles it.
         throw new UnsupportedOperationException("Ratchet.initiator");
     }
 

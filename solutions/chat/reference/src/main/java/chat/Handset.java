@@ -99,7 +99,7 @@ final class Handset implements ChatDevice {
     public void onFrame(Frame frame) {
         // BEGIN SOLUTION
         // STUB: // TODO Show a delivered message if it is the next in its conversation, and ignore it if it is old. If
-        // STUB: // it reveals a gap, fetch the missing messages with Request.Sync.
+        // STUB: // it reveals a gap, fetch the missing messages with Request.Sync. In step 6, acknowledge what you show.
         // STUB: throw new UnsupportedOperationException("Handset.onFrame");
         if (frame instanceof Frame.Deliver deliver) {
             Message message = deliver.message();
@@ -145,6 +145,7 @@ final class Handset implements ChatDevice {
     public void onTimer(String name) {
         // BEGIN SOLUTION
         // STUB: // TODO Send the next heartbeat if the device is online, and set the timer again.
+        // STUB: // In step 6, also handle any timers that you use to delay receipts.
         if (isOnline && name.equals(BEAT)) {
             beat();
         }
@@ -251,7 +252,7 @@ final class Handset implements ChatDevice {
     private void synced(Request.Sync sync, Reply reply) {
         // BEGIN SOLUTION
         // STUB: // TODO Show the messages of the page that are new. If the page has more, fetch the next one from its
-        // STUB: // coveredUpTo.
+        // STUB: // coveredUpTo. In step 6, acknowledge what you show.
         Conversation conversation = of(sync.conversation());
         conversation.isSyncing = false;
         if (reply instanceof Reply.Page page) {
@@ -318,6 +319,7 @@ final class Handset implements ChatDevice {
     private void beaten(Reply reply) {
         // BEGIN SOLUTION
         // STUB: // TODO Compare each head with what the device has shown, and fetch the messages that are missing.
+        // STUB: // In step 6, also acknowledge what was shown before a crash.
         if (reply instanceof Reply.Heads heads) {
             for (Reply.Head head : heads.heads()) {
                 Conversation conversation = of(head.conversation());

@@ -22,23 +22,20 @@ final class Ratchet implements Session {
         this.state = state;
     }
 
-    static Ratchet initiator(Crypto crypto, byte[] sharedSecret, byte[] theirPublic, Supplier<byte[]> keys) {
+    static Ratchet initiator(Crypto crypto, byte[] sharedSecret, byte[] theirPublic, Supplier<byte[]> keys)
+            throws BadMessage {
         requireKey("a shared secret", sharedSecret);
         requireKey("a public key", theirPublic);
         Ratchet ratchet = new Ratchet(crypto, keys, new RatchetState());
         // BEGIN SOLUTION
         // STUB: // TODO Set the root key and both sides' keys in ratchet.state, derive the first sending chain, and
-        // STUB: // return the ratchet. If crypto.dh refuses theirPublic, throw IllegalArgumentException.
+        // STUB: // return the ratchet. Let a BadMessage from crypto.dh propagate; Solution handles it.
         // STUB: throw new UnsupportedOperationException("Ratchet.initiator");
         RatchetState first = ratchet.state;
         first.root = sharedSecret.clone();
         first.theirPublic = theirPublic.clone();
         first.ourPrivate = keys.get();
-        try {
-            first.sendingChain = ratchet.nextRoot(first);
-        } catch (BadMessage e) {
-            throw new IllegalArgumentException("a public key that makes no secret", e);
-        }
+        first.sendingChain = ratchet.nextRoot(first);
         return ratchet;
         // END SOLUTION
     }

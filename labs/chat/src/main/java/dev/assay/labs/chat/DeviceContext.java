@@ -33,7 +33,10 @@ public interface DeviceContext {
     /** What was last saved under a key; an empty list if nothing was. */
     List<String> load(String key);
 
-    /** Saves lines under a key, atomically: a crash leaves either all of them or none. */
+    /**
+     * Saves strings under a key, atomically: a crash leaves either all of them or none. Each string is loaded unchanged,
+     * even if it contains line breaks.
+     */
     void save(String key, List<String> lines);
 
     /**

@@ -16,6 +16,7 @@ import dev.assay.labs.chat.Request;
 import dev.assay.labs.chat.Tick;
 import dev.assay.labs.chat.testbed.Messenger;
 import dev.assay.labs.chat.testbed.Phone;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
@@ -48,7 +49,14 @@ final class Devices {
     }
 
     private static void complete(Phone phone, String conversation, int size, String rule, String what) {
-        Require.equal(rule, what, size, phone.history(conversation).size());
+        Require.matches(
+                rule,
+                FixedText.of(
+                        what,
+                        " was not the number that its user may see. The device must call show for each of them."),
+                what,
+                size,
+                phone.history(conversation).size());
     }
 
     private static Tick tick(Messenger messenger, String conversation, long seq) {
@@ -94,9 +102,10 @@ final class Devices {
             List<Message> transcript = messenger.audit().settle(g, "u0", true);
             for (Message message : transcript) {
                 Tick tick = tick(messenger, g, message.seq());
-                Require.equal(
+                Require.matches(
                         "ack",
-                        "Long after both phones had shown every message, receipt() for a message",
+                        "Long after both phones had shown every message, receipt() was not DELIVERED. A"
+                                + " device must send an Ack for what it has shown.",
                         "Long after all was shown on both phones, receipt() for message " + message.seq(),
                         Tick.DELIVERED,
                         tick);
@@ -107,8 +116,10 @@ final class Devices {
             other.online();
             messenger.world().runFor(3_000);
             Tick tick = tick(messenger, g, transcript.size());
-            Require.equal(
+            Require.matches(
                     "read",
+                    "Long after both users had read the last message, one of them while offline, receipt()"
+                            + " was not READ. A device must send a Read when it is online again.",
                     "Long after both users have read it, one of them while offline, receipt() for the last message",
                     Tick.READ,
                     tick);
@@ -130,10 +141,22 @@ final class Devices {
         messenger.world().runFor(REST_MILLIS);
         complete(phone, g, 4, "reconnect", "A phone reconnected while its requests got no answer. Long afterwards,"
                 + " the number of messages that it shows");
-        Require.equal("reconnect", "A phone reconnected while its requests got no answer. Long afterwards, receipt()"
-                + " for a message that was read before the reconnection", Tick.READ, tick(messenger, g, 1));
-        Require.equal("reconnect", "A phone reconnected while its requests got no answer. Long afterwards, receipt()"
-                + " for a message that was shown after the reconnection", Tick.DELIVERED, tick(messenger, g, 3));
+        Require.matches(
+                "reconnect",
+                "A phone reconnected while its requests got no answer. Long afterwards, receipt() was not"
+                        + " READ for a message that was read before. onOnline must repeat an unanswered Read.",
+                "A phone reconnected while its requests got no answer. Long afterwards, receipt()"
+                        + " for a message that was read before the reconnection",
+                Tick.READ,
+                tick(messenger, g, 1));
+        Require.matches(
+                "reconnect",
+                "A phone reconnected while its requests got no answer. Long afterwards, receipt() was not"
+                        + " DELIVERED for a message that was shown after that. The device must keep sending Acks.",
+                "A phone reconnected while its requests got no answer. Long afterwards, receipt()"
+                        + " for a message that was shown after the reconnection",
+                Tick.DELIVERED,
+                tick(messenger, g, 3));
     }
 
     /** A phone of u1 that is pushed these of three messages, while all of its calls are lost. */
@@ -159,15 +182,27 @@ final class Devices {
             seed(messenger, g, size, size + 1);
             messenger.world().runFor(130);
         }
-        Require.equal("ack", "Seven messages arrive per second. receipt() for the first one after " + IN_TIME_MILLIS
-                + " ms", Tick.DELIVERED, tick(messenger, g, 1));
+        Require.matches(
+                "ack",
+                "While messages kept arriving, receipt() for the first one was not DELIVERED in time. A"
+                        + " device must send an Ack within 2,000 ms of showing a message, even if more follow.",
+                "Seven messages arrive per second. receipt() for the first one after " + IN_TIME_MILLIS
+                        + " ms",
+                Tick.DELIVERED,
+                tick(messenger, g, 1));
         long read = 0;
         for (long end = messenger.world().nowMillis() + IN_TIME_MILLIS; messenger.world().nowMillis() < end; ) {
             phone.reads(g, Math.min(++read, size));
             messenger.world().runFor(150);
         }
-        Require.equal("read", "A user reads a message every 150 ms. receipt() for the first one after " + IN_TIME_MILLIS
-                + " ms", Tick.READ, tick(messenger, g, 1));
+        Require.matches(
+                "read",
+                "While a user kept reading, receipt() for the first message was not READ in time. A device"
+                        + " must send a Read within 2,000 ms of userReads, even if more follow.",
+                "A user reads a message every 150 ms. receipt() for the first one after " + IN_TIME_MILLIS
+                        + " ms",
+                Tick.READ,
+                tick(messenger, g, 1));
         for (int i = 0; i < 9; i++) {
             seed(messenger, g, size + i, size + i + 1);
             messenger.world().runFor(8_000);
@@ -261,10 +296,13 @@ final class Devices {
             Frame told = new Frame.ReadUpTo(g, 3);
             for (Phone phone : messenger.phones()) {
                 boolean isOther = phone.user().equals("u1") && phone != online.get(2);
-                Require.equal("read",
-                        "After a user read on one device, the set of devices that were pushed ReadUpTo",
+                Require.matches(
+                        "read",
+                        "After a user read on one device, ReadUpTo was not pushed to exactly that user's"
+                                + " other devices.",
                         "After userReads up to seq 3 on " + online.get(2).name() + ", whether ReadUpTo was pushed"
-                                + " to " + phone.name(), isOther,
+                                + " to " + phone.name(),
+                        isOther,
                         phone.frames().contains(told));
             }
         });
@@ -349,8 +387,14 @@ final class Devices {
         unheard(messenger, g, 1, 2, 3).crash(500);
         messenger.calm();
         messenger.world().runFor(REST_MILLIS);
-        Require.equal("ack", "A phone crashed before its acknowledgement reached a server. Long after its restart,"
-                + " receipt() for the last message", Tick.DELIVERED, tick(messenger, g, 3));
+        Require.matches(
+                "ack",
+                "A phone crashed before its Ack reached a server. Long after its restart, receipt() was"
+                        + " not DELIVERED. A device must acknowledge its history again after a crash.",
+                "A phone crashed before its acknowledgement reached a server. Long after its restart,"
+                        + " receipt() for the last message",
+                Tick.DELIVERED,
+                tick(messenger, g, 3));
     }
 
     /** The edges of what a device takes from its user. */
@@ -407,10 +451,13 @@ final class Devices {
             for (String where : List.of(g, before, then)) {
                 int last = phone.history(where).size() + (where.equals(g) && known == 0 ? 2 : 0);
                 Tick tick = tick(messenger, where, last);
-                Require.equal("ack",
-                        "Two seconds after a phone caught up, receipt() for the last message of one of its"
-                                + " conversations",
-                        "Two seconds later receipt() for the last message of " + where, Tick.DELIVERED, tick);
+                Require.matches(
+                        "ack",
+                        "Two seconds after a phone caught up, receipt() for the last message of a"
+                                + " conversation was not DELIVERED. A device must send an Ack for each conversation.",
+                        "Two seconds later receipt() for the last message of " + where,
+                        Tick.DELIVERED,
+                        tick);
             }
             messenger.now("remove", service -> service.remove("u0", g, "u1"));
             seed(messenger, g, 903, 905);
@@ -475,14 +522,18 @@ final class Devices {
             messenger.calm();
             messenger.world().runFor(11_000);
             Tick tick = tick(messenger, g, transcript.size() + 1);
-            Require.equal(
+            Require.matches(
                     "retry",
+                    "A message was read while all requests were lost. Long afterwards, receipt() was not"
+                            + " READ. A device must retry a failed Read.",
                     "A message was read while all requests were lost. Long afterwards, receipt() for that message",
                     Tick.READ,
                     tick);
             tick = tick(messenger, g, transcript.size() + 2);
-            Require.equal(
+            Require.matches(
                     "retry",
+                    "A message was shown while all requests were lost. Long afterwards, receipt() was not"
+                            + " DELIVERED. A device must retry a failed Ack.",
                     "A message was shown while all requests were lost. Long afterwards, receipt() for that message",
                     Tick.DELIVERED,
                     tick);
@@ -506,8 +557,13 @@ final class Devices {
         }
         messenger.calm(); // just before the first of them has failed
         messenger.world().runFor(4_200);
-        Require.equal("retry", "Twelve messages were lost, one every 400 ms. The number of messages in the first one's"
-                + " conversation, 4 s after onFailed reported its loss", 1,
+        Require.matches(
+                "retry",
+                "Many sends failed one after another, and the first message was not stored in time. A"
+                        + " device must retry within 2,000 ms of onFailed, even if more failures follow.",
+                "Twelve messages were lost, one every 400 ms. The number of messages in the first one's"
+                        + " conversation, 4 s after onFailed reported its loss",
+                1,
                 messenger.audit().transcript(conversations.getFirst(), "u1").size());
     }
 
@@ -584,7 +640,11 @@ final class Devices {
                             "beat did not answer with Heads for an older connection.",
                             "beat of an old connection answers " + reply + ".");
                 }
-                Require.equal("heads", "The number of heads that beat returns for an old connection", 1,
+                Require.matches(
+                        "heads",
+                        "beat() on an old connection did not return one head for each of the user's conversations.",
+                        "The number of heads that beat returns for an old connection",
+                        1,
                         heads.heads().size());
             }
         }

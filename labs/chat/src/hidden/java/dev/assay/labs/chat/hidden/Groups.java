@@ -16,6 +16,7 @@ import dev.assay.labs.chat.Message;
 import dev.assay.labs.chat.Reply;
 import dev.assay.labs.chat.testbed.Messenger;
 import dev.assay.labs.chat.testbed.Phone;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
@@ -53,7 +54,12 @@ final class Groups {
 
     private static void done(Messenger.Answer<Reply> answer) {
         Require.that("answer", answer.isThere(), "A request to add or remove a member was never answered.");
-        Require.equal("membership", "The reply to an add or a remove", new Reply.Done(), answer.value());
+        Require.matches(
+                "membership",
+                "add() or remove() did not reply Done to a valid request of a member.",
+                "The reply to an add or a remove",
+                new Reply.Done(),
+                answer.value());
     }
 
     @Test
@@ -129,17 +135,18 @@ final class Groups {
                     .filter(message -> message.kind() != Kind.TEXT)
                     .forEach(message -> changes.add(message.kind() + " " + message.body()));
             for (String change : List.of("JOINED u3", "LEFT u3")) {
-                Require.equal(
+                Require.matches(
                         "membership",
-                        "For a user who joined and left twice, the number of JOINED or LEFT messages",
+                        "For a user who joined and left twice, add() and remove() did not store exactly"
+                                + " one JOINED or LEFT for each change.",
                         "How often " + change + " is in the transcript",
                         2L,
                         changes.stream().filter(change::equals).count());
             }
             for (String change : List.of("JOINED u4", "JOINED u5")) {
-                Require.equal(
+                Require.matches(
                         "membership",
-                        "For users who were added at the same moment, the number of JOINED messages",
+                        "For users who were added at the same moment, add() did not store exactly one JOINED each.",
                         "How often " + change + " is in the transcript",
                         1L,
                         changes.stream().filter(change::equals).count());
@@ -169,7 +176,12 @@ final class Groups {
             messenger.now("remove", service -> service.remove("u0", g, "u1"));
         }
         List<Message> transcript = messenger.audit().transcript(g, "u0");
-        Require.equal("membership", "The number of messages after a user was added and removed three times", 6,
+        Require.matches(
+                "membership",
+                "After a user was added and removed several times, sync() did not return exactly one"
+                        + " message for each change.",
+                "The number of messages after a user was added and removed three times",
+                6,
                 transcript.size());
         pages(messenger, "u1", g, transcript);
     }
@@ -215,11 +227,14 @@ final class Groups {
                     "A page for " + user + " after " + after
                     + ", covered up to " + covered + ", does not contain exactly the messages that the user may see"
                     + " in that range.");
-            Require.equal("page",
-                    "For a user who had joined and left, the 'more' flag of a page",
+            Require.matches(
+                    "page",
+                    "For a user who had joined and left, sync() did not set 'more' exactly if the user may"
+                            + " see a message after coveredUpTo.",
                     "'more' of a page for " + user + " after " + after + ", covered up to " + covered
                             + ",",
-                    visible.getLast().seq() > covered, page.more());
+                    visible.getLast().seq() > covered,
+                    page.more());
             Require.that("page", covered >= after,
                     "A page's coveredUpTo was less than the position that was asked for.",
                     "A page after " + after + " covers up to " + covered + ".");
@@ -237,11 +252,13 @@ final class Groups {
                     "beat did not answer with Heads for a valid request.",
                     "beat answers " + reply + ".");
         }
-        Require.equal(
+        Require.matches(
                 "heads",
-                "After users had joined and left, the list of heads that beat returned",
-                "The heads that beat returns to " + user, List.of(new Reply.Head(conversation, lastSeq, 0)),
-                        heads.heads());
+                "After users had joined and left, beat() did not return the newest seq that the user may"
+                        + " see as the head. For a former member, that is the LEFT of the last stay.",
+                "The heads that beat returns to " + user,
+                List.of(new Reply.Head(conversation, lastSeq, 0)),
+                heads.heads());
     }
 
     /** A page is read while its reader is removed and others go on. */
@@ -346,7 +363,13 @@ final class Groups {
 
     /** A conversation whose fan-out runs on server 1 of 2, so that what server 0 does is requests. */
     private static String quiet(Messenger messenger, String... members) {
-        Require.equal("test", "The server that pushes for c-g", 1, ChatPorts.FANOUT.partitionOf("c-g") % 2);
+        Require.matches(
+                "test",
+                "The test needs the fan-out of its conversation to run on the second server, but it does"
+                        + " not. This is a bug in the lab.",
+                "The server that pushes for c-g",
+                1,
+                ChatPorts.FANOUT.partitionOf("c-g") % 2);
         return messenger.conversation("g", "u0", members);
     }
 
@@ -405,9 +428,12 @@ final class Groups {
                         .filter(call ->
                                 call.port().equals("push") && call.operation().equals("send " + connection))
                         .count();
-                Require.equal("fan-out",
-                        "In a large group, the number of messages pushed to an open connection",
-                        "How many of 3 messages are pushed to " + connection, 3L, Math.min(pushes, 3));
+                Require.matches(
+                        "fan-out",
+                        "In a large group, fanout() did not push every message to every open connection.",
+                        "How many of 3 messages are pushed to " + connection,
+                        3L,
+                        Math.min(pushes, 3));
             }
             long calls = made.stream().filter(call -> isOf(call, PUSHING)).count() - idle;
             int most = 3 * (2 + 2 * 60 + connections.size()) + 30;
@@ -528,8 +554,9 @@ final class Groups {
                     first instanceof Reply.Accepted accepted && accepted.seq() == 0,
                     "create did not answer Accepted with seq 0 for a new conversation.",
                     "create answers " + first + ".");
-            Require.equal(
+            Require.matches(
                     "create",
+                    "Two identical concurrent calls of create() did not get the same reply.",
                     "The reply to the same create at the same moment",
                     first,
                     both.getLast().value());
@@ -683,14 +710,29 @@ final class Groups {
             reply(messenger, "The reply to add of a former member", new Reply.Done(), service -> service.add("u0", g,
                     "u2"));
             List<Message> transcript = messenger.audit().transcript(g, "u0");
-            Require.equal("I1", "After one send, one remove and one add, the number of stored messages", 3,
+            Require.matches(
+                    "I1",
+                    "After one send, one remove and one add, sync() did not return exactly one message for"
+                            + " each. Refused and repeated requests must store nothing.",
+                    "After one send, one remove and one add, the number of stored messages",
+                    3,
                     transcript.size());
             Message left = transcript.get(1);
             Message wanted = new Message(g, 2, "u1", "", "", Kind.LEFT, "u2", left.at());
-            Require.equal("membership", "The LEFT message for a removed member", wanted, left);
+            Require.matches(
+                    "membership",
+                    "remove() did not store a LEFT message with the fields that Message specifies.",
+                    "The LEFT message for a removed member",
+                    wanted,
+                    left);
             Message joined = transcript.get(2);
             wanted = new Message(g, 3, "u0", "", "", Kind.JOINED, "u2", joined.at());
-            Require.equal("membership", "The JOINED message for an added member", wanted, joined);
+            Require.matches(
+                    "membership",
+                    "add() did not store a JOINED message with the fields that Message specifies.",
+                    "The JOINED message for an added member",
+                    wanted,
+                    joined);
             Reply again = messenger.now("send", service -> service.send("u2", "d0", g, "x2", "hello"));
             Require.that(
                     "refusal",
@@ -733,8 +775,22 @@ final class Groups {
                 "A user who has left asks to leave once more, and is told " + again + ".");
     }
 
+    /** The kind of a reply, as fixed text. */
+    private static String described(Reply reply) {
+        return switch (reply) {
+            case Reply.Rejected rejected -> FixedText.of("Rejected with ", rejected.code().name());
+            case Reply.Done _ -> "Done";
+            default -> "the same as the reply to the original request";
+        };
+    }
+
     private static void reply(Messenger messenger, String what, Reply wanted,
             Function<ChatService, Reply> call) {
-        Require.equal("reply", what, wanted, messenger.now(what.substring("The reply to ".length()), call));
+        Require.matches(
+                "reply",
+                FixedText.of(what, " must be ", described(wanted), ", but was not."),
+                what,
+                wanted,
+                messenger.now(what.substring("The reply to ".length()), call));
     }
 }

@@ -108,7 +108,12 @@ final class Ratchets {
         } catch (BadMessage e) {
             opened = "BadMessage";
         }
-        Require.equal("opens", what, wanted, opened);
+        Require.matches(
+                "opens",
+                FixedText.of(what, " must be the plaintext that was encrypted, but was another text or a BadMessage."),
+                what,
+                wanted,
+                opened);
     }
 
     private static boolean isOpened(Session session, Envelope envelope, byte[] ad) {
@@ -258,12 +263,20 @@ final class Ratchets {
     private static void same(int number, Envelope actual) {
         Envelope expected = vector(number).envelope();
         String which = "Envelope " + number + " of twelve: ";
-        Require.equal("vector",
-                "In a known conversation, the number of an envelope",
-                which + "number", expected.number(), actual.number());
-        Require.equal("vector",
-                "In a known conversation, the previousCount of an envelope",
-                which + "previousCount", expected.previousCount(), actual.previousCount());
+        Require.matches(
+                "vector",
+                "In a known conversation, encrypt() did not set an envelope's number to its place in its"
+                        + " chain. Each chain counts from 0.",
+                which + "number",
+                expected.number(),
+                actual.number());
+        Require.matches(
+                "vector",
+                "In a known conversation, encrypt() did not set an envelope's previousCount to the length"
+                        + " of the previous sending chain.",
+                which + "previousCount",
+                expected.previousCount(),
+                actual.previousCount());
         Require.that(
                 "vector", Arrays.equals(expected.ratchetKey(), actual.ratchetKey()),
                 "In a known conversation, an envelope had the wrong ratchetKey.",
@@ -322,11 +335,21 @@ final class Ratchets {
         for (int number = 1; number < 259; number++) {
             sealed(alice, text);
         }
-        Require.equal("vector", "In a known conversation, the ciphertext of a message whose number is above 255",
-                "e5d539eb9125daa3fe381d5b785881f1b7cf6e91109a74", HexFormat.of().formatHex(sealed(alice, text).ciphertext()));
+        Require.matches(
+                "vector",
+                "For a message whose number is above 255, encrypt() did not produce the ciphertext that"
+                        + " Session specifies.",
+                "In a known conversation, the ciphertext of a message whose number is above 255",
+                "e5d539eb9125daa3fe381d5b785881f1b7cf6e91109a74",
+                HexFormat.of().formatHex(sealed(alice, text).ciphertext()));
         opens(alice, new Sealed(sealed(bob, text), text, "the first reply"), what);
-        Require.equal("vector", "In a known conversation, the ciphertext of a message whose previousCount is above 255",
-                "ef53a2579bb1b642ffd0c02e367aeb809aa8908332ff31", HexFormat.of().formatHex(sealed(alice, text).ciphertext()));
+        Require.matches(
+                "vector",
+                "For a message whose previousCount is above 255, encrypt() did not produce the ciphertext"
+                        + " that Session specifies.",
+                "In a known conversation, the ciphertext of a message whose previousCount is above 255",
+                "ef53a2579bb1b642ffd0c02e367aeb809aa8908332ff31",
+                HexFormat.of().formatHex(sealed(alice, text).ciphertext()));
     }
 
     @Test
@@ -432,7 +455,12 @@ final class Ratchets {
         forgeries.add(new Envelope(real.ratchetKey(), real.previousCount(), -1, real.ciphertext()));
         forgeries.add(new Envelope(real.ratchetKey(), -1, real.number(), real.ciphertext()));
         for (Envelope forgery : forgeries) {
-            Require.equal("refuses", what, "BadMessage", isOpened(session, forgery, AD) ? "a plaintext" : "BadMessage");
+            Require.matches(
+                    "refuses",
+                    FixedText.of(what, " must be a BadMessage, but was a plaintext."),
+                    what,
+                    "BadMessage",
+                    isOpened(session, forgery, AD) ? "a plaintext" : "BadMessage");
         }
         byte[] otherAd = "u0d0>u2d0".getBytes(StandardCharsets.US_ASCII);
         refuses(session, real, otherAd, "decrypt must throw BadMessage if the associated data differs from that of"
@@ -591,7 +619,11 @@ final class Ratchets {
             pair.sides.set(side, made(solution.restored(CRYPTO, pair.sides.get(side).save(), keys)));
             if (step.length() == 1) {
                 written.add(pair.seal(side));
-                Require.equal("restored", "The previousCount of an envelope of a session that was saved and restored",
+                Require.matches(
+                        "restored",
+                        "After a session was saved and restored, encrypt() did not set previousCount to"
+                                + " the length of the previous sending chain.",
+                        "The previousCount of an envelope of a session that was saved and restored",
                         vector(written.size() - 1).envelope().previousCount(),
                         written.getLast().envelope().previousCount());
             } else {

@@ -16,6 +16,7 @@ import dev.assay.labs.chat.Reply;
 import dev.assay.labs.chat.Tick;
 import dev.assay.labs.chat.testbed.Messenger;
 import dev.assay.labs.chat.testbed.Phone;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
@@ -168,10 +169,13 @@ final class Receipts {
                     if (changed > 0) {
                         String story = "Two devices of " + user + " said at the same moment how far they are, up to "
                                 + upTo + " and up to " + behind + ". The tick of message " + changed + " after that";
-                        Require.equal("tick",
-                                "After two devices of one user reported different positions at the same moment,"
-                                        + " receipt() for a message",
-                                story, model.tick(changed), tick(messenger, g, changed));
+                        Require.matches(
+                                "tick",
+                                "After two devices of one user reported different positions at the same"
+                                        + " moment, receipt() did not reflect the larger position.",
+                                story,
+                                model.tick(changed),
+                                tick(messenger, g, changed));
                     }
                 } else if (step % 2 == 0 && model.isIn("u2")) {
                     // An ack comes at the same moment.
@@ -186,10 +190,13 @@ final class Receipts {
                     if (changed > 0) {
                         String story = "u2 acknowledged up to " + upTo + " and was removed at the same moment. The"
                                 + " tick of message " + changed + " after that";
-                        Require.equal("tick",
-                                "After a user acknowledged a message and was removed at the same moment, receipt()"
-                                        + " for that message",
-                                story, model.tick(changed), tick(messenger, g, changed));
+                        Require.matches(
+                                "tick",
+                                "After a user acknowledged a message and was removed at the same moment,"
+                                        + " receipt() did not reflect that acknowledgement.",
+                                story,
+                                model.tick(changed),
+                                tick(messenger, g, changed));
                     }
                 } else if (!model.isIn("u2")) {
                     messenger.now("add", service -> service.add("u1", g, "u2"));
@@ -218,12 +225,21 @@ final class Receipts {
     private static void newcomer(Messenger messenger) {
         String g = messenger.conversation("g", "u0");
         messenger.now("add", service -> service.add("u0", g, "u1"));
-        Require.equal("tick", "receipt() for a JOINED that the newcomer has not acknowledged", Tick.SENT,
+        Require.matches(
+                "tick",
+                "receipt() was not SENT for a JOINED that the newcomer has not acknowledged.",
+                "receipt() for a JOINED that the newcomer has not acknowledged",
+                Tick.SENT,
                 tick(messenger, g, 1));
         marked(messenger, g, "u1", "d0", 1, true);
         messenger.now("remove", service -> service.remove("u0", g, "u1"));
         messenger.now("add", service -> service.add("u0", g, "u1"));
-        Require.equal("tick", "receipt() for a message whose reader was removed and added again", Tick.READ,
+        Require.matches(
+                "tick",
+                "receipt() was no longer READ after the message's reader was removed and added again. A"
+                        + " user's positions must survive that.",
+                "receipt() for a message whose reader was removed and added again",
+                Tick.READ,
                 tick(messenger, g, 1));
     }
 
@@ -237,7 +253,12 @@ final class Receipts {
         Function<ChatService, Reply> ack = service -> answer[0] = service.ack("u1", "d1", "c-g", Groups.SENT_BEFORE);
         Groups.atEveryCall(solution, asked, ack, (messenger, reply) -> {
             if (answer[0] instanceof Reply.Done) { // otherwise a port's exception has escaped
-                Require.equal("tick", what, Tick.DELIVERED, tick(messenger, "c-g", Groups.SENT_BEFORE));
+                Require.matches(
+                        "tick",
+                        FixedText.of(what, " must be DELIVERED, but was not."),
+                        what,
+                        Tick.DELIVERED,
+                        tick(messenger, "c-g", Groups.SENT_BEFORE));
             }
         });
     }
@@ -266,27 +287,35 @@ final class Receipts {
         for (int i = 1; i < members.length; i++) {
             marked(messenger, g, members[i], "d0", 1, false);
             if (i % 17 == 16 || i == 118) {
-                Require.equal("tick",
-                        "In a group of more than 100 members, receipt() for a message that some members do not have"
-                                + " yet",
-                        "receipt() for a message that " + i + " of 119 others have", Tick.SENT,
+                Require.matches(
+                        "tick",
+                        "In a group of more than 100 members, receipt() was not SENT for a message that"
+                                + " some members do not have yet.",
+                        "receipt() for a message that " + i + " of 119 others have",
+                        Tick.SENT,
                         tick(messenger, g, 1));
             }
         }
-        Require.equal("tick", "receipt() for a message that 119 others have", Tick.DELIVERED,
+        Require.matches(
+                "tick",
+                "In a group of more than 100 members, receipt() was not DELIVERED for a message that all others have.",
+                "receipt() for a message that 119 others have",
+                Tick.DELIVERED,
                 tick(messenger, g, 1));
     }
 
     private static void alone(Messenger messenger) {
         String h = messenger.conversation("h", "u0");
         messenger.now("send", service -> service.send("u0", "d0", h, "alone", "hello"));
-        Require.equal(
+        Require.matches(
                 "tick",
+                "receipt() was not READ for a message that no other user may see.",
                 "receipt() for a message in a conversation of one",
                 Tick.READ,
                 tick(messenger, h, 1));
-        Require.equal(
+        Require.matches(
                 "tick",
+                "receipt() was not NONE for an unknown conversation.",
                 "receipt() for an unknown conversation",
                 Tick.NONE,
                 tick(messenger, "c-nobody", 1));
@@ -294,14 +323,18 @@ final class Receipts {
 
     private static void marked(Messenger messenger, String g, String user, String device, long upTo, boolean isRead) {
         if (isRead) {
-            Require.equal("mark",
-                    "The reply to a valid read of a current or former member",
-                    "The reply to read of " + user + " up to " + upTo, new Reply.Done(),
+            Require.matches(
+                    "mark",
+                    "read() did not reply Done to a valid request of a current or former member.",
+                    "The reply to read of " + user + " up to " + upTo,
+                    new Reply.Done(),
                     messenger.now("read", service -> service.read(user, device, g, upTo)));
         } else {
-            Require.equal("mark",
-                    "The reply to a valid ack of a current or former member",
-                    "The reply to ack of " + user + " up to " + upTo, new Reply.Done(),
+            Require.matches(
+                    "mark",
+                    "ack() did not reply Done to a valid request of a current or former member.",
+                    "The reply to ack of " + user + " up to " + upTo,
+                    new Reply.Done(),
                     messenger.now("ack", service -> service.ack(user, device, g, upTo)));
         }
     }
@@ -318,23 +351,34 @@ final class Receipts {
 
     private static void marks(
             Messenger messenger, String user, String device, String g, long upTo, Reply.Code code) {
-        Require.equal("code",
-                "The reply to an ack from a stranger, for an unknown conversation or with an invalid argument",
+        Require.matches(
+                "code",
+                "ack() did not reply Rejected with the code that ChatService specifies for a stranger, an"
+                        + " unknown conversation or an invalid argument.",
                 "The reply to ack(" + user + ", " + device + ", " + g + ", " + upTo + ")",
-                new Reply.Rejected(code), messenger.now("ack", service -> service.ack(user, device, g, upTo)));
-        Require.equal("code",
-                "The reply to a read from a stranger, for an unknown conversation or with an invalid argument",
+                new Reply.Rejected(code),
+                messenger.now("ack", service -> service.ack(user, device, g, upTo)));
+        Require.matches(
+                "code",
+                "read() did not reply Rejected with the code that ChatService specifies for a stranger, an"
+                        + " unknown conversation or an invalid argument.",
                 "The reply to read(" + user + ", " + device + ", " + g + ", " + upTo + ")",
-                new Reply.Rejected(code), messenger.now("read", service -> service.read(user, device, g, upTo)));
+                new Reply.Rejected(code),
+                messenger.now("read", service -> service.read(user, device, g, upTo)));
     }
 
     private static void check(Messenger messenger, String g, Model model, long seq) {
         Tick tick = tick(messenger, g, seq);
-        Require.equal("tick",
-                "After a series of sends, acks, reads and membership changes, receipt() for a message",
+        Require.matches(
+                "tick",
+                "After a series of sends, acks, reads and membership changes, receipt() did not match the"
+                        + " positions of the other users who may see the message. Positions never move back, never"
+                        + " exceed the newest seq, and survive leaving and rejoining.",
                 "receipt() for message " + seq + " of " + model.last() + ", delivered up to "
-                + new TreeMap<>(model.delivered)
-                + ", read up to " + new TreeMap<>(model.read), model.tick(seq), tick);
+                        + new TreeMap<>(model.delivered)
+                        + ", read up to " + new TreeMap<>(model.read),
+                model.tick(seq),
+                tick);
     }
 
     @Test
@@ -373,9 +417,9 @@ final class Receipts {
             for (Phone phone : messenger.phones()) {
                 boolean isTold = phone.frames().contains(new Frame.ReadUpTo(g, 4));
                 boolean isOther = phone.user().equals("u1") && phone.connection() != null && phone != reader;
-                Require.equal(
+                Require.matches(
                         "read",
-                        "After a user read on one device, the set of devices that were pushed ReadUpTo",
+                        "read() did not push ReadUpTo to exactly the user's other devices.",
                         "After a read on " + reader.name() + ", whether ReadUpTo was pushed to " + phone.name(),
                         isOther,
                         isTold);
@@ -417,11 +461,23 @@ final class Receipts {
                         phone.name() + " is told that messages up to 2 are read, after those up to 4 were.");
             }
             Reply invalid = new Reply.Rejected(Reply.Code.INVALID);
-            Require.equal("code", "The reply to beat of a user whose name is invalid", invalid,
+            Require.matches(
+                    "code",
+                    "beat() did not reply Rejected with INVALID for an invalid user name.",
+                    "The reply to beat of a user whose name is invalid",
+                    invalid,
                     messenger.now("beat", service -> service.beat("u/1", "d2", "u1d2-1")));
-            Require.equal("code", "The reply to beat of a device whose name is invalid", invalid,
+            Require.matches(
+                    "code",
+                    "beat() did not reply Rejected with INVALID for an invalid device name.",
+                    "The reply to beat of a device whose name is invalid",
+                    invalid,
                     messenger.now("beat", service -> service.beat("u1", "", "u1d2-1")));
-            Require.equal("code", "The reply to beat of a connection whose name is invalid", invalid,
+            Require.matches(
+                    "code",
+                    "beat() did not reply Rejected with INVALID for an invalid connection name.",
+                    "The reply to beat of a connection whose name is invalid",
+                    invalid,
                     messenger.now("beat", service -> service.beat("u1", "d2", "u1 d2")));
         });
         many(new Messenger(setup(solution), Schedule.of(4)));
@@ -434,7 +490,12 @@ final class Receipts {
         }
         Reply reply = messenger.now("beat", service -> service.beat("u2", "d0", "u2d0-1"));
         int size = reply instanceof Reply.Heads heads && heads.heads() != null ? heads.heads().size() : 0;
-        Require.equal("heads", "The number of heads of a user in 120 conversations", 120, size);
+        Require.matches(
+                "heads",
+                "For a user in many conversations, beat() did not return one head for each of them.",
+                "The number of heads of a user in 120 conversations",
+                120,
+                size);
     }
 
     // ------------------------------------------------------------------------------------------------------ presence
@@ -468,7 +529,12 @@ final class Receipts {
     }
 
     private static void online(Messenger messenger, boolean wanted, String what) {
-        Require.equal("presence", what, wanted, presence(messenger).online());
+        Require.matches(
+                "presence",
+                FixedText.of(what, wanted ? " must be true, but was false." : " must be false, but was true."),
+                what,
+                wanted,
+                presence(messenger).online());
     }
 
     private static void lastSeen(Messenger messenger, Moment seen) {
@@ -496,7 +562,12 @@ final class Receipts {
             ChatConfig limits = new ChatConfig(100, 50, 30_000, offlineMillis, 4_096);
             Messenger messenger = new Messenger(setup(solution).withConfig(limits), schedule);
             Presence never = presence(messenger);
-            Require.equal("presence", "presence() for a user who never connected", new Presence(false, 0), never);
+            Require.matches(
+                    "presence",
+                    "presence() did not report a user who never connected as offline and never seen.",
+                    "presence() for a user who never connected",
+                    new Presence(false, 0),
+                    never);
             String talker = "d" + random.nextInt(2);
             String quiet = talker.equals("d0") ? "d1" : "d0";
             connect(messenger, quiet, "a1");
@@ -571,13 +642,25 @@ final class Receipts {
             service.disconnected("u0", "d0", "a1");
             return true;
         });
-        Require.equal("presence", "presence() for a user whose only event was a disconnected", never,
+        Require.matches(
+                "presence",
+                "presence() did not report a user whose only event was a disconnected() as offline and never seen.",
+                "presence() for a user whose only event was a disconnected",
+                never,
                 presence(messenger));
         beat(messenger, "d0", "no name");
-        Require.equal("presence", "The presence of a user whose only heartbeat was INVALID", never,
+        Require.matches(
+                "presence",
+                "presence() did not report a user whose only heartbeat was INVALID as offline and never seen.",
+                "The presence of a user whose only heartbeat was INVALID",
+                never,
                 presence(messenger));
         refused(messenger, "connected of an invalid name", service -> service.connected("u0", "d0", "no name"));
-        Require.equal("presence", "The presence of a user whose only connected was refused", never,
+        Require.matches(
+                "presence",
+                "presence() did not report a user whose only connected() was refused as offline and never seen.",
+                "The presence of a user whose only connected was refused",
+                never,
                 presence(messenger));
         connect(messenger, "d0", "a2");
         refused(messenger, "disconnected of an invalid name", service -> service.disconnected("u0", "d0", "no name"));
@@ -610,11 +693,20 @@ final class Receipts {
         world.runFor(Messenger.TIMEOUT_MILLIS);
         Require.that("answer", before.isAnswered() && then.isAnswered(),
                 "A request (presence) has no answer although nothing went wrong.");
-        Require.equal("presence",
+        Require.matches(
+                "presence",
+                "A millisecond less than offlineMillis after a heartbeat, presence() did not report the"
+                        + " user as online and last seen at that heartbeat.",
                 "The presence of a user whose heartbeat came a millisecond less than offlineMillis ago",
-                new Presence(true, seen), before.result());
-        Require.equal("presence", "The presence of a user whose heartbeat came exactly offlineMillis ago",
-                new Presence(false, seen), then.result());
+                new Presence(true, seen),
+                before.result());
+        Require.matches(
+                "presence",
+                "Exactly offlineMillis after a heartbeat, presence() did not report the user as offline"
+                        + " and last seen at that heartbeat.",
+                "The presence of a user whose heartbeat came exactly offlineMillis ago",
+                new Presence(false, seen),
+                then.result());
     }
 
     @Test

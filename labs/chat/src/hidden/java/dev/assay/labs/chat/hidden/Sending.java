@@ -13,6 +13,7 @@ import dev.assay.labs.chat.Message;
 import dev.assay.labs.chat.Reply;
 import dev.assay.labs.chat.testbed.Messenger;
 import dev.assay.labs.chat.testbed.Phone;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
@@ -246,7 +247,11 @@ final class Sending {
                 Require.that("answer", one.state() != Request.State.RUNNING,
                         "The same message was sent three times at once, and one send had not returned after a second.");
                 if (one.isAnswered()) { // a port's exception may have escaped
-                    Require.equal("I2", "The reply to each of three concurrent sends of one message", first,
+                    Require.matches(
+                            "I2",
+                            "Concurrent calls of send() for one message did not all get the same reply.",
+                            "The reply to each of three concurrent sends of one message",
+                            first,
                             one.result());
                 }
             }
@@ -261,12 +266,18 @@ final class Sending {
                 accepted(messenger, i % 2 == 0 ? "u0" : "u1", "d0", g, "y" + i, i == 7 ? " " : "text " + i, i);
             }
             List<Message> transcript = messenger.audit().transcript(g, "u1");
-            Require.equal("I1",
-                    "After many accepted and some refused sends, the number of stored messages",
-                    "The number of messages of " + g, 123, transcript.size());
+            Require.matches(
+                    "I1",
+                    "Reading all pages with sync(), each from the coveredUpTo of the one before, did not"
+                            + " return exactly the messages that send() had accepted.",
+                    "The number of messages of " + g,
+                    123,
+                    transcript.size());
             pages(messenger, g, transcript);
-            Require.equal(
+            Require.matches(
                     "sync",
+                    "For a user who was never a member, sync() did not return an empty page that is"
+                            + " covered up to the given seq and has no more.",
                     "The reply to sync for a user who was never a member",
                     new Reply.Page(List.of(), 7, false),
                     messenger.now("sync", service -> service.sync("u9", "d0", g, 7)));
@@ -289,8 +300,9 @@ final class Sending {
             if (schedule.stream("patience").chance(300)) {
                 messenger.world().runFor(600_000);
             }
-            Require.equal(
+            Require.matches(
                     "I2",
+                    "When send() was repeated after many other messages, it did not return the original reply.",
                     "The reply to the first send, repeated after 122 other messages",
                     first,
                     messenger.now("send", service -> service.send("u0", "d0", g, "x1", "hello")));
@@ -342,7 +354,12 @@ final class Sending {
     }
 
     private static void noPage(Messenger messenger, String what, Reply.Code code, Function<ChatService, Reply> sync) {
-        Require.equal("sync", what, new Reply.Rejected(code), messenger.now("sync", sync));
+        Require.matches(
+                "sync",
+                FixedText.of(what, " must be Rejected with ", code.name(), ", but was not."),
+                what,
+                new Reply.Rejected(code),
+                messenger.now("sync", sync));
     }
 
     /** One id for two conversations at the same moment: the message is in one of them. */
@@ -396,9 +413,9 @@ final class Sending {
             Require.that("page", page.messages().size() <= full,
                     "A page had more than pageSize messages.",
                     "A page has " + page.messages().size() + " messages, but pageSize is " + full + ".");
-            Require.equal(
+            Require.matches(
                     "page",
-                    "The 'more' flag of a page",
+                    "sync() did not set 'more' exactly if there is a message after the page's coveredUpTo.",
                     "'more' of a page after " + after + " of " + size + " messages, covered up to "
                             + page.coveredUpTo(),
                     page.coveredUpTo() < size,
@@ -413,7 +430,15 @@ final class Sending {
     private static void accepted(
             Messenger messenger, String user, String device, String conversation, long seq, String what) {
         Reply reply = messenger.now("send", service -> service.send(user, device, conversation, "x1", "hello"));
-        Require.equal("I3", what, seq, reply instanceof Reply.Accepted accepted ? accepted.seq() : reply);
+        Require.matches(
+                "I3",
+                FixedText.of(
+                        what,
+                        " was wrong. send() must accept a new message with the conversation's next seq,"
+                                + " and a repeated one with its original seq."),
+                what,
+                seq,
+                reply instanceof Reply.Accepted accepted ? accepted.seq() : reply);
     }
 
     private static void accepted(
@@ -430,6 +455,11 @@ final class Sending {
 
     private static void rejected(
             Messenger messenger, String what, Reply.Code code, Function<ChatService, Reply> send) {
-        Require.equal("code", what, new Reply.Rejected(code), messenger.now("send", send));
+        Require.matches(
+                "code",
+                FixedText.of(what, " must be Rejected with ", code.name(), ", but send() returned another reply."),
+                what,
+                new Reply.Rejected(code),
+                messenger.now("send", send));
     }
 }

@@ -12,6 +12,7 @@ import dev.assay.labs.chat.Tick;
 import dev.assay.labs.chat.testbed.Messenger;
 import dev.assay.labs.chat.testbed.Phone;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Small examples of the rules in {@code ChatDevice}. They run your device against your servers. */
@@ -102,7 +103,19 @@ final class DeviceTest {
             messenger.calm();
             other.write(g, "written afterwards");
             messenger.world().runFor(RETRY_MILLIS);
-            messenger.audit().settle(g, "u0", true);
+            List<Message> stored = messenger.audit().settle(g, "u0", true);
+            Phone late = messenger.lose(1_000).phone("u1", "d1").online();
+            late.receive(new Frame.Deliver(stored.getLast()));
+            messenger.world().runFor(100);
+            messenger.calm();
+            late.online();
+            messenger.world().runFor(5_000);
+            Require.equal(
+                    "reconnect",
+                    "A device reconnected while its Sync had no answer, so it must repeat that call. The number of"
+                            + " messages that it shows 5 s later",
+                    stored.size(),
+                    late.history(g).size());
         });
     }
 
@@ -110,7 +123,8 @@ final class DeviceTest {
     @Check(
             id = "P22",
             title = "An idle device keeps sending heartbeats",
-            hint = "A timer fires once. Set it again with each heartbeat, for ctx.config().beatMillis().",
+            hint = "A timer fires once, so set it again with each heartbeat. If the heartbeats do arrive, check that"
+                    + " beat records each of them.",
             hintFor = "heartbeat")
     void heartbeats(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -121,8 +135,9 @@ final class DeviceTest {
             messenger.world().runFor(27_000);
             Require.that(
                     "heartbeat",
-                    messenger.now("presence", service -> service.presence("u1")).online(),
-                    "An online device must send a heartbeat every beatMillis, here 10 s. But after 27 s, presence reported its user as offline, which means 15 s without one.");
+                    isOnlineOnAnyServer(messenger, "u1"),
+                    "An online device must send a heartbeat every beatMillis, here 10 s. But after 27 s, presence on"
+                            + " every server reported its user as offline, which means 15 s without a recorded heartbeat.");
         });
     }
 
@@ -193,6 +208,14 @@ final class DeviceTest {
                     Tick.READ,
                     tick(messenger, g, 1));
         });
+    }
+
+    /** Whether the servers agree is for P14 to check; one server that has heard a heartbeat clears the device. */
+    private static boolean isOnlineOnAnyServer(Messenger messenger, String user) {
+        return IntStream.range(0, 3)
+                .anyMatch(server -> messenger
+                        .now(server, "presence", service -> service.presence(user))
+                        .online());
     }
 
     /** u0 sends messages from a device that is not simulated. */

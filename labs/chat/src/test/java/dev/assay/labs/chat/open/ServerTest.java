@@ -216,11 +216,13 @@ final class ServerTest {
     @Check(id = "P14", title = "A heartbeat opens a connection and reports the newest messages")
     void heartbeat(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            Messenger messenger = new Messenger(Messenger.Setup.of(solution, solution), schedule);
+            ChatConfig brief = new ChatConfig(100, 50, 1_000, 2_000, 4_096);
+            Messenger messenger =
+                    new Messenger(Messenger.Setup.of(solution, solution).withConfig(brief), schedule);
             String g = messenger.conversation("g", "u0", "u1");
             send(messenger, g, "t1");
             send(messenger, g, "t2");
-            messenger.world().runFor(1_000);
+            messenger.world().runFor(brief.offlineMillis());
             requireHead(messenger, "u1", new Reply.Head(g, 2, 0));
             for (int server = 0; server < 3; server++) {
                 Require.that(
@@ -228,7 +230,7 @@ final class ServerTest {
                         messenger
                                 .now(server, "presence", service -> service.presence("u1"))
                                 .online(),
-                        "beat must record a new connection as open in the store, even before connected is called. But a server's presence reported the user as offline after it.");
+                        "beat must record a new connection and its time in the store, even before connected is called, and presence must read both from there. But a server's presence reported the user as offline after it.");
             }
         });
     }

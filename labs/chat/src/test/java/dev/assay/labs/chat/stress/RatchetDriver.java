@@ -121,16 +121,21 @@ final class RatchetDriver {
                 "encrypt returned null, or an envelope that contains null.");
         String chain = side.name + "'s chain " + side.sendingChain;
         String which = " of message " + side.sent + " of " + chain;
-        Require.equal("vector", "An envelope's number", "The number" + which, side.sent++, envelope.number());
-        Require.equal(
+        Require.matches(
                 "vector",
-                "An envelope's previousCount",
+                "encrypt() did not set an envelope's number to its place in its chain. Each chain counts from 0.",
+                "The number" + which,
+                side.sent++,
+                envelope.number());
+        Require.matches(
+                "vector",
+                "encrypt() did not set an envelope's previousCount to the length of the previous sending chain.",
                 "The previousCount" + which,
                 side.previousCount,
                 envelope.previousCount());
-        Require.equal(
+        Require.matches(
                 "vector",
-                "The chain that first used an envelope's ratchetKey",
+                "encrypt() used the ratchetKey of an earlier chain. Each sending chain must have a new key pair.",
                 "The chain that first used the ratchetKey" + which,
                 chain,
                 chainsByKey.computeIfAbsent(HexFormat.of().formatHex(envelope.ratchetKey()), key -> chain));
@@ -140,9 +145,9 @@ final class RatchetDriver {
                 .putInt(envelope.previousCount())
                 .putInt(envelope.number())
                 .array();
-        Require.equal(
+        Require.matches(
                 "vector",
-                "The associated data given to Crypto.seal",
+                "encrypt() did not give Crypto.seal the associated data that Session specifies.",
                 "The associated data given to Crypto.seal, in the encryption" + which + ",",
                 HexFormat.of().formatHex(authenticated),
                 HexFormat.of().formatHex(crypto.lastAd().orElse(authenticated)));

@@ -395,7 +395,13 @@ final class ServiceDriver {
         Reply refusal = before.refusal(conversation, after >= 0 && ServiceModel.areNames(user, device));
         if (refusal != null) {
             if (refusal.equals(model.refusal(conversation, after >= 0 && ServiceModel.areNames(user, device)))) {
-                Require.equal("code", "The reply to sync", "The reply to " + what, refusal, reply);
+                Require.matches(
+                        "code",
+                        "sync() did not reply Rejected with the code that ChatService specifies for an"
+                                + " invalid argument or an unknown conversation.",
+                        "The reply to " + what,
+                        refusal,
+                        reply);
             }
             return;
         }
@@ -451,8 +457,12 @@ final class ServiceDriver {
         long since = now();
         Reply reply = ask(what, service -> service.beat(link.user(), link.device(), link.name()), meanwhile);
         if (!ServiceModel.areNames(link.user(), link.device(), link.name())) {
-            Require.equal(
-                    "code", "The reply to beat", "The reply to " + what, new Reply.Rejected(Reply.Code.INVALID), reply);
+            Require.matches(
+                    "code",
+                    "beat() did not reply Rejected with INVALID for an invalid name.",
+                    "The reply to " + what,
+                    new Reply.Rejected(Reply.Code.INVALID),
+                    reply);
             return;
         }
         connections.told(link, true, since);
@@ -524,8 +534,13 @@ final class ServiceDriver {
         String what = "receipt" + Draws.inWords(Arrays.asList(conversation, seq));
         if (Names.isName(conversation) && seq >= 0) {
             Tick tick = ask(what, service -> service.receipt(conversation, seq), () -> {});
-            Require.equal(
-                    "tick", "receipt() for a message", "The result of " + what, model.tick(conversation, seq), tick);
+            Require.matches(
+                    "tick",
+                    "receipt() did not match the positions of the other users who may see the message, or"
+                            + " was not NONE for a message that does not exist.",
+                    "The result of " + what,
+                    model.tick(conversation, seq),
+                    tick);
         } else {
             requireRefused("receipt", what, service -> service.receipt(conversation, seq));
         }
