@@ -1,7 +1,7 @@
 package dev.assay.labs.filestorage;
 
 /**
- * A new version of a file.
+ * A new version of a file. Callers keep to the lengths below, so the service need not check them.
  *
  * @param ns the namespace, 1 to 40 characters without {@code /}
  * @param path 1 to 150 characters

@@ -19,7 +19,8 @@ public interface PartPlanner {
      *   <li>If the old file has a chunk in several places, the place that you copy from can decide whether the plan
      *       stays within {@code maxParts}.
      *   <li>If {@code maxParts} forces old chunks to be sent, few are sent: in a file of a dozen chunks, the tests
-     *       allow one more than the minimum. A part may then also begin or end inside a chunk.
+     *       allow one chunk's worth of bytes more than the best plan of whole chunks.
+     *       A part may then also begin or end inside a chunk.
      * </ul>
      *
      * @return none for an empty file

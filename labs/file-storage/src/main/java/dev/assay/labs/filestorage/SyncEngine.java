@@ -14,10 +14,12 @@ package dev.assay.labs.filestorage;
  *       another name of at most 150 characters. That name must be the same if the device crashes and repeats the step.
  *   <li>An edit beats a deletion, on either side.
  *   <li>Downloaded data is checked against its hashes, and fetched again if it is damaged. If it stays damaged, the
- *       change must not be skipped: a later sync applies it. If a chunk is gone, a newer
- *       version exists: skip this change, because the journal will deliver the newer one.
+ *       change must not be skipped: a later sync applies it. Until then, {@code syncOnce} may return or throw a
+ *       {@code PortException}, and later changes may wait. If a chunk is gone, a newer version exists:
+ *       skip this change, because the journal will deliver the newer one.
  *   <li>The device may crash at any call. A commit's {@code opId} is saved before the commit is sent, so that it can be
- *       repeated.
+ *       repeated. A file that the engine wrote just before a crash is not a local edit, even if the remote version has
+ *       changed again since: it must not become a conflict copy.
  * </ul>
  */
 public interface SyncEngine {

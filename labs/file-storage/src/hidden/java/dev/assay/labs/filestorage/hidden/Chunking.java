@@ -362,11 +362,24 @@ final class Chunking {
         Require.refused("contentChunker(null)", IllegalArgumentException.class, () -> solution.contentChunker(null));
         Require.refused("cuts(null)", NullPointerException.class, () -> solution.fixedChunker(4).cuts(null));
         Require.refused("cuts(null)", NullPointerException.class, () -> solution.contentChunker(PARAMS).cuts(null));
-        Require.equal("cuts", "The number of cuts of 5 bytes in chunks of 1", 5,
+        Require.matches(
+                "cuts",
+                "With a chunk size of 1, the fixed chunker's cuts() did not return one cut for each byte.",
+                "The number of cuts of 5 bytes in chunks of 1",
+                5,
                 Cuts.cuts(solution.fixedChunker(1), new byte[5]).length);
-        Require.equal("cuts", "The number of cuts of 5 bytes in chunks of Integer.MAX_VALUE", 1,
+        Require.matches(
+                "cuts",
+                "With a chunk size of Integer.MAX_VALUE, the fixed chunker's cuts() did not return a small"
+                        + " file as one chunk.",
+                "The number of cuts of 5 bytes in chunks of Integer.MAX_VALUE",
+                1,
                 solution.fixedChunker(Integer.MAX_VALUE).cuts(new byte[5]).length);
-        Require.equal("cuts", "The number of cuts of 5 bytes in chunks of at least 2^30 bytes", 1,
+        Require.matches(
+                "cuts",
+                "With very large sizes, the content chunker's cuts() did not return a small file as one chunk.",
+                "The number of cuts of 5 bytes in chunks of at least 2^30 bytes",
+                1,
                 solution.contentChunker(new CdcParams(1 << 30, 1 << 30, Integer.MAX_VALUE)).cuts(new byte[5]).length);
     }
 

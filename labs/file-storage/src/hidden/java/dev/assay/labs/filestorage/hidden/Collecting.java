@@ -242,7 +242,11 @@ final class Collecting {
             collect(solution, cloud, "collector", 0, 1, 0);
             world.runFor(60_000);
             rest(solution, cloud);
-            Require.equal("session", "After collect(), the state of an old, unfinished upload", UploadState.ABORTED,
+            Require.matches(
+                    "session",
+                    "collect() did not abort an open upload that is older than maxSessionMs.",
+                    "After collect(), the state of an old, unfinished upload",
+                    UploadState.ABORTED,
                     cloud.store().committed(Schema.UPLOADS, "left").value().state());
         });
     }
@@ -357,12 +361,22 @@ final class Collecting {
                 collection.isAnswered(),
                 "collect() did not return, although no call failed.",
                 "A collection in which nothing goes wrong does not end (" + collection.state() + ").");
-        Require.equal("garbage", "After two collections of several pages, the number of chunks", 250,
+        Require.matches(
+                "garbage",
+                "After two calls of collect() on a store of several pages, the remaining chunks were not"
+                        + " exactly those in use. It must read every page.",
+                "After two collections of several pages, the number of chunks",
+                250,
                 cloud.blobs().all().size());
         long open = cloud.store().rows(Schema.UPLOADS).stream()
                 .filter(row -> row.value().state() == UploadState.OPEN)
                 .count();
-        Require.equal("session", "After collect(), the number of old uploads that are still OPEN", 0L, open);
+        Require.matches(
+                "session",
+                "collect() left some of many uploads OPEN that are older than maxSessionMs. It must read every page.",
+                "After collect(), the number of old uploads that are still OPEN",
+                0L,
+                open);
         int calls = world.calls().size() - before;
         int most = 600; // 250 delete, 5 abort, 21 read pages of 100; who looks at all files for each chunk takes 750
         Require.that(
@@ -419,17 +433,24 @@ final class Collecting {
         office.commit(Cloud.owner(), Office.deletion("c", 1, "c2"));
         office.store("fresh");
         collectNow(solution, cloud);
-        Require.equal("garbage", "After a collection within the grace period, the number of chunks", 5,
+        Require.matches(
+                "garbage",
+                "collect() deleted a chunk within the grace period.",
+                "After a collection within the grace period, the number of chunks",
+                5,
                 cloud.blobs().all().size());
         rest(solution, cloud);
-        Require.equal(
+        Require.matches(
                 "garbage",
+                "After collections past the grace period, with replaced, deleted and shared chunks,"
+                        + " collect() had not kept exactly the chunks of current versions.",
                 "After collections past the grace period, with replaced, deleted and shared chunks, the number of"
                         + " chunks",
                 3,
                 cloud.blobs().all().size());
-        Require.equal(
+        Require.matches(
                 "J1",
+                "collect() changed a file that no user had touched.",
                 "The file that was not touched",
                 Cloud.DIGEST.sha256(Cloud.bytes("shared")),
                 cloud.entry("d").manifest().hash());
@@ -439,9 +460,18 @@ final class Collecting {
         office.store("young");
         world.runFor(SESSION_MS - 1_000);
         collectNow(solution, cloud);
-        Require.equal("session", "The state of an upload that is 59 s old", UploadState.OPEN,
+        Require.matches(
+                "session",
+                "collect() did not leave an upload OPEN that is younger than maxSessionMs.",
+                "The state of an upload that is 59 s old",
+                UploadState.OPEN,
                 cloud.store().committed(Schema.UPLOADS, "young").value().state());
-        Require.equal("garbage", "The number of chunks, one of them 59 s old", 4, cloud.blobs().all().size());
+        Require.matches(
+                "garbage",
+                "collect() did not keep exactly the chunks that are in use or younger than graceMs.",
+                "The number of chunks, one of them 59 s old",
+                4,
+                cloud.blobs().all().size());
         world.runFor(240_000);
         Instance patient = world.instance("patient");
         GarbageCollector collector = solution.garbageCollector(
@@ -450,12 +480,19 @@ final class Collecting {
             collector.collect();
             return null;
         }));
-        Require.equal("session", "With a larger maxSessionMs, the state of an upload that is just younger than that",
+        Require.matches(
+                "session",
+                "With a larger maxSessionMs, collect() did not leave an upload OPEN that is just younger than that.",
+                "With a larger maxSessionMs, the state of an upload that is just younger than that",
                 UploadState.OPEN,
                 cloud.store().committed(Schema.UPLOADS, "young").value().state());
-        Require.equal(
-                "garbage", "The number of chunks, one of them 299 s old, with a grace of 600 s", 4,
-                        cloud.blobs().all().size());
+        Require.matches(
+                "garbage",
+                "With a larger graceMs, collect() did not keep exactly the chunks that are in use or"
+                        + " younger than that.",
+                "The number of chunks, one of them 299 s old, with a grace of 600 s",
+                4,
+                cloud.blobs().all().size());
     }
 
     private static void collectNow(FileStorageSolution solution, Cloud cloud) {

@@ -64,8 +64,27 @@ final class Commits {
                 solution, new Cloud(new World(setup), setup.schedule(), SimulatedNotifier.Quality.PERFECT, quota));
     }
 
+    /** The statement for a wrong result. It names the kind of result that was required, but none of its values. */
+    private static String mismatch(String what, Object expected, Object actual) {
+        String end = " was not the one that FileService specifies.";
+        if (expected instanceof Boolean wanted) {
+            end = wanted ? " must be true, but was false." : " must be false, but was true.";
+        } else if (expected instanceof CommitResult) {
+            String kind = FixedText.nameOf(expected.getClass());
+            end = expected.getClass().isInstance(actual)
+                    ? FixedText.of(" was ", kind, ", as required, but its fields were not those that its Javadoc specifies.")
+                    : FixedText.of(" must be ", kind, ", but was another kind of result.");
+        }
+        return FixedText.of("The result of ", what, end);
+    }
+
     static void is(String what, Object expected, Object actual) {
-        Require.equal("commit", FixedText.of("The result of ", what), expected, actual);
+        Require.matches(
+                "commit",
+                mismatch(what, expected, actual),
+                FixedText.of("The result of ", what),
+                expected,
+                actual);
     }
 
     @Test
@@ -196,7 +215,13 @@ final class Commits {
                 office.commit(ANN, new CommitRequest("other", "h", 0, Cloud.manifest(new byte[0]), "h2", "up-h")));
         // the journal
         List<Change> all = Returned.list("The changes", Change.class, office.changes(ANN, 0, 500));
-        is("counting all entries that changes() returns", 11, all.size());
+        Require.matches(
+                "commit",
+                "changes() did not return exactly one entry for each commit to the requested namespace, and none of"
+                        + " another namespace.",
+                "The number of entries that changes() returns",
+                11,
+                all.size());
         is("changes() for the first entry", new Change(1, "a", new FileEntry(1, Cloud.manifest(Cloud.bytes(text)))),
                 all.getFirst());
         is("changes() for a deletion", new Change(3, "a", new FileEntry(3, null)), all.get(2));
@@ -301,8 +326,18 @@ final class Commits {
                 }
             }
             List<Change> changes = office.changes(ANN, 0, 500);
-            Require.equal("J5", "The number of journal entries after 20 commits", 20, changes.size());
-            Require.equal("J5", "The number of different journal positions that commits returned", 20, told.size());
+            Require.matches(
+                    "J5",
+                    "After concurrent commits, changes() did not return exactly one journal entry for each.",
+                    "The number of journal entries after 20 commits",
+                    20,
+                    changes.size());
+            Require.matches(
+                    "J5",
+                    "commit() returned the same journal position for two different commits.",
+                    "The number of different journal positions that commits returned",
+                    20,
+                    told.size());
         });
         slower(solution);
     }
@@ -478,11 +513,20 @@ final class Commits {
             });
             List<Long> seen = office.answer(reader);
             for (int i = 0; i < seen.size(); i++) {
-                Require.equal("changes",
-                        "While others committed, the next change that a reader saw",
-                        "The change that a reader sees after " + i, i + 1L, seen.get(i));
+                Require.matches(
+                        "changes",
+                        "While others committed, changes() skipped or repeated a journal entry. A reader"
+                                + " must get the entries in order, without gaps.",
+                        "The change that a reader sees after " + i,
+                        i + 1L,
+                        seen.get(i));
             }
-            Require.equal("changes", "The number of changes that a reader received out of twelve", 12, seen.size());
+            Require.matches(
+                    "changes",
+                    "While others committed, changes() did not give a reader every journal entry exactly once.",
+                    "The number of changes that a reader received out of twelve",
+                    12,
+                    seen.size());
         });
     }
 

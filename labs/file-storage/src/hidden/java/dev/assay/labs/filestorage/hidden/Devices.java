@@ -149,7 +149,12 @@ final class Devices {
         }
         household.save(0, "f");
         household.syncAll(3);
-        Require.equal("J2", "The number of conflict copies after two files were edited on both devices", 2L,
+        Require.matches(
+                "J2",
+                "After two files were edited on both devices, syncOnce() had not made exactly one conflict"
+                        + " copy for each.",
+                "The number of conflict copies after two files were edited on both devices",
+                2L,
                 household.copies());
         for (int i = 0; i < 2; i++) {
             household.save(0, "f");
@@ -198,8 +203,9 @@ final class Devices {
             title = "With one writer, crashes and lost responses do not make a device conflict with itself",
             points = 3,
             schedules = 24,
-            hint = "A commit that timed out may have taken effect. Repeat it with the same opId before you fetch"
-                    + " remote changes.",
+            hint = "A device must recognise its own work after a crash or a timeout. Repeat a saved commit with the same"
+                    + " opId before you fetch remote changes. A file that was downloaded just before a crash is not a"
+                    + " local edit, even if the journal has a newer version by now.",
             hintFor = "J4")
     @AlsoRuns(stress = "SyncStress#turns", schedules = 6, submitted = {"syncEngine", "syncAgent"})
     @AlsoRuns(stress = "SyncStress#anyMoment", schedules = 8, submitted = {"syncEngine", "syncAgent"})

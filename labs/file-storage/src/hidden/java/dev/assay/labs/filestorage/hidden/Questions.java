@@ -58,23 +58,31 @@ final class Questions {
             hintFor = "estimate")
     void parts(FileStorageSolution solution) {
         Estimates estimates = solution.estimates();
-        Require.equal(
+        Require.matches(
                 "estimate",
+                "maxObjectBytes() did not return the exact size of the largest object that the parts can hold.",
                 "maxObjectBytes() for 10,000 parts of 5 MiB",
                 52_428_800_000L,
                 estimates.maxObjectBytes(5 << 20, 10_000));
-        Require.equal(
+        Require.matches(
                 "estimate",
+                "maxObjectBytes() did not return the exact size of the largest object that the parts can hold.",
                 "maxObjectBytes() for 10,000 parts of 5 GiB",
                 53_687_091_200_000L,
                 estimates.maxObjectBytes(5L << 30, 10_000));
-        Require.equal(
+        Require.matches(
                 "estimate",
+                "minPartBytes() did not return the smallest whole part size with which the object fits into the parts.",
                 "minPartBytes() for 1 TiB in 10,000 parts",
                 109_951_163L,
                 estimates.minPartBytes(1L << 40, 10_000));
-        Require.equal("estimate", "minPartBytes() for 1,000 bytes in 10 parts", 100L, estimates.minPartBytes(1_000,
-                10));
+        Require.matches(
+                "estimate",
+                "minPartBytes() did not return the smallest whole part size with which the object fits into the parts.",
+                "minPartBytes() for 1,000 bytes in 10 parts",
+                100L,
+                estimates.minPartBytes(1_000,
+                        10));
     }
 
     @Test

@@ -228,17 +228,36 @@ final class Transfer {
 
         void require(Manifest manifest) {
             Require.that("API", manifest != null, "upload() returned null instead of a manifest.");
-            Require.equal("manifest", "The manifest's hash", Cloud.DIGEST.sha256(content), manifest.hash());
-            Require.equal("manifest", "The manifest's size", (long) content.length, manifest.size());
+            Require.matches(
+                    "manifest",
+                    "upload() returned a manifest whose hash is not the SHA-256 of the whole content.",
+                    "The manifest's hash",
+                    Cloud.DIGEST.sha256(content),
+                    manifest.hash());
+            Require.matches(
+                    "manifest",
+                    "upload() returned a manifest whose size is not the content's length.",
+                    "The manifest's size",
+                    (long) content.length,
+                    manifest.size());
             int from = 0;
             int[] cuts = chunker.cuts(content);
             List<FileChunk> chunks = Returned.list("The manifest's chunks", FileChunk.class, manifest.chunks());
-            Require.equal("manifest", "The number of chunks", cuts.length, chunks.size());
+            Require.matches(
+                    "manifest",
+                    "upload() returned a manifest that does not have one chunk for each cut of the chunker.",
+                    "The number of chunks",
+                    cuts.length,
+                    chunks.size());
             for (int i = 0; i < cuts.length; i++) {
                 String hash = Cloud.DIGEST.sha256(content, from, cuts[i]);
-                Require.equal("manifest",
-                        "The hash or length of a chunk in the manifest",
-                        "Chunk " + i, new FileChunk(hash, cuts[i] - from), chunks.get(i));
+                Require.matches(
+                        "manifest",
+                        "upload() returned a manifest in which a chunk's hash or length does not match the"
+                                + " bytes between its cuts.",
+                        "Chunk " + i,
+                        new FileChunk(hash, cuts[i] - from),
+                        chunks.get(i));
                 Require.that(
                         "upload",
                         cloud.blobs().has(Schema.chunkKey(hash)),
@@ -291,13 +310,19 @@ final class Transfer {
         System.arraycopy(content, 0, repeated, 5_000, 5_000);
         Patient patient = new Patient(solution, new World(setup), fixed, repeated);
         patient.require(patient.through());
-        Require.equal(
+        Require.matches(
                 "J7",
+                "For a file with repeated chunks, upload() did not send each distinct chunk exactly once.",
                 "The number of bytes uploaded for a file of ten chunks, five of which are duplicates,",
                 5_000L,
                 patient.line.bytesSent());
         patient.require(patient.through());
-        Require.equal("J7", "The bytes sent when the same content is uploaded again", 5_000L, patient.line.bytesSent());
+        Require.matches(
+                "J7",
+                "upload() sent bytes again for a content whose chunks were all stored.",
+                "The bytes sent when the same content is uploaded again",
+                5_000L,
+                patient.line.bytesSent());
 
         Chunker cdc = reference().contentChunker(new CdcParams(2_048, 8_192, 65_536));
         byte[] large = Cuts.random(Schedule.of(7).stream("content"), 512 << 10);
@@ -385,7 +410,12 @@ final class Transfer {
                         "An upload ends with " + thrown.getClass().getSimpleName()
                                 + " after each call went wrong twice.");
             }
-            Require.equal("upload", "The number of chunks stored after each call had failed twice", 2,
+            Require.matches(
+                    "upload",
+                    "upload() did not store every chunk when each call failed twice. It must make up to"
+                            + " three attempts at each call.",
+                    "The number of chunks stored after each call had failed twice",
+                    2,
                     twice.stored.size());
             Class<? extends PortException> told = isRefusing ? Unavailable.class : OutcomeUnknown.class;
             Moody asking = new Moody("missing", 3, isRefusing);

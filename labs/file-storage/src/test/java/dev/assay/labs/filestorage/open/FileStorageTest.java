@@ -19,6 +19,7 @@ import dev.assay.labs.filestorage.FileService;
 import dev.assay.labs.filestorage.FileStorageSolution;
 import dev.assay.labs.filestorage.GarbageCollector;
 import dev.assay.labs.filestorage.Manifest;
+import dev.assay.labs.filestorage.NamespaceRow;
 import dev.assay.labs.filestorage.PartLimits;
 import dev.assay.labs.filestorage.Schema;
 import dev.assay.labs.filestorage.UploadPart;
@@ -195,6 +196,14 @@ final class FileStorageTest {
                     "The result of commit() for an edit of version 1",
                     new Committed(2, 2),
                     commit(cloud, service, "a.txt", 1, "two", "op2"));
+            cloud.store().seed(Schema.NAMESPACES, "work", new NamespaceRow(Cloud.OWNER, 0));
+            CommitResult elsewhere = answer(cloud, cloud.world().instance("service op3"), () -> {
+                service.openUpload(Cloud.owner(), "work", "op3");
+                Manifest stored = Cloud.manifest(Cloud.bytes("two"));
+                return service.commit(Cloud.owner(), new CommitRequest("work", "b.txt", 0, stored, "op3", "op3"));
+            });
+            Require.equal("commit", "The result of the first commit() to another namespace", new Committed(1, 1),
+                    elsewhere);
             List<Change> changes =
                     answer(cloud, cloud.world().instance("reader"), () -> service.changes(Cloud.owner(), Cloud.NS, 1,
                             10));

@@ -160,7 +160,8 @@ final class SyncTest {
             id = "P23",
             title = "A device crashes in the middle of a download or an upload",
             hint = "Save the cursor only after its changes are applied. Save a commit before you send it, and repeat"
-                    + " it after a restart before you fetch changes.",
+                    + " it after a restart before you fetch changes. A file that was downloaded just before a crash is"
+                    + " not a local edit, and ids must not repeat after a restart.",
             hintFor = {"J2", "J3", "J4"})
     void crashes(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(
@@ -169,6 +170,26 @@ final class SyncTest {
                     settle(home);
                     home.requireNoCopies();
                 }));
+        schedules.forEach(schedule -> changesWhileDown(solution, schedule));
+    }
+
+    /** A device crashes right after it has written a download. Both users change a file before it syncs again. */
+    private static void changesWhileDown(FileStorageSolution solution, Schedule schedule) {
+        int[] writes = new int[1];
+        Faults crash =
+                call -> call.instance().equals("device1") && call.operation().equals("replace down") && writes[0]++ == 0
+                        ? new Fault.CrashAfter()
+                        : Faults.NONE;
+        Household home =
+                household(solution, new World(Office.setup(solution, schedule).withFaults(crash)));
+        save(home, 1, "up", "local");
+        settle(home);
+        save(home, 0, "down", "first");
+        home.syncAll(1);
+        save(home, 0, "down", "second");
+        home.remove(1, "up");
+        settle(home);
+        home.requireNoCopies();
     }
 
     @Test

@@ -311,10 +311,19 @@ final class ServiceDriver {
         UploadRow before = verdicts.value(Schema.UPLOADS, id);
         boolean opens = verdicts.mayWrite(who, ns) && (before == null || verdicts.isOpen(id, ns));
         boolean answer = ask(what, service -> service.openUpload(who, ns, id));
-        Require.equal("commit", "The result of openUpload", what + ", whose row was " + before + ",", opens, answer);
+        Require.matches(
+                "commit",
+                "openUpload() did not return whether the caller may write and the upload is open for that namespace.",
+                what + ", whose row was " + before + ",",
+                opens,
+                answer);
         if (before != null || !opens) {
-            Require.equal(
-                    "commit", "An upload's row", "The row after " + what, before, verdicts.value(Schema.UPLOADS, id));
+            Require.matches(
+                    "commit",
+                    "openUpload() changed an upload's row although it was refused or repeated.",
+                    "The row after " + what,
+                    before,
+                    verdicts.value(Schema.UPLOADS, id));
         }
     }
 
@@ -329,7 +338,12 @@ final class ServiceDriver {
                 .toList();
         long since = cloud.world().nowMillis();
         Set<String> answer = ask("missing", service -> service.missing(Cloud.owner(), id, hashes));
-        Require.equal("commit", "The result of missing()", verdicts.missing(hashes), answer);
+        Require.matches(
+                "commit",
+                "missing() did not return exactly the given hashes whose chunks are not stored.",
+                "The result of missing()",
+                verdicts.missing(hashes),
+                answer);
         Require.that(
                 "J1",
                 cloud.blobs().all().stream()
@@ -356,7 +370,13 @@ final class ServiceDriver {
                 .limit(limit)
                 .toList();
         Object expected = verdicts.role(who, ns) == null ? "AccessDenied" : journal;
-        Require.equal("changes", "The result of changes", what, expected, answer);
+        Require.matches(
+                "changes",
+                "changes() did not return exactly the namespace's journal entries after afterSeq, in order"
+                        + " and up to the limit, or throw AccessDenied for a caller without access.",
+                what,
+                expected,
+                answer);
         if (isQuiet) {
             requireCalls(what, desk.instance().calls() - calls, 6);
         }

@@ -114,9 +114,10 @@ final class ServiceStress {
                 if (age == sessionMs) { // a file that the collector has seen is deleted
                     office.commit(Cloud.owner(), new CommitRequest(ns, "f1", 2, null, "late", null));
                 }
-                Require.equal(
+                Require.matches(
                         "session",
-                        "The state of an unfinished upload after a collection",
+                        "collect() did not abort exactly the open uploads that are older than"
+                                + " maxSessionMs. One of exactly that age stays open.",
                         "With " + config + ", the state of an upload that is " + age + " ms old",
                         age <= sessionMs ? UploadState.OPEN : UploadState.ABORTED,
                         cloud.store().committed(Schema.UPLOADS, "open").value().state());

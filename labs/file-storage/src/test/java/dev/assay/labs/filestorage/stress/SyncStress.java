@@ -173,15 +173,17 @@ final class SyncStress {
         boolean isEditedHere = here != null && !here.equals(base);
         String story = "After " + one + " on device" + first + ", which synchronised first, and " + other
                 + " on the other device, ";
-        Require.equal(
+        Require.matches(
                 "J3",
-                "The content of a file after two devices had synchronised",
+                "After two devices had called syncOnce(), a file did not have the content that the rules"
+                        + " of SyncEngine give for its base, local and remote versions.",
                 story + "the hash of the file",
                 isEditedThere || Objects.equals(here, base) ? there : here,
                 household.cloud().tree().get(path));
-        Require.equal(
+        Require.matches(
                 "J4",
-                "The number of conflict copies",
+                "syncOnce() did not make exactly one conflict copy for two different edits of a file, and"
+                        + " none otherwise.",
                 story + "the number of new conflict copies",
                 isEditedThere && isEditedHere && !here.equals(there) ? 1L : 0L,
                 copies(household, path) - copies);

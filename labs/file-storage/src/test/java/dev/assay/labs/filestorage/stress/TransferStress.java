@@ -57,9 +57,10 @@ final class TransferStress {
                 Cuts.partition(what + " in chunks of " + size, Cuts.cuts(fixed, data), data.length, size, size);
                 int[] cuts = Cuts.cuts(content, data);
                 Cuts.partition(what + " with " + params, cuts, data.length, params.min(), max);
-                Require.equal(
+                Require.matches(
                         "pure",
-                        "The result of a chunker that has cut other files",
+                        "cuts() of a chunker that had cut other files differed from that of a new chunker."
+                                + " It must depend only on its input.",
                         "With " + params + ", a used chunker's result for " + what,
                         Arrays.toString(Cuts.cuts(solution.contentChunker(params), data)),
                         Arrays.toString(cuts));
@@ -218,9 +219,10 @@ final class TransferStress {
                 plane.startUpload();
                 try {
                     Manifest manifest = uploader.upload("u" + upload, Cloud.bytes(text));
-                    Require.equal(
+                    Require.matches(
                             "manifest",
-                            "The manifest",
+                            "upload() did not return a manifest with the content's chunks in order, its"
+                                    + " size and its hash.",
                             "The manifest of \"" + text + "\" in chunks of two bytes",
                             Office.manifest(pieces),
                             PlainData.copy(manifest));

@@ -209,8 +209,8 @@ public final class Household {
                     throw Violation.of(
                             "J4",
                             "A conflict copy was made although no two users edited at the same time.",
-                            "syncOnce() made the conflict copy " + path + ", although no two users edited that file"
-                                    + " concurrently.");
+                            "syncOnce() made the conflict copy \"" + path + "\", although no two users edited that"
+                                    + " file concurrently.");
                 });
     }
 
