@@ -43,6 +43,8 @@ public interface Estimates {
     /**
      * Milliseconds from pressing play until the first segment has arrived. Master playlist, media playlist and segment
      * are requested one after the other. Each takes a round trip, and only the segment takes time to transfer.
+     *
+     * @param kbps the speed of the link in kbit/s
      */
     double startupMs(double rttMs, double firstSegmentBytes, int kbps);
 }

@@ -15,7 +15,9 @@ package dev.assay.labs.music;
  *       replacement fetch is never abandoned, whatever {@code abandon} returns. {@link Abr#onDownload} is called for
  *       every fetch that brought a segment or was abandoned.
  *   <li>After {@link FetchError#NOT_FOUND}, another rendition is fetched. If none is left, call {@code fail("segment
- *       <i> unavailable")}, after which nothing more is fetched or appended, whatever happens.
+ *       <i> unavailable")}, after which nothing more is fetched or appended, whatever happens. After a seek, the player may
+ *       remember which renditions were not found, or try them again. If it knows that the chosen rendition is missing,
+ *       it fetches any other that may exist.
  *   <li>After any other error, the segment is fetched again after a wait. The wait is at least 500 ms, no shorter than
  *       the wait before, at least 4 s from the fifth failure in a row on, and never more than 8 s. After a wait of 4 s
  *       or more, the next may be up to 150 ms shorter. After the second failure in a row, the fetch is at the lowest

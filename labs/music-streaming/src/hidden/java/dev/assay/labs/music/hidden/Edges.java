@@ -18,6 +18,7 @@ import dev.assay.labs.music.SignedCookie;
 import dev.assay.labs.music.testbed.EdgeSite;
 import dev.assay.labs.music.testbed.ScriptedOrigin;
 import dev.assay.labs.music.testbed.Signatures;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
@@ -141,15 +142,32 @@ final class Edges {
             CacheStatus from = response.cache();
             boolean isPossible = from == CacheStatus.MISS || from == CacheStatus.COALESCED || from == CacheStatus.HIT
                     && isKept;
-            Require.equal("herd", isKept
-                    ? "One of the answers to 100 requests at the same time"
-                    : "One of the answers to 100 requests at the same time, with a cache that keeps nothing,",
-                    ok(etags.get(i), isPossible ? from : CacheStatus.COALESCED), response);
+            Require.matches(
+                    "herd",
+                    isKept
+                            ? "Of many concurrent calls of get(), one did not return 200 with its path's body."
+                            : "With a cache that keeps nothing, one of many concurrent calls of get() did not return 200 with"
+                                    + " its path's body, as MISS or COALESCED.",
+                    isKept
+                            ? "One of the answers to 100 requests at the same time"
+                            : "One of the answers to 100 requests at the same time, with a cache that keeps nothing,",
+                    ok(etags.get(i), isPossible ? from : CacheStatus.COALESCED),
+                    response);
         }
-        Require.equal("coalesce", "The number of responses marked MISS, which must equal the number of fetches,",
-                origin.fetches(), missed);
+        Require.matches(
+                "coalesce",
+                "get() did not mark exactly one response as MISS for each fetch. The requests that wait"
+                        + " must report COALESCED.",
+                "The number of responses marked MISS, which must equal the number of fetches,",
+                origin.fetches(),
+                missed);
         if (isKept) {
-            Require.equal("coalesce", "The number of fetches for 100 requests of 5 paths", 5, origin.fetches());
+            Require.matches(
+                    "coalesce",
+                    "For many concurrent requests, get() did not fetch each path exactly once.",
+                    "The number of fetches for 100 requests of 5 paths",
+                    5,
+                    origin.fetches());
         }
     }
 
@@ -185,20 +203,33 @@ final class Edges {
                             + " requests are not answered a second after the fetch has failed.");
                 }
                 for (Request<EdgeResponse> request : requests) {
-                    Require.equal("answer", isSilent
-                            ? "The status of each response after their shared fetch threw a PortException"
-                            : "The status of each response after their shared fetch returned 503", 503,
-                                    request.result().status());
+                    Require.matches(
+                            "answer",
+                            isSilent
+                                    ? "get() did not answer every request with 503 after their shared fetch threw a PortException."
+                                    : "get() did not answer every request with 503 after their shared fetch returned 503.",
+                            isSilent
+                                    ? "The status of each response after their shared fetch threw a PortException"
+                                    : "The status of each response after their shared fetch returned 503",
+                            503,
+                            request.result().status());
                 }
-                Require.equal("coalesce",
-                        "The number of fetches for concurrent requests whose fetch failed",
-                        "Fetches of " + (followers + 1) + " requests at the same time", 1,
+                Require.matches(
+                        "coalesce",
+                        "For concurrent requests whose fetch failed, get() did not fetch exactly once. The"
+                                + " waiting requests must share the failure.",
+                        "Fetches of " + (followers + 1) + " requests at the same time",
+                        1,
                         origin.fetches());
                 origin.says(200);
                 Request<EdgeResponse> next = edge.get(SEGMENT);
                 world.runFor(2_000);
-                Require.equal("recovery", "The edge's response after the origin has recovered", ok("a",
-                        CacheStatus.MISS),
+                Require.matches(
+                        "recovery",
+                        "After the origin had recovered, get() did not fetch again and return 200 as a MISS.",
+                        "The edge's response after the origin has recovered",
+                        ok("a",
+                                CacheStatus.MISS),
                         result(next));
             }
         }
@@ -222,9 +253,25 @@ final class Edges {
         stale(solution);
     }
 
+    /** The kind of a response, as fixed text. */
+    private static String described(EdgeResponse response) {
+        String status = switch (response.status()) {
+            case 200 -> "200 with the body that the origin last sent";
+            case 404 -> "404";
+            case 503 -> "503";
+            default -> throw new IllegalArgumentException("no description of " + response);
+        };
+        return FixedText.of(status, ", marked ", response.cache().name());
+    }
+
     private static void says(World world, EdgeSite edge, String path, String what, EdgeResponse wanted) {
         EdgeResponse is = now(world, edge, path);
-        Require.equal("times", what, wanted, is);
+        Require.matches(
+                "times",
+                FixedText.of(what, " must be ", described(wanted), ", but get() returned another response."),
+                what,
+                wanted,
+                is);
     }
 
     private static void fresh(MusicSolution solution) {
@@ -238,7 +285,11 @@ final class Edges {
                 ok("a", CacheStatus.HIT));
         world.runFor(1);
         says(world, edge, LIST, "The edge's response 30 s after a playlist was fetched", ok("a", CacheStatus.MISS));
-        Require.equal("etag", "The number of fetches with an etag for an expired playlist", 1,
+        Require.matches(
+                "etag",
+                "get() did not fetch an expired playlist exactly once with its etag.",
+                "The number of fetches with an etag for an expired playlist",
+                1,
                 origin.revalidated());
         world.runFor(29_999);
         says(world, edge, LIST, "The edge's response 29.999 s after 'not modified'", ok("a", CacheStatus.HIT));
@@ -248,7 +299,12 @@ final class Edges {
                 CacheStatus.MISS));
         says(world, edge, LIST, "The edge's response just after a changed playlist was fetched", ok("b",
                 CacheStatus.HIT));
-        Require.equal("times", "The number of fetches of the playlist", 3, origin.fetches(LIST));
+        Require.matches(
+                "times",
+                "get() did not fetch a playlist exactly when it was absent or had expired.",
+                "The number of fetches of the playlist",
+                3,
+                origin.fetches(LIST));
         origin.hasNot(LIST);
         world.runFor(30_000);
         says(world, edge, LIST, "The edge's response after the playlist has gone and expired",
@@ -270,9 +326,14 @@ final class Edges {
         world.runFor(10);
         Request<EdgeResponse> expired = edge.get(LIST);
         world.runFor(100);
-        Require.equal("etag", "The edge's response after 'not modified', when the cache has dropped the playlist"
-                + " meanwhile,",
-                ok("a", CacheStatus.MISS), result(expired));
+        Require.matches(
+                "etag",
+                "When the origin said 'not modified' and the cache had dropped the entry meanwhile, get()"
+                        + " did not return 200 with the old body as a MISS.",
+                "The edge's response after 'not modified', when the cache has dropped the playlist"
+                        + " meanwhile,",
+                ok("a", CacheStatus.MISS),
+                result(expired));
     }
 
     private static void notThere(MusicSolution solution) {
@@ -315,10 +376,21 @@ final class Edges {
         world.runFor(1);
         says(world, edge, LIST, "The edge's response when the entry has expired and the origin says 502", ok("a",
                 CacheStatus.STALE));
-        Require.equal("stale", "The number of fetches up to the first stale answer", 3, origin.fetches(LIST));
+        Require.matches(
+                "stale",
+                "Up to the first stale answer, get() did not fetch exactly once for each request that"
+                        + " found no fresh entry.",
+                "The number of fetches up to the first stale answer",
+                3,
+                origin.fetches(LIST));
         says(world, edge, LIST, "The edge's response just after a stale one, with the origin still failing,", ok("a",
                 CacheStatus.STALE));
-        Require.equal("stale", "The number of fetches after two stale answers", 4, origin.fetches(LIST));
+        Require.matches(
+                "stale",
+                "After a stale answer, the next get() did not fetch again, exactly once. Errors are never cached.",
+                "The number of fetches after two stale answers",
+                4,
+                origin.fetches(LIST));
         world.runFor(44_999);
         says(world, edge, LIST, "The edge's response when the entry has expired 44.999 s ago (45 s are tolerated)",
                 ok("a", CacheStatus.STALE));
@@ -332,17 +404,32 @@ final class Edges {
         Request<EdgeResponse> early = edge.get(LIST);
         Request<EdgeResponse> shared = edge.get(LIST);
         world.runFor(1_000);
-        Require.equal("stale", "The edge's response when the origin does not answer and the playlist expired 44 s ago",
-                ok("a", CacheStatus.STALE), result(early));
-        Require.equal("stale", "The edge's response to a request that waited for a fetch that ended with a stale"
-                + " body", ok("a",
-                CacheStatus.COALESCED),
+        Require.matches(
+                "stale",
+                "When the origin did not answer and the entry had expired less than staleIfErrorMs ago,"
+                        + " get() did not return its body as STALE.",
+                "The edge's response when the origin does not answer and the playlist expired 44 s ago",
+                ok("a", CacheStatus.STALE),
+                result(early));
+        Require.matches(
+                "stale",
+                "For a request that waited for a fetch that ended with a stale body, get() did not return"
+                        + " that body as COALESCED.",
+                "The edge's response to a request that waited for a fetch that ended with a stale"
+                        + " body",
+                ok("a",
+                        CacheStatus.COALESCED),
                 result(shared));
         world.runFor(500);
         Request<EdgeResponse> late = edge.get(LIST);
         world.runFor(1_000);
-        Require.equal("stale", "The edge's response for an entry that became too stale during the fetch from the"
-                + " origin", error,
+        Require.matches(
+                "stale",
+                "For an entry that became too stale during the failing fetch, get() did not return 503 as"
+                        + " a MISS. The time counts at the moment of the origin's answer.",
+                "The edge's response for an entry that became too stale during the fetch from the"
+                        + " origin",
+                error,
                 result(late));
     }
 
@@ -404,20 +491,47 @@ final class Edges {
             for (Refused refused : all) {
                 Request<EdgeResponse> request = edge.get(refused.path(), refused.cookie());
                 world.runFor(0);
-                Require.equal("cookie", refused.what(), new EdgeResponse(refused.status(), null, CacheStatus.NONE),
+                Require.matches(
+                        "cookie",
+                        FixedText.of(
+                                refused.what(),
+                                refused.status() == 400 ? " must be 400" : " must be 403",
+                                " with NONE and no body, but get() returned another response."),
+                        refused.what(),
+                        new EdgeResponse(refused.status(), null, CacheStatus.NONE),
                         result(request));
             }
-            Require.equal("cookie", "The number of fetches for requests that are refused", round, origin.fetches());
+            Require.matches(
+                    "cookie",
+                    "get() fetched from the origin for a request that it must refuse.",
+                    "The number of fetches for requests that are refused",
+                    round,
+                    origin.fetches());
             Request<EdgeResponse> first = edge.get(SEGMENT, good);
             world.runFor(0);
-            Require.equal("cookie", "The edge's response to a cookie that is good for one more millisecond", 200,
+            Require.matches(
+                    "cookie",
+                    "get() did not return 200 for a cookie that is valid for one more millisecond.",
+                    "The edge's response to a cookie that is good for one more millisecond",
+                    200,
                     result(first).status());
             Request<EdgeResponse> second = edge.get(SEGMENT, signatures.cookie("/hls/s1/r1/*", 8_000));
             world.runFor(0);
-            Require.equal("key", "The edge's response to a second listener with a different cookie", ok("a",
-                    CacheStatus.HIT), result(second));
+            Require.matches(
+                    "key",
+                    "get() did not return a HIT to a second listener with a different cookie. The cookie"
+                            + " is not part of the cache key.",
+                    "The edge's response to a second listener with a different cookie",
+                    ok("a",
+                            CacheStatus.HIT),
+                    result(second));
         }
-        Require.equal("key", "The number of fetches for two listeners of one segment", 1, origin.fetches());
+        Require.matches(
+                "key",
+                "For two listeners of one segment, get() did not fetch exactly once.",
+                "The number of fetches for two listeners of one segment",
+                1,
+                origin.fetches());
         Require.refused("A request that is null", IllegalArgumentException.class, () -> edge.server().get(null));
         Require.refused("fetch(path, null)", IllegalArgumentException.class, () -> edge.server().fetch(SEGMENT, null));
     }
@@ -451,10 +565,18 @@ final class Edges {
         }
         world.runToRest();
         for (Request<EdgeResponse> request : requests) {
-            Require.equal("shield", "The status of an answer", 200, result(request).status());
+            Require.matches(
+                    "shield",
+                    "get() did not return 200 to every listener of a shield and of the edges behind it.",
+                    "The status of an answer",
+                    200,
+                    result(request).status());
         }
-        Require.equal("shield",
-                "The number of fetches for listeners of 8 edges behind a shield, and for some of its own", 1,
+        Require.matches(
+                "shield",
+                "A shield did not fetch exactly once for concurrent calls of get() and fetch() for one path.",
+                "The number of fetches for listeners of 8 edges behind a shield, and for some of its own",
+                1,
                 origin.fetches());
         quietShield(solution);
     }
@@ -493,6 +615,13 @@ final class Edges {
                 etag.isEmpty() ? Optional.empty() : Optional.of(etag)));
         world.runFor(0);
         Require.that("answer", request.isAnswered(), "A fetch from the shield was not answered.");
-        Require.equal("shield", what, wanted, request.result());
+        Require.matches(
+                "shield",
+                FixedText.of(
+                        what,
+                        " did not have the status, body and remaining freshness that EdgeServer.fetch specifies."),
+                what,
+                wanted,
+                request.result());
     }
 }

@@ -216,8 +216,12 @@ final class Editing {
             Require.that("answer", nothing.isAnswered(),
                     "A read was not answered while one replica was unreachable.",
                     "read must use the primary when a replica fails, but it did not return (" + nothing.state() + ").");
-            Require.equal("absent", "The result of read() for a playlist that does not exist", new Playlist(0,
-                    List.of(), List.of()),
+            Require.matches(
+                    "absent",
+                    "read() did not return an empty playlist of revision 0 for a playlist that does not exist.",
+                    "The result of read() for a playlist that does not exist",
+                    new Playlist(0,
+                            List.of(), List.of()),
                     nothing.result());
         }
     }
@@ -289,8 +293,17 @@ final class Editing {
         Client.Conversation<Long> again = site.edit(new Client(world, 1, 1), new int[] {0}, other, "more59",
                 List.of(new Add("m59", "s", "m58")));
         world.runFor(10);
-        Require.equal("once", "The revision returned for a repeated edit", revision, again.answer().orElse(-1L));
-        Require.equal("session", "The revision that a session has seen after a repeated edit", revision,
+        Require.matches(
+                "once",
+                "For a repeated edit, edit() did not return a revision that contains it without making a new one.",
+                "The revision returned for a repeated edit",
+                revision,
+                again.answer().orElse(-1L));
+        Require.matches(
+                "session",
+                "After a repeated edit, edit() had not recorded the returned revision in the session.",
+                "The revision that a session has seen after a repeated edit",
+                revision,
                 other.seen("p"));
         site.instance(0).begin("edit", () -> site.service(0).edit(session, "q", "more59", List.of(new Remove("a"))));
         world.runFor(10);
@@ -314,9 +327,11 @@ final class Editing {
     private static void done(PlaylistSite site, Session session, String op, List<Edit> what) {
         Client.Conversation<Long> edit = site.edit(new Client(site.world(), 1, 1), new int[] {0}, session, op, what);
         site.world().runFor(10);
-        Require.equal("revision",
-                "The revision that an edit returned",
-                "The revision that " + what + " makes", site.revision(),
+        Require.matches(
+                "revision",
+                "Without concurrent edits, edit() did not return the revision that it had stored.",
+                "The revision that " + what + " makes",
+                site.revision(),
                 edit.answer().orElse(-1L));
         Require.that("applied", site.isApplied(op),
                 "An edit that changes no item did not make a new revision.",
@@ -349,7 +364,11 @@ final class Editing {
         refused(site, "An edit that adds the 10,001st item", () -> site.service(0).edit(session, "p", "more",
                 List.of(new Add("y", "s",
                 null))));
-        Require.equal("limit", "The revision after an edit that was refused", 1L,
+        Require.matches(
+                "limit",
+                "A refused edit() changed the playlist's revision. It must change nothing.",
+                "The revision after an edit that was refused",
+                1L,
                 site.primary().committed(Tables.PLAYLISTS, "p").value().revision());
         List<Edit> exchange = List.of(new Add("y", "s", null), new Remove("z"));
         site.announce("exchange", exchange);
@@ -413,10 +432,12 @@ final class Editing {
         for (int n : new int[] {0, 1, 2, 1_000}) {
             List<Integer> order = new ArrayList<>(shuffle.of(IntStream.range(0, n).boxed().toList(), shuffles(7)));
             order.sort(null);
-            Require.equal("shuffle",
-                    "The set of tracks in a shuffled list",
+            Require.matches(
+                    "shuffle",
+                    "Shuffle.of() did not return each track exactly once.",
                     "A shuffled list of " + n + " tracks, sorted",
-                    IntStream.range(0, n).boxed().toList(), order);
+                    IntStream.range(0, n).boxed().toList(),
+                    order);
         }
     }
 
@@ -430,11 +451,24 @@ final class Editing {
         List<Integer> one = shuffle.of(tracks, shuffles(3));
         List<Integer> again = shuffle.of(tracks, shuffles(3));
         List<Integer> other = shuffle.of(tracks, shuffles(4));
-        Require.equal("shuffle", "A second shuffle with the same random numbers", List.copyOf(one), List.copyOf(again));
+        Require.matches(
+                "shuffle",
+                "Shuffle.of() returned another order for the same random numbers. It must use no other randomness.",
+                "A second shuffle with the same random numbers",
+                List.copyOf(one),
+                List.copyOf(again));
         Require.that("shuffle", !one.equals(other), "Two shuffles with different random numbers returned the same"
                 + " order.");
-        Require.equal("shuffle", "The caller's list after the shuffle", before, tracks);
-        Require.equal("shuffle", "A shuffled list in which every track is twice, sorted",
+        Require.matches(
+                "shuffle",
+                "Shuffle.of() changed the caller's list.",
+                "The caller's list after the shuffle",
+                before,
+                tracks);
+        Require.matches(
+                "shuffle",
+                "For a list with repeated tracks, Shuffle.of() did not return each track as often as it was given.",
+                "A shuffled list in which every track is twice, sorted",
                 before.stream().sorted().toList(),
                 one.stream().sorted().toList());
         RandomSource constant = shuffles(1);

@@ -63,8 +63,10 @@ final class Finding {
                             -random.nextInt(Math.min(3, query.length())))) : query;
                     int limit = 1 + random.nextInt(6);
                     int offset = random.chance(300) ? random.nextInt(5) : 0;
-                    Require.equal("search",
-                            "After songs were added, replaced and removed, the result of a search",
+                    Require.matches(
+                            "search",
+                            "After songs were added, replaced and removed, search() did not return the"
+                                    + " requested page of the matching songs, sorted by popularity and then by id.",
                             "The result of search for '" + query + "' with limit " + limit + " and offset " + offset,
                             naive(songs, query, limit, offset),
                             search.search(query, limit, offset));
@@ -77,16 +79,25 @@ final class Finding {
         Song last = new Song("b", "Hit", "Me", Long.MIN_VALUE);
         search.upsert(last);
         search.upsert(first);
-        Require.equal(
+        Require.matches(
                 "search",
+                "search() did not put the song with the highest possible popularity before the one with the lowest.",
                 "The order of songs with the highest and the lowest possible popularity",
                 List.of(first, last),
                 search.search("hit", 10, 0));
         for (String blank : new String[] {"", "  ", "-/-", "\u0301"}) {
-            Require.equal("search", "The result of search() for a query without words", List.of(),
+            Require.matches(
+                    "search",
+                    "search() did not return an empty list for a query without words.",
+                    "The result of search() for a query without words",
+                    List.of(),
                     search.search(blank, 10, 0));
         }
-        Require.equal("search", "The result of search() with an offset far past the last match", List.of(),
+        Require.matches(
+                "search",
+                "search() did not return an empty list for an offset far past the last match.",
+                "The result of search() with an offset far past the last match",
+                List.of(),
                 search.search("love", Integer.MAX_VALUE, Integer.MAX_VALUE));
         for (Runnable call : List.<Runnable>of(() -> search.search(null, 1, 0), () -> search.search("a", 0, 0),
                 () -> search.search("a", 1, -1),
@@ -207,11 +218,15 @@ final class Finding {
                         : oracle.next(random);
                 sent.add(event);
                 Optional<CountedPlay> wanted = oracles.get(event.playId()).accept(event);
-                Require.equal("plays",
-                        "In a series of pauses, jumps, repeated events and clock steps, the result of an event",
+                Require.matches(
+                        "plays",
+                        "In a series of pauses, seeks, repeated events and clock steps, accept() did not"
+                                + " count the play exactly at the event with which its listening time reached the"
+                                + " threshold. No interval may count twice.",
                         "After " + oracles.get(event.playId()).listened
-                        + " ms of listening to a track of "
-                        + oracles.get(event.playId()).trackMs + " ms, the result of " + event, wanted,
+                                + " ms of listening to a track of "
+                                + oracles.get(event.playId()).trackMs + " ms, the result of " + event,
+                        wanted,
                         counter.accept(event));
             }
         });
@@ -226,16 +241,29 @@ final class Finding {
     private static void jumped(MusicSolution solution) {
         PlayCounter counter = solution.plays();
         counter.accept(new PlayEvent.Started("p", 1, 0, "u", "s", 200_000));
-        Require.equal("plays", "accept() for a seek to 0:45 after 5 s of listening",
+        Require.matches(
+                "plays",
+                "accept() counted a play at a seek past 0:30. Only listening time counts, not the position.",
+                "accept() for a seek to 0:45 after 5 s of listening",
                 Optional.empty(),
                 counter.accept(new PlayEvent.Seeked("p", 2, 5_000, 45_000)));
-        Require.equal("plays", "accept() for a seek after 29.999 s of listening", Optional.empty(),
+        Require.matches(
+                "plays",
+                "accept() counted a play just before 30 s of listening.",
+                "accept() for a seek after 29.999 s of listening",
+                Optional.empty(),
                 counter.accept(new PlayEvent.Seeked("p", 3, 29_999, 0)));
-        Require.equal("plays", "accept() for a pause after 30 s of listening",
+        Require.matches(
+                "plays",
+                "accept() did not count a play at a pause after exactly 30 s of listening.",
+                "accept() for a pause after 30 s of listening",
                 Optional.of(new CountedPlay("p", "u", "s")),
                 counter.accept(new PlayEvent.Paused("p", 4, 30_000)));
         counter.accept(new PlayEvent.Started("q", 1, 0, "u", "s", 9_000));
-        Require.equal("plays", "accept() for the end of a 9 s track that was heard in full",
+        Require.matches(
+                "plays",
+                "accept() did not count a track shorter than 30 s that was heard in full.",
+                "accept() for the end of a 9 s track that was heard in full",
                 Optional.of(new CountedPlay("q", "u", "s")),
                 counter.accept(new PlayEvent.Ended("q", 2, 9_000)));
     }
@@ -244,8 +272,9 @@ final class Finding {
     private static void belowZero(MusicSolution solution) {
         PlayCounter counter = solution.plays();
         counter.accept(new PlayEvent.Started("p", -2, -50_000, "u", "s", 200_000));
-        Require.equal(
+        Require.matches(
                 "plays",
+                "With event numbers and a clock below zero, accept() did not count a play after 30 s of listening.",
                 "With event numbers and a clock below zero, the result of a pause after 30 s",
                 Optional.of(new CountedPlay("p", "u", "s")),
                 counter.accept(new PlayEvent.Paused("p", -1, -20_000)));
@@ -255,14 +284,31 @@ final class Finding {
     private static void toTheMillisecond(MusicSolution solution) {
         PlayCounter counter = solution.plays();
         counter.accept(new PlayEvent.Started("p", 1, 100, "u", "s", 1));
-        Require.equal("plays", "accept() for an event with the same seq as the previous one", Optional.empty(),
+        Require.matches(
+                "plays",
+                "accept() counted a play at an event with the same seq as the previous one. It must ignore"
+                        + " such an event.",
+                "accept() for an event with the same seq as the previous one",
+                Optional.empty(),
                 counter.accept(new PlayEvent.Seeked("p", 1, 200, 0)));
-        Require.equal("plays", "accept() for a pause whose time is before the start of a 1 ms track",
-                Optional.empty(), counter.accept(new PlayEvent.Paused("p", 2, 90)));
-        Require.equal("plays", "accept() for resuming a 1 ms track that has not been heard yet", Optional.empty(),
+        Require.matches(
+                "plays",
+                "accept() counted a very short track at a pause whose time is before the start.",
+                "accept() for a pause whose time is before the start of a 1 ms track",
+                Optional.empty(),
+                counter.accept(new PlayEvent.Paused("p", 2, 90)));
+        Require.matches(
+                "plays",
+                "accept() counted a very short track when it was resumed, before it had been heard.",
+                "accept() for resuming a 1 ms track that has not been heard yet",
+                Optional.empty(),
                 counter.accept(new PlayEvent.Resumed("p", 3, 300)));
-        Require.equal("plays", "accept() for the end of a 1 ms track that was heard in full",
-                Optional.of(new CountedPlay("p", "u", "s")), counter.accept(new PlayEvent.Ended("p", 4, 301)));
+        Require.matches(
+                "plays",
+                "accept() did not count a very short track that was heard in full.",
+                "accept() for the end of a 1 ms track that was heard in full",
+                Optional.of(new CountedPlay("p", "u", "s")),
+                counter.accept(new PlayEvent.Ended("p", 4, 301)));
     }
 
     /** What should come of the events of one play. */

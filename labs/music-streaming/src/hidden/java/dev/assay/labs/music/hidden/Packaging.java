@@ -16,6 +16,7 @@ import dev.assay.labs.music.TranscodeJob;
 import dev.assay.labs.music.Variant;
 import dev.assay.labs.music.testbed.StrictPlaylist;
 import dev.assay.labs.music.testbed.Studio;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
@@ -83,9 +84,11 @@ final class Packaging {
                 + " Hz, target " + target + " us";
         List<Integer> frames = writer.planSegments(total, format, target);
         long most = Math.max(1, target * format.sampleRate() / (format.samplesPerFrame() * 1_000_000L));
-        Require.equal("plan",
-                "The number of segments in a plan",
-                "For " + what + ", the number of segments from planSegments", (int) ((total + most - 1) / most),
+        Require.matches(
+                "plan",
+                "planSegments() did not return the fewest segments that hold all frames within the target duration.",
+                "For " + what + ", the number of segments from planSegments",
+                (int) ((total + most - 1) / most),
                 frames.size());
         long sum = 0;
         for (int i = 0; i < frames.size(); i++) {
@@ -112,9 +115,12 @@ final class Packaging {
                         + boundary(samples, format) + " us.");
             }
         }
-        Require.equal("durations",
-                "The number of durations",
-                "Of " + what + ", the number of durations", frames.size(), durations.size());
+        Require.matches(
+                "durations",
+                "durationsMicros() did not return one duration for each segment.",
+                "Of " + what + ", the number of durations",
+                frames.size(),
+                durations.size());
     }
 
     // ------------------------------------------------------------------------------------------------------- A2
@@ -155,10 +161,19 @@ final class Packaging {
             List<Variant> read = StrictPlaylist.master(writer.master(variants));
             List<Variant> wanted = new ArrayList<>(variants);
             wanted.sort((one, other) -> Integer.compare(one.bandwidthBps(), other.bandwidthBps()));
-            Require.equal("master", "The list of renditions parsed from the master playlist", wanted, read);
+            Require.matches(
+                    "master",
+                    "master() did not list exactly the given variants, in ascending order of bandwidth.",
+                    "The list of renditions parsed from the master playlist",
+                    wanted,
+                    read);
         });
         List<Variant> least = List.of(new Variant("a", 1, "c"));
-        Require.equal("master", "The list of renditions parsed from a master playlist with the lowest bandwidth", least,
+        Require.matches(
+                "master",
+                "master() did not list a variant with the lowest allowed bandwidth as it was given.",
+                "The list of renditions parsed from a master playlist with the lowest bandwidth",
+                least,
                 StrictPlaylist.master(writer.master(least)));
         for (String text : List.of("\na", "\ra", "a\n", "a\r")) {
             Require.refused("A URI that begins or ends with a line break", IllegalArgumentException.class,
@@ -188,12 +203,20 @@ final class Packaging {
 
     private static void media(HlsWriter writer, List<Segment> segments, long target) {
         StrictPlaylist.Media media = StrictPlaylist.media(writer.media(segments));
-        Require.equal("target",
-                "The target duration of a media playlist",
+        Require.matches(
+                "target",
+                "media() did not write the longest duration, rounded to the nearest second and at least 1,"
+                        + " as the target duration.",
                 "The target duration of segments of "
-                + segments.stream().map(Segment::durationMicros).toList() + " us", target,
+                        + segments.stream().map(Segment::durationMicros).toList() + " us",
+                target,
                 media.targetSeconds());
-        Require.equal("media", "The list of segments parsed from the media playlist", segments, media.segments());
+        Require.matches(
+                "media",
+                "media() did not list the given segments in order, each with its exact duration and URI.",
+                "The list of segments parsed from the media playlist",
+                segments,
+                media.segments());
     }
 
     // --------------------------------------------------------------------------------------------------- A3 to A5
@@ -219,7 +242,15 @@ final class Packaging {
 
     private static void song(Studio studio, long ready, SongStatus status, String what) {
         SongRow row = studio.song("s");
-        Require.equal("song", what, status + " with revision " + ready + " ready",
+        Require.matches(
+                "song",
+                FixedText.of(
+                        what,
+                        " was wrong. handle() must leave it ",
+                        status.name(),
+                        ", with the newest published revision as the ready one."),
+                what,
+                status + " with revision " + ready + " ready",
                 row.status() + " with revision " + row.readyRevision() + " ready");
     }
 
@@ -350,7 +381,12 @@ final class Packaging {
             song(studio, 0, SongStatus.FAILED, sound == null
                     ? "The song's row after a job whose source is missing"
                     : "The song's row after a job whose source is invalid");
-            Require.equal("master", "The masterUri of a song that was never ready", "", studio.song("s").masterUri());
+            Require.matches(
+                    "master",
+                    "handle() set a masterUri for a song that was never ready.",
+                    "The masterUri of a song that was never ready",
+                    "",
+                    studio.song("s").masterUri());
         }
         World world = new World(setup(solution));
         Studio studio = studio(solution, world);

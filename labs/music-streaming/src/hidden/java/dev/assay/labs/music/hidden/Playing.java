@@ -119,9 +119,11 @@ final class Playing {
             Device device = device(solution, abr, segments, trace,
                     (number, rendition, segment) -> weather(seed, permille, number, rendition, segment));
             device.listen(HOUR_MS);
-            Require.equal("progress",
-                    "On a network with failures and missing renditions, the number of segments appended",
-                    "Of " + segments + " segments, those that were heard", segments,
+            Require.matches(
+                    "progress",
+                    "On a network with failures and missing renditions, the player did not append every segment.",
+                    "Of " + segments + " segments, those that were heard",
+                    segments,
                     device.appended());
         });
         // After the first segment the buffer lacks one millisecond of room for the second.
@@ -244,10 +246,13 @@ final class Playing {
                     (number, rendition, segment) -> rendition == gone
                     ? Optional.of(new Trouble(FetchError.NOT_FOUND, 40)) : Optional.empty());
             device.listen(HOUR_MS);
-            Require.equal("missing",
-                    "With one rendition missing for every segment, the number of segments appended",
+            Require.matches(
+                    "missing",
+                    "With one rendition missing for every segment, the player did not append every"
+                            + " segment. After NOT_FOUND it must fetch another rendition.",
                     "With every segment missing at rendition " + gone + ", the number of segments appended",
-                    6, device.appended());
+                    6,
+                    device.appended());
         }
         unavailable(solution);
         choices(solution);
@@ -263,7 +268,11 @@ final class Playing {
 
     private static void failedOnce(MusicSolution solution) {
         device(solution, new Stubborn(2, -1), 4, BandwidthTrace.steady(700), (number, rendition, segment) -> {
-            Require.equal("choice", "The rendition of a fetch, with rendition 2 chosen and no two failures in a row,",
+            Require.matches(
+                    "choice",
+                    "The player did not fetch the rendition that choose returned, although no two fetches"
+                            + " had failed in a row.",
+                    "The rendition of a fetch, with rendition 2 chosen and no two failures in a row,",
                     2,
                     rendition);
             return number % 2 == 0 ? Optional.of(new Trouble(FetchError.SERVER_ERROR, 50)) : Optional.empty();
@@ -283,14 +292,28 @@ final class Playing {
                 (number, rendition, segment) -> segment == 3 ? Optional.of(new Trouble(FetchError.NOT_FOUND, 40))
                 : Optional.empty());
         device.listen(HOUR_MS);
-        Require.equal("fail", "The reason that the player passed to fail when segment 3 was unavailable",
+        Require.matches(
+                "fail",
+                "When no rendition of a segment existed, the player did not call fail with the reason that"
+                        + " Player specifies.",
+                "The reason that the player passed to fail when segment 3 was unavailable",
                 Optional.of("segment 3 unavailable"),
                 device.failure());
         int fetched = device.fetched();
-        Require.equal("missing", "The number of fetches before the player gave up on a missing segment", 5, fetched);
+        Require.matches(
+                "missing",
+                "Before it gave up on a missing segment, the player had not fetched each rendition of it exactly once.",
+                "The number of fetches before the player gave up on a missing segment",
+                5,
+                fetched);
         device.seek(0);
         device.resume();
-        Require.equal("fail", "The number of fetches after the player has failed", fetched, device.fetched());
+        Require.matches(
+                "fail",
+                "The player fetched again after it had called fail.",
+                "The number of fetches after the player has failed",
+                fetched,
+                device.fetched());
     }
 
     private static void choices(MusicSolution solution) {
@@ -300,8 +323,13 @@ final class Playing {
             fetched.add(rendition);
             return Optional.empty();
         }).listen(HOUR_MS);
-        Require.equal("choice", "The sequence of renditions fetched, with the other of two chosen each time,",
-                List.of(0, 1, 0, 1, 0, 1, 0, 1), fetched);
+        Require.matches(
+                "choice",
+                "When choose alternated between two renditions, the player did not fetch each segment at"
+                        + " the one returned for it.",
+                "The sequence of renditions fetched, with the other of two chosen each time,",
+                List.of(0, 1, 0, 1, 0, 1, 0, 1),
+                fetched);
     }
 
     private static void outage(MusicSolution solution, FetchError error, long afterMs, long lengthMs) {
@@ -315,15 +343,22 @@ final class Playing {
             return isOut ? Optional.of(new Trouble(error, afterMs)) : Optional.empty();
         });
         now[0].listen(HOUR_MS);
-        Require.equal("progress",
-                "After an outage, the number of segments appended",
+        Require.matches(
+                "progress",
+                "After an outage, the player did not append every segment. It must keep retrying.",
                 "After an outage of " + lengthMs / 1_000 + " s, the segments of 10 that were heard",
-                10, now[0].appended());
+                10,
+                now[0].appended());
         Require.that("retry", failures[0] >= 1,
                 "The player fetched nothing during an outage.",
                 "During an outage of " + lengthMs / 1_000
                 + " s the player asked for nothing.");
-        Require.equal("choice", "The rendition of the last segment, long after an outage, with rendition 2 chosen", 2,
+        Require.matches(
+                "choice",
+                "Long after an outage, the player did not fetch the rendition that choose returned. A"
+                        + " fetched segment resets the count of failures.",
+                "The rendition of the last segment, long after an outage, with rendition 2 chosen",
+                2,
                 lastRendition[0]);
     }
 
@@ -344,9 +379,18 @@ final class Playing {
         });
         abr.device = device;
         device.listen(HOUR_MS);
-        Require.equal("abandon", "The sequence of renditions fetched, each at 2 first and abandoned after a second",
-                List.of(2, 0, 2, 0, 2, 0, 2, 0), fetched);
-        Require.equal("abandon", "The number of onDownload calls for four abandoned and four completed fetches", 8,
+        Require.matches(
+                "abandon",
+                "When abandon returned true for every segment, the player did not fetch each one first at"
+                        + " the chosen rendition and then once at the lowest.",
+                "The sequence of renditions fetched, each at 2 first and abandoned after a second",
+                List.of(2, 0, 2, 0, 2, 0, 2, 0),
+                fetched);
+        Require.matches(
+                "abandon",
+                "The player did not call onDownload exactly once for each abandoned and each completed fetch.",
+                "The number of onDownload calls for four abandoned and four completed fetches",
+                8,
                 abr.heard);
         Require.that("abandon", abr.asked >= 8,
                 "abandon was not asked every 500 ms of a fetch.",
@@ -420,7 +464,11 @@ final class Playing {
         @Override
         public int choose(long bufferedMs, int lastRendition) {
             if (device != null) {
-                Require.equal("choice", "The length of the buffer that choose() is told, in ms,", device.bufferedMs(),
+                Require.matches(
+                        "choice",
+                        "The player did not pass the current ctx.bufferedMs() to choose.",
+                        "The length of the buffer that choose() is told, in ms,",
+                        device.bufferedMs(),
                         bufferedMs);
             }
             lastElapsedMs = 0;

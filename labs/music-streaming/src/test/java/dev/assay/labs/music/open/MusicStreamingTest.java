@@ -161,7 +161,8 @@ final class MusicStreamingTest {
         System.out.println("Adaptive bit rate: " + numbers);
         Require.that("collapse", collapse <= 4_000,
                 "The network collapsed during a large segment, and the listener heard more than 4 s of silence.",
-                "Your policy gives " + numbers + ". The silence in a collapse must be at most 4 s.");
+                "Your policy gives " + numbers + ". The silence in a collapse must be at most 4 s. This test also needs"
+                        + " a quality of 0.5 and at most 25 s of silence.");
         Require.that("abr", worth / BEST_WORTH >= 0.5 && silence <= 25,
                 "The chosen bit rates had too low a quality, or caused too much silence.",
                 "Your policy gives " + numbers + ". This test needs a quality of 0.5 and at most 25 s of silence.");

@@ -27,6 +27,13 @@ final class PlayerTest {
             if (number < 5) {
                 return Optional.of(new Device.Trouble(FetchError.TIMEOUT, 100));
             }
+            if (segment == 1) {
+                Require.equal(
+                        "choice",
+                        "A fetched segment resets the count of failures, and choose returns 2. So the rendition of the next fetch",
+                        2,
+                        rendition);
+            }
             return segment == 2 ? Optional.of(new Device.Trouble(FetchError.NOT_FOUND, 100)) : Optional.empty();
         };
         Device device = device(solution, new FixedAbr(2, false), 4, weather).listen(MAX_MS);

@@ -125,9 +125,10 @@ final class EdgeDriver implements Origin, SegmentCache {
                 + (isHit
                         ? ""
                         : "After " + delayMs + " ms the origin's status was " + burst.status() + " (0: no answer). ");
-        Require.equal(
+        Require.matches(
                 "coalesce",
-                "The list of fetches for concurrent requests of one path, by their etags,",
+                "For concurrent requests of one path, the edge did not fetch as required: never for a"
+                        + " fresh entry, and otherwise once, with the etag of an expired body.",
                 story + "The list of fetches, by their etags,",
                 isHit
                         ? List.of()
@@ -156,16 +157,22 @@ final class EdgeDriver implements Origin, SegmentCache {
             leaders += follows ? 0 : 1;
             EdgeResponse expected =
                     new EdgeResponse(entry.status(), entry.body(), follows ? CacheStatus.COALESCED : from);
-            Require.equal("edge", "The answer to a listener", story + "The answer to a listener", expected, response);
+            Require.matches(
+                    "edge",
+                    "get() did not return the status, body and cache status that EdgeServer specifies for"
+                            + " the entry's age and the origin's answer.",
+                    story + "The answer to a listener",
+                    expected,
+                    response);
         }
         for (Map.Entry<Request<OriginResponse>, Optional<String>> asked :
                 burst.edges().entrySet()) {
             long freshMs = Math.max(0, entry.expiresAtMs() - (isHit ? beganMs : now));
             boolean hasIt = entry.body() != null
                     && asked.getValue().equals(Optional.of(entry.body().etag()));
-            Require.equal(
+            Require.matches(
                     "shield",
-                    "The answer to another edge",
+                    "fetch() did not return the entry with its remaining freshness, or 304 if the caller has its etag.",
                     story + "The answer to an edge with the etag " + asked.getValue(),
                     hasIt
                             ? new OriginResponse(304, null, freshMs)
@@ -194,16 +201,26 @@ final class EdgeDriver implements Origin, SegmentCache {
         Request<OriginResponse> passed =
                 neighbour.begin("fetch", () -> edge.origin().fetch(invalid, Optional.empty()));
         world.runFor(0);
-        Require.equal(
+        Require.matches(
                 "cookie",
-                "The answer to an invalid cookie",
+                "get() did not return 403 with NONE and no body for an invalid cookie.",
                 "At " + world.nowMillis() + " ms, the answer for " + path + " with the cookie " + bad,
                 new EdgeResponse(403, null, CacheStatus.NONE),
                 forbidden.result());
         String what = "The answer for the path \"" + invalid + "\"";
         String subject = "The answer for an invalid path";
-        Require.equal("cookie", subject, what, new EdgeResponse(400, null, CacheStatus.NONE), malformed.result());
-        Require.equal("shield", subject, what, new OriginResponse(400, null, 0), passed.result());
+        Require.matches(
+                "cookie",
+                "get() did not return 400 with NONE and no body for an invalid path.",
+                what,
+                new EdgeResponse(400, null, CacheStatus.NONE),
+                malformed.result());
+        Require.matches(
+                "shield",
+                "fetch() did not return 400 with no body and the time 0 for an invalid path.",
+                what,
+                new OriginResponse(400, null, 0),
+                passed.result());
     }
 
     @SuppressWarnings("NullOptional") // null must be refused

@@ -100,17 +100,28 @@ final class LibraryStress {
                                 + " least one.");
                 sum += frames;
             }
-            Require.equal("plan", "The number of frames in a plan", "Of " + input + ", the frames planned", total, sum);
+            Require.matches(
+                    "plan",
+                    "The segments from planSegments() did not add up to the track's frames.",
+                    "Of " + input + ", the frames planned",
+                    total,
+                    sum);
             List<Long> durations = Returned.list("The durations", Long.class, writer.durationsMicros(plan, format));
-            Require.equal("durations", "The number of durations", plan.size(), durations.size());
+            Require.matches(
+                    "durations",
+                    "durationsMicros() did not return one duration for each segment.",
+                    "The number of durations",
+                    plan.size(),
+                    durations.size());
             BigDecimal exact = BigDecimal.ZERO;
             long end = 0;
             for (int i = 0; i < plan.size(); i++) {
                 exact = exact.add(BigDecimal.valueOf(plan.get(i) * frame));
                 end += durations.get(i);
-                Require.equal(
+                Require.matches(
                         "durations",
-                        "The sum of the durations up to a segment",
+                        "The durations from durationsMicros() did not add up to the rounded time of each"
+                                + " boundary between segments.",
                         "Of " + input + ", the sum of the durations up to segment " + i,
                         exact.divide(BigDecimal.valueOf(rate), RoundingMode.HALF_UP)
                                 .longValue(),
@@ -143,17 +154,24 @@ final class LibraryStress {
                 variants.add(new Variant(uri, 4 * Draw.scaled(random, 0, 500_000_000) + i + 1, "mp4a.40.2,x"));
             }
             StrictPlaylist.Media media = StrictPlaylist.media(writer.media(List.copyOf(segments)));
-            Require.equal("media", "The list of segments in a media playlist", segments, media.segments());
+            Require.matches(
+                    "media",
+                    "media() did not list the given segments in order, each with its exact duration and URI.",
+                    "The list of segments in a media playlist",
+                    segments,
+                    media.segments());
             long longest =
                     segments.stream().mapToLong(Segment::durationMicros).max().orElseThrow();
-            Require.equal(
+            Require.matches(
                     "target",
-                    "The target duration",
+                    "media() did not write the longest duration, rounded to the nearest second and at"
+                            + " least 1, as the target duration.",
                     "The target duration of " + segments,
                     Math.max(1, Math.round(longest / 1e6)),
                     media.targetSeconds());
-            Require.equal(
+            Require.matches(
                     "master",
+                    "master() did not list exactly the given variants, in ascending order of bandwidth.",
                     "The list of variants in a master playlist",
                     variants.stream()
                             .sorted(Comparator.comparingInt(Variant::bandwidthBps))
@@ -223,14 +241,21 @@ final class LibraryStress {
                     .toList();
             List<Integer> tracks = new ArrayList<>(given);
             List<Integer> order = List.copyOf(shuffle.of(tracks, schedule.stream("shuffle")));
-            Require.equal("shuffle", "The caller's list after the shuffle", given, tracks);
-            Require.equal(
+            Require.matches(
                     "shuffle",
+                    "Shuffle.of() changed the caller's list.",
+                    "The caller's list after the shuffle",
+                    given,
+                    tracks);
+            Require.matches(
+                    "shuffle",
+                    "Shuffle.of() did not return each track as often as it was given.",
                     "The shuffled list, sorted,",
                     given,
                     order.stream().sorted().toList());
-            Require.equal(
+            Require.matches(
                     "shuffle",
+                    "Shuffle.of() returned another order for the same random numbers. It must use no other randomness.",
                     "A second shuffle with the same random numbers",
                     order,
                     shuffle.of(tracks, schedule.stream("shuffle")));
@@ -289,9 +314,10 @@ final class LibraryStress {
                             .limit(limit)
                             .toList();
                     String what = "The result of search(\"" + query.text() + "\", " + limit + ", " + offset + ")";
-                    Require.equal(
+                    Require.matches(
                             "search",
-                            "The result of a search",
+                            "search() did not return the requested page of the matching songs, sorted by"
+                                    + " popularity and then by id.",
                             what,
                             expected,
                             search.search(query.text(), limit, offset));

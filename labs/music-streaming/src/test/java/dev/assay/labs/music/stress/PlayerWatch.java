@@ -31,6 +31,9 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
     /** A timer that ticks now and then asks a little early or late. */
     private static final long TOLERANCE_MS = 150;
 
+    /** How many events a failure lists. */
+    private static final int MAX_EVENTS = 6;
+
     private final RandomStream random;
     private final AbrConfig config;
     private final int failurePermille;
@@ -40,6 +43,7 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
     private final Map<List<Integer>, Boolean> absent = new HashMap<>();
     private final Set<Integer> reportedMissing = new HashSet<>();
     private final List<Long> downloads = new ArrayList<>();
+    private final List<String> events = new ArrayList<>();
     private Player player;
     private Fetch current;
     private long askedMs;
@@ -87,15 +91,24 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
                 "The player cancelled a fetch that had to continue: abandon had not returned true, or the fetch"
                         + " replaced an abandoned one.");
         if (owesReplacement) {
-            Require.equal("abandon", "The rendition after an abandoned fetch", lowest(), rendition);
-        } else if (!hasAbandoned && failures < 2 && !reportedMissing.contains(choice)) {
             Require.that(
-                    "choice",
-                    rendition == choice || !reportedMissing.isEmpty() || (isAfterSeek && rendition == 0),
-                    "A segment was not fetched at the rendition that choose returned for it.",
-                    "Segment " + segment + " is fetched at rendition " + rendition + ", but choose "
-                            + (choice < 0 ? "was not asked for it." : "returned " + choice + "."));
+                    "abandon",
+                    device.mayBeLowest(rendition, segment),
+                    "After abandon returned true, the player did not fetch the lowest rendition that exists.",
+                    "After abandon returned true, the player must fetch segment " + segment + " at rendition "
+                            + lowest() + ", but fetched rendition " + rendition + "." + recentEvents());
+        } else if (!hasAbandoned && failures < 2 && !followsChoice(rendition, segment)) {
+            throw Violation.of(
+                            "choice",
+                            "The player did not fetch a segment at the rendition that choose returned for it.",
+                            "The player fetched segment " + segment + " at rendition " + rendition + ", but choose "
+                                    + (choice < 0 ? "was not asked for it." : "returned " + choice + ".")
+                                    + recentEvents())
+                    .withHint("Call choose for each segment. Use another rendition only after NOT_FOUND, an abandoned"
+                            + " fetch or two failures in a row, or the lowest right after a seek. A fetched segment or"
+                            + " a seek resets the count of failures.");
         }
+        note("fetch of segment " + segment + " at rendition " + rendition);
         current = new Fetch(device.currentFetch(), rendition, segment, device.nowMs(), owesReplacement);
         askedMs = device.nowMs();
         owesReplacement = false;
@@ -106,6 +119,25 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
         return random.chance(failurePermille)
                 ? Optional.of(new Device.Trouble(error, Draw.scaled(random, 30, 3_000)))
                 : Optional.empty();
+    }
+
+    /** A player may remember NOT_FOUND across seeks, or forget it. */
+    private boolean followsChoice(int rendition, int segment) {
+        return rendition == choice
+                || !reportedMissing.isEmpty()
+                || device.wasNotFound(choice, segment)
+                || (isAfterSeek && device.mayBeLowest(rendition, segment));
+    }
+
+    private void note(String event) {
+        events.add(event + " (" + device.nowMs() + " ms)");
+        if (events.size() > MAX_EVENTS) {
+            events.removeFirst();
+        }
+    }
+
+    private String recentEvents() {
+        return events.isEmpty() ? "" : " The last events before that: " + String.join("; ", events) + ".";
     }
 
     private int lowest() {
@@ -122,9 +154,20 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
 
     @Override
     public int choose(long bufferedMs, int last) {
-        Require.equal("choice", "The bufferedMs given to choose", device.bufferedMs(), bufferedMs);
+        Require.matches(
+                "choice",
+                "The player did not pass the current ctx.bufferedMs() to choose.",
+                "The bufferedMs given to choose",
+                device.bufferedMs(),
+                bufferedMs);
         if (!isAfterSeek && failures == 0 && reportedMissing.isEmpty() && !hasAbandoned) {
-            Require.equal("choice", "The lastRendition given to choose", lastRendition, last);
+            Require.matches(
+                    "choice",
+                    "The player did not pass choose the rendition of the last appended segment, or -1 if"
+                            + " there is none.",
+                    "The lastRendition given to choose",
+                    lastRendition,
+                    last);
         }
         if (choice < 0) {
             choice = random.nextInt(config.kbps().size());
@@ -137,8 +180,10 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
         if (!mayBeAbandoned()) {
             return current != null && current.isReplacement(); // which the player must ignore
         }
-        Require.equal(
+        Require.matches(
                 "abandon",
+                "The player did not pass abandon the current fetch's rendition, received bytes, total"
+                        + " bytes and elapsed time, and the current buffer level.",
                 "The list of arguments given to abandon",
                 List.of(
                         (long) current.rendition(),
@@ -152,6 +197,7 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
         if (!random.chance(abandonPermille)) {
             return false;
         }
+        note("abandon returns true");
         downloads.add(bytesDone);
         current = null;
         hasAbandoned = true;
@@ -161,7 +207,9 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
 
     private void requireAskedInTime(boolean isAskedNow) {
         long since = device.nowMs() - askedMs;
-        if (mayBeAbandoned() && (since > 500 + TOLERANCE_MS || (isAskedNow && since < 500 - TOLERANCE_MS))) {
+        if (mayBeAbandoned()
+                && !device.mayBeLowest(current.rendition(), current.segment())
+                && (since > 500 + TOLERANCE_MS || (isAskedNow && since < 500 - TOLERANCE_MS))) {
             throw Violation.of(
                     "abandon",
                     "abandon was not asked every 500 ms, counted from the beginning of the fetch.",
@@ -218,6 +266,7 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
     @Override
     public void onFetched(long fetchId, SegmentData data) {
         if (ends(fetchId)) {
+            note("onFetched");
             downloads.add(data.bytes());
             lastRendition = data.rendition();
             nextSegment(false);
@@ -229,6 +278,7 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
     public void onFetchFailed(long fetchId, FetchError error) {
         Fetch fetch = current;
         if (ends(fetchId)) {
+            note("onFetchFailed with " + error);
             if (error == FetchError.NOT_FOUND) {
                 reportedMissing.add(fetch.rendition());
             } else {
@@ -240,6 +290,7 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
 
     @Override
     public void onSeek(long positionMs) {
+        note("onSeek to " + positionMs);
         nextSegment(true);
         handle(() -> player.onSeek(positionMs));
     }

@@ -264,7 +264,12 @@ final class ServiceStress {
             refused("read without a session", () -> service.read(null, "q"));
             refused("read without a playlist", () -> service.read(session, null));
             Playlist absent = new Playlist(0, List.of(), List.of());
-            Require.equal("absent", "A playlist that does not exist", absent, service.read(session, "unknown"));
+            Require.matches(
+                    "absent",
+                    "read() did not return an empty playlist of revision 0 for a playlist that does not exist.",
+                    "A playlist that does not exist",
+                    absent,
+                    service.read(session, "unknown"));
             service.edit(session, "q", "op0-0", add); // an id that the first playlist has seen
             if (size > 0) {
                 refused("Item 10,001", () -> service.edit(session, "q", "more", List.of(new Add("x", "s", null))));
@@ -273,8 +278,9 @@ final class ServiceStress {
             return service.read(session, "q").items();
         });
         site.world().runToRest();
-        Require.equal(
+        Require.matches(
                 "items",
+                "read() of a second playlist did not return exactly the items that were added to it.",
                 "The number of items of a second playlist",
                 size + 1,
                 request.result().size());

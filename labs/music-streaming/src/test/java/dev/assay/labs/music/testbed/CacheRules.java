@@ -80,7 +80,12 @@ public final class CacheRules {
                     .flatMap(Optional::stream)
                     .mapToLong(CacheEntry::weight)
                     .sum();
-            Require.equal("used", "usedBytes(), which is the total weight of the entries that get returns,", sum, used);
+            Require.matches(
+                    "used",
+                    "usedBytes() was not the total weight of the entries that get() returns.",
+                    "usedBytes(), which is the total weight of the entries that get returns,",
+                    sum,
+                    used);
         }
     }
 

@@ -15,6 +15,7 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * A telephone with a listener, a network and a track, in virtual time. It watches the player: what comes into the audio
@@ -87,7 +88,10 @@ public final class Device implements PlayerContext {
     private final Player player;
     private final PriorityQueue<Event> queue = new PriorityQueue<>();
     private final Map<Long, Fetch> fetches = new HashMap<>();
+    /** By segment, the renditions that were NOT_FOUND since the last seek. The player must not fetch these again. */
     private final Map<Integer, Set<Integer>> missing = new HashMap<>();
+    /** The same for the whole track. After a seek, the player may remember these or try them again. */
+    private final Map<Integer, Set<Integer>> everMissing = new HashMap<>();
     private long now;
     private long order;
     private int playerEvents;
@@ -365,7 +369,7 @@ public final class Device implements PlayerContext {
         if (failuresInRow == 0) {
             return;
         }
-        if (failuresInRow >= 2 && rendition != lowestThere(segment)) {
+        if (failuresInRow >= 2 && !mayBeLowest(rendition, segment)) {
             throw Violation.of("lowest",
                     "After two failures in a row, the player did not fetch the lowest rendition that exists.",
                     "After " + failuresInRow + " failures in a row, the player must fetch rendition "
@@ -386,6 +390,16 @@ public final class Device implements PlayerContext {
         }
         lastWaitMs = wait;
         failedAtMs = -1;
+    }
+
+    /** Whether the player has been told, before or after a seek, that a rendition of a segment does not exist. */
+    public boolean wasNotFound(int rendition, int segment) {
+        return everMissing.getOrDefault(segment, Set.of()).contains(rendition);
+    }
+
+    /** Whether the player has been told that every lower rendition of a segment does not exist. */
+    public boolean mayBeLowest(int rendition, int segment) {
+        return IntStream.range(0, rendition).allMatch(lower -> wasNotFound(lower, segment));
     }
 
     private int lowestThere(int segment) {
@@ -425,6 +439,7 @@ public final class Device implements PlayerContext {
             inFlight = null;
             if (!fetch.isStale && error == FetchError.NOT_FOUND) {
                 missing.computeIfAbsent(fetch.segment, any -> new HashSet<>()).add(fetch.rendition);
+                everMissing.computeIfAbsent(fetch.segment, any -> new HashSet<>()).add(fetch.rendition);
             } else if (!fetch.isStale) {
                 failuresInRow++;
                 failedAtMs = now;
@@ -514,7 +529,7 @@ public final class Device implements PlayerContext {
     @Override
     public void fail(String reason) {
         String due = "segment " + next + " unavailable";
-        if (missing.getOrDefault(next, Set.of()).size() < renditions()) {
+        if (everMissing.getOrDefault(next, Set.of()).size() < renditions()) {
             throw Violation.of("fail",
                     "The player gave the track up although a rendition of the segment might still exist.",
                     "The player called fail(\"" + reason + "\") before every rendition of segment " + next

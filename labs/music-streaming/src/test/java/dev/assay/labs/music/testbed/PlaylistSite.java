@@ -89,15 +89,15 @@ public final class PlaylistSite {
         }
         List<String> ops = new ArrayList<>(before.recentOps());
         ops.add(op);
-        Require.equal(
+        Require.matches(
                 "ops",
-                "The list recentOps of a new revision",
+                "edit() did not store the ids of the last fifty edits, in order, as recentOps of the new revision.",
                 "The edits that revision " + after.revision() + " remembers",
                 ops.subList(Math.max(0, ops.size() - PlaylistService.MOST_RECENT_OPS), ops.size()),
                 after.recentOps());
-        Require.equal(
+        Require.matches(
                 "items",
-                "The list of items after an edit",
+                "edit() did not store the items that result from applying the edit to the previous revision.",
                 "The items after " + edits.get(op),
                 fold(before.items(), edits.get(op)),
                 after.items());
@@ -208,9 +208,9 @@ public final class PlaylistSite {
                 "absent",
                 playlist.revision() > 0 || isMadeEmpty,
                 "A read reported a playlist as missing, although it exists and had only not yet reached the replica.");
-        Require.equal(
+        Require.matches(
                 "items",
-                "The list of items that a read returned for its revision",
+                "read() returned items that are not those of the revision that it returned.",
                 "The items of revision " + playlist.revision() + " as they are read",
                 history.get((int) playlist.revision()).items(),
                 playlist.items());

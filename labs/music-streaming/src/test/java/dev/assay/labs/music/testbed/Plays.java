@@ -39,7 +39,13 @@ public final class Plays implements Playground<MusicSolution> {
         clients.check("every song is published", () -> {
             world.runUntil(() -> studio.queue().size() == 0, 120_000);
             jobs.forEach((job, due) ->
-                    Require.equal("published", "The song's status", due, studio.song(job.songId()).status()));
+                    Require.matches(
+                            "published",
+                            "After all jobs were handled, handle() had not left a valid song READY or an"
+                                    + " invalid one FAILED.",
+                            "The song's status",
+                            due,
+                            studio.song(job.songId()).status()));
         });
     }
 

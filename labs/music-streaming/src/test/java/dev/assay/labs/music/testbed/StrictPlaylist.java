@@ -3,6 +3,7 @@ package dev.assay.labs.music.testbed;
 import dev.assay.exam.Require;
 import dev.assay.labs.music.Segment;
 import dev.assay.labs.music.Variant;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Violation;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,7 +88,12 @@ public final class StrictPlaylist {
     }
 
     private void line(String what, String wanted) {
-        Require.equal("playlist", what, wanted, shown(next()));
+        Require.matches(
+                "playlist",
+                FixedText.of(what, " must be ", wanted, ", but was not."),
+                what,
+                wanted,
+                shown(next()));
     }
 
     private long targetSeconds() {
@@ -99,7 +105,12 @@ public final class StrictPlaylist {
         String line = next();
         Matcher matcher = pattern.matcher(line);
         if (!matcher.matches()) {
-            Require.equal("playlist", what, example, shown(line));
+            Require.matches(
+                    "playlist",
+                    FixedText.of(what, " must be ", example, ", but had another format."),
+                    what,
+                    example,
+                    shown(line));
         }
         return matcher;
     }
