@@ -23,7 +23,7 @@ package dev.assay.labs.adclick;
 public interface AggregationWorker {
     /**
      * Works until it is fenced; then it returns, or throws {@link dev.assay.kit.port.Fenced}. No other port failure may
-     * end it.
+     * end it. A worker that has nothing to commit does not learn that it was replaced, and may keep polling.
      *
      * @throws IllegalArgumentException if the assignment is {@code null}, its partition does not exist, or its epoch is
      *     below 1

@@ -138,9 +138,11 @@ final class Books {
                 long from = time == 0 ? first : first + random.nextInt((int) (last - first) + 1);
                 long to = time == 0 ? last + 3_000_000 : from + random.nextInt((int) (last - first) + 1);
                 Reconciler reconciler = solution.reconciler();
-                Require.equal(
+                Require.matches(
                         "corrections",
-                        "The list of corrections for shuffled logs with duplicates and rejected records",
+                        "For shuffled logs with duplicates and rejected records, reconcile() did not"
+                                + " return exactly one correction, in order, for each key whose served count differs"
+                                + " from the log's. That includes keys that only one side has.",
                         "The corrections in [" + from + ", " + to + ")",
                         corrections(CONFIG, truth, served, from, to),
                         reconciler.reconcile(CONFIG, List.copyOf(all), Map.copyOf(served), from, to));
@@ -155,8 +157,9 @@ final class Books {
         solution.reconciler()
                 .reconcile(CONFIG, all, served, from, to)
                 .forEach(one -> corrected.put(one.key(), one.truth()));
-        Require.equal(
+        Require.matches(
                 "corrections",
+                "reconcile() still returned corrections after all of its corrections had been applied.",
                 "The list of corrections after all corrections had been applied",
                 List.of(),
                 solution.reconciler().reconcile(CONFIG, all, corrected, from, to));
@@ -196,10 +199,11 @@ final class Books {
             {0, Long.MAX_VALUE / 2}
         };
         for (long[] range : ranges) {
-            Require.equal(
+            Require.matches(
                     "corrections",
-                    "The list of corrections for duplicates across partitions, in a range that begins or ends near a"
-                            + " window's edge,",
+                    "With duplicates across partitions and a range that begins or ends near a window's"
+                            + " edge, reconcile() did not return exactly the corrections of that range. Each"
+                            + " impression counts once, with its earliest valid click.",
                     "The corrections in [" + range[0] + ", " + range[1] + ")",
                     corrections(PLAIN, truth, served, range[0], range[1]),
                     solution.reconciler().reconcile(PLAIN, log, served, range[0], range[1]));
@@ -221,8 +225,9 @@ final class Books {
                 entry(0, 3, 0, click(null, HOUR)),
                 entry(0, 4, 0, new Click("no ad", 0, null, HOUR, "u-1", null, "DE")),
                 entry(0, 5, 0, new Click("blank ad", 0, " ", HOUR, "u-1", null, "DE")));
-        Require.equal(
+        Require.matches(
                 "corrections",
+                "For clicks that are just valid or just rejected, reconcile() did not count exactly the valid ones.",
                 "The list of corrections for clicks that are just valid or just rejected",
                 List.of(new Correction(key(0), 0, 1), new Correction(key(HOUR + 180_000), 0, 1)),
                 solution.reconciler().reconcile(PLAIN, log, Map.of(), 0, 2 * HOUR));

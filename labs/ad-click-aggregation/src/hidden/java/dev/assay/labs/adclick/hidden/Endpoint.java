@@ -245,13 +245,16 @@ final class Endpoint {
                         .filter(entry -> entry.value() instanceof Click one
                                 && one.impressionId().equals(expected.impressionId()))
                         .toList();
-                Require.equal(
+                Require.matches(
                         "logged",
+                        "For a valid token, handle() did not append exactly one Click with the fields of"
+                                + " the token and the request.",
                         "The click that was appended to the log",
                         List.of(expected),
                         logged.stream().map(entry -> (Object) entry.value()).toList());
-                Require.equal(
+                Require.matches(
                         "logged",
+                        "handle() did not append the click to the partition that the partitioner returns.",
                         "The partition of an appended click, which the partitioner decides,",
                         partitionOf(expected.impressionId()),
                         logged.getFirst().partition());
@@ -309,8 +312,9 @@ final class Endpoint {
         entrance.world().runUntil(() -> request.state() != Request.State.RUNNING, 10_000);
         Require.that("answer", request.isAnswered(), "handle() did not return a response for a click on an unknown"
                 + " ad.");
-        Require.equal(
+        Require.matches(
                 "answer",
+                "handle() did not return 404, untracked and without a location, for an unknown ad.",
                 "The response of handle() to a click on an unknown ad",
                 new ClickResponse(404, null, false),
                 request.result());
@@ -340,8 +344,9 @@ final class Endpoint {
             world.runFor(23 * 3_600_000); // tokens are good for a day
             for (int i = 0; i < 10; i++) {
                 entrance.judged(entrance.handle(1, entrance.click("imp-" + i, "ad-4")), "imp-" + i, "ad-4");
-                Require.equal(
+                Require.matches(
                         "appends",
+                        "Without any fault, handle() did not append a repeatedly clicked impression exactly once.",
                         "The number of appends for an impression without any fault",
                         1L,
                         entrance.logged("imp-" + i));
@@ -354,8 +359,26 @@ final class Endpoint {
                     again.result().tracked(),
                     "After the cache had lost its entries, a valid click was not tracked.");
             together(entrance);
+            servedAhead(entrance);
             retries(solution, schedule);
         });
+    }
+
+    /** A token from a clock that is ahead stays valid for more than a day after its first click. */
+    private static void servedAhead(Entrance entrance) {
+        String token = entrance.token("ahead", "ad-4", entrance.now() + 290_000);
+        for (long waitMs : List.of(0L, 24 * 3_600_000L + 240_000)) {
+            entrance.world().runFor(waitMs);
+            ClickRequest click = new ClickRequest(token, "ad-4", entrance.now(), "u-1", "10.0.0.1", "DE");
+            entrance.judged(entrance.handle(0, click), "ahead", "ad-4");
+        }
+        Require.matches(
+                "appends",
+                "For a token from a clock that is ahead, handle() did not append the impression exactly once while the"
+                        + " token was valid.",
+                "The number of appends for a token that was served ahead, and clicked again a day later,",
+                1L,
+                entrance.logged("ahead"));
     }
 
     /** At the same moment copies are allowed; afterwards none is added. */
@@ -369,8 +392,9 @@ final class Endpoint {
         Require.that("tracked", before >= 1, "Six clicks on one impression arrived at the same time. At least one"
                 + " must be logged, but none was.");
         entrance.judged(entrance.handle(2, entrance.click("both", "ad-5")), "both", "ad-5");
-        Require.equal(
+        Require.matches(
                 "appends",
+                "handle() appended another click on an impression that was already tracked.",
                 "The number of copies in the log after one more click on a tracked impression",
                 before,
                 entrance.logged("both"));
@@ -392,7 +416,12 @@ final class Endpoint {
                 .map(click -> click.impressionId() + " on " + click.adId())
                 .sorted()
                 .toList();
-        Require.equal("logged", "The list of clicks logged for concurrent requests on one machine", expected, logged);
+        Require.matches(
+                "logged",
+                "For concurrent requests on one machine, handle() did not append each request's own click.",
+                "The list of clicks logged for concurrent requests on one machine",
+                expected,
+                logged);
         for (int i = 1; i <= 6; i++) {
             entrance.judged(requests.get(i - 1), "own-" + i, "ad-" + i);
         }

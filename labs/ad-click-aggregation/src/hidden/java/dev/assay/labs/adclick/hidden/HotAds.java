@@ -131,8 +131,9 @@ final class HotAds {
             for (int i = 0; i < 30; i++) {
                 used[partitioner.partitionOf(shown("imp-" + i, "ad-" + ad, NOON + 999 - i))]++;
             }
-            Require.equal(
+            Require.matches(
                     "ways",
+                    "partitionOf() did not send all clicks of an ad without a split to one partition.",
                     "The number of partitions of an ad without a split",
                     1L,
                     Arrays.stream(used).filter(count -> count > 0).count());
@@ -142,9 +143,10 @@ final class HotAds {
             for (int i = 0; i < 400; i++) {
                 used[partitioner.partitionOf(shown("imp-" + i, split.adId(), split.fromServedAtMs()))]++;
             }
-            Require.equal(
+            Require.matches(
                     "ways",
-                    "The number of partitions that an ad uses from the first millisecond of a split",
+                    "From the first millisecond of a split, partitionOf() did not use exactly as many"
+                            + " partitions as the split has ways.",
                     "The number of partitions of an ad that is split " + split.ways() + " ways, at the split's"
                             + " beginning",
                     (long) split.ways(),
@@ -200,8 +202,9 @@ final class HotAds {
                 "A split of five ways over four partitions",
                 () -> solution.partitioner(4, List.of(new Split("ad-1", 0, 5))));
         refused("A null click", () -> solution.partitioner(4, List.of()).partitionOf(null));
-        Require.equal(
+        Require.matches(
                 "range",
+                "partitionOf() did not return 0 when there is a single partition.",
                 "partitionOf() with a single partition",
                 0,
                 solution.partitioner(1, List.of(new Split("ad-1", 0, 1))).partitionOf(shown("i", "ad-1", 1)));
@@ -217,9 +220,9 @@ final class HotAds {
 
     private static void balanced(String what, int[] counts, int ways, double most) {
         int used = (int) Arrays.stream(counts).filter(count -> count > 0).count();
-        Require.equal(
+        Require.matches(
                 "ways",
-                "The number of partitions that get a share of the clicks",
+                "partitionOf() did not spread the clicks over exactly as many partitions as the plan requires.",
                 "The number of partitions that get a share of " + what,
                 ways,
                 used);

@@ -72,16 +72,18 @@ final class Rollups {
         }
         int filter = random.nextInt(2);
         String ad = "ad-" + random.nextInt(6);
-        Require.equal(
+        Require.matches(
                 "count",
-                "The result of count() after minutes had been set and corrected",
+                "After minutes had been set and corrected, count() did not return the sum of the latest"
+                        + " counts of the range's minutes.",
                 "The count of " + ad + " in [" + from + ", " + to + ")",
                 naive.sums(from, to, filter).getOrDefault(ad, 0L),
                 cube.count(ad, from, to, filter));
         int n = random.nextInt(5);
-        Require.equal(
+        Require.matches(
                 "top",
-                "The result of top() after minutes had been set and corrected",
+                "After minutes had been set and corrected, top() did not return the n ads with the most"
+                        + " clicks in the range, in order.",
                 "The top " + n + " of [" + from + ", " + to + ")",
                 naive.top(from, to, n, filter),
                 cube.top(from, to, n, filter));
@@ -111,8 +113,9 @@ final class Rollups {
                 NaiveCube.requireFewReads(table, cube, from, from + random.nextInt(6_000) * MINUTE);
             }
             cube.set("ad-1", BEGIN + DAY + HOUR + MINUTE, 0, 7);
-            Require.equal(
+            Require.matches(
                     "count",
+                    "For a long range in which one minute has clicks, count() did not return that minute's count.",
                     "The result of count() for thirty days in which one minute has clicks",
                     7L,
                     cube.count("ad-1", BEGIN, BEGIN + 30 * DAY, 0));
@@ -134,31 +137,46 @@ final class Rollups {
             cube.set("ad-9", BEGIN + i * MINUTE, 0, 10);
         }
         for (int from = 0; from + 5 <= 8; from++) {
-            Require.equal(
+            Require.matches(
                     "top",
+                    "top() did not return the ad with the largest sum over the range when that ad wins no"
+                            + " single minute.",
                     "The top ad of a range in which it wins no single minute",
                     List.of(new AdCount("ad-9", 50)),
                     cube.top(BEGIN + from * MINUTE, BEGIN + (from + 5) * MINUTE, 1, 0));
         }
         cube.set("ad-10", BEGIN, 0, 50);
         List<AdCount> first = new ArrayList<>(cube.top(BEGIN, BEGIN + 5 * MINUTE, 2, 0));
-        Require.equal(
+        Require.matches(
                 "top",
+                "top() did not order two ads with the same count by their ids, as strings.",
                 "The order of two ads with the same count",
                 List.of(new AdCount("ad-10", 50), new AdCount("ad-9", 50)),
                 first);
-        Require.equal("top", "The result of top() for n = 0", List.of(), cube.top(BEGIN, BEGIN + 5 * MINUTE, 0, 0));
-        Require.equal("top", "top() for an empty range", List.of(), cube.top(BEGIN, BEGIN, 3, 0));
-        cube.set("ad-10", BEGIN, 0, 0);
-        Require.equal(
+        Require.matches(
                 "top",
+                "top() did not return an empty list for n = 0.",
+                "The result of top() for n = 0",
+                List.of(),
+                cube.top(BEGIN, BEGIN + 5 * MINUTE, 0, 0));
+        Require.matches(
+                "top",
+                "top() did not return an empty list for an empty range.",
+                "top() for an empty range",
+                List.of(),
+                cube.top(BEGIN, BEGIN, 3, 0));
+        cube.set("ad-10", BEGIN, 0, 0);
+        Require.matches(
+                "top",
+                "After an ad's count was set back to 0, top() did not list exactly the ads that have clicks.",
                 "The size of the list after an ad's count was set back to 0",
                 6,
                 cube.top(BEGIN, BEGIN + 5 * MINUTE, 10, 0).size());
         cube.set("ad-1", BEGIN, 3, 1);
         cube.set("ad-2", BEGIN, 3, 3_000_000_000L);
-        Require.equal(
+        Require.matches(
                 "top",
+                "top() did not order two ads correctly whose counts differ by more than an int holds.",
                 "top() for two ads whose counts differ by more than an int holds",
                 List.of(new AdCount("ad-2", 3_000_000_000L), new AdCount("ad-1", 1)),
                 cube.top(BEGIN, BEGIN + MINUTE, 2, 3));
@@ -193,11 +211,22 @@ final class Rollups {
         refused("A range that ends before it begins", () -> cube.top(BEGIN + MINUTE, BEGIN, 1, 0));
         refused("A negative filter", () -> cube.top(BEGIN, BEGIN, 1, -1));
         refused("A negative n", () -> cube.top(BEGIN, BEGIN, -1, 0));
-        Require.equal("reads", "The number of puts by refused calls", 0, table.puts());
+        Require.matches(
+                "reads",
+                "A call with invalid arguments wrote to the table. It must change nothing.",
+                "The number of puts by refused calls",
+                0,
+                table.puts());
         cube.set("ad-1", 0, 0, 7);
-        Require.equal("count", "The count of the minute that begins at time 0", 7L, cube.count("ad-1", 0, MINUTE, 0));
-        Require.equal(
+        Require.matches(
+                "count",
+                "count() did not return the count that was set for the minute that begins at time 0.",
+                "The count of the minute that begins at time 0",
+                7L,
+                cube.count("ad-1", 0, MINUTE, 0));
+        Require.matches(
                 "top",
+                "top() did not return the ad that was set for the minute that begins at time 0.",
                 "top() for the minute that begins at time 0",
                 List.of(new AdCount("ad-1", 7)),
                 cube.top(0, MINUTE, 1, 0));

@@ -80,9 +80,11 @@ final class TopLists {
                             .forEach((filter, counts) ->
                                     expected.add(new TopN(window.getKey(), filter, top(counts, n))));
                 }
-                Require.equal(
+                Require.matches(
                         "top",
-                        "The list of windows that the reducer returned for a result, with interleaved partitions,",
+                        "With interleaved partitions, the reducer's accept() did not return exactly the"
+                                + " windows that all partitions have just closed, each with the top ads of its summed"
+                                + " FINAL rows.",
                         "The result of accept() for " + Compared.describe(next) + " of the partition "
                                 + next.partition(),
                         expected,
@@ -174,9 +176,10 @@ final class TopLists {
     }
 
     private static void tells(List<TopN> expected, Reducer reducer, Result result) {
-        Require.equal(
+        Require.matches(
                 "top",
-                "The list of windows that the reducer returned for a result",
+                "The reducer's accept() did not return exactly the windows that all partitions have just"
+                        + " closed, each with the top ads of its summed FINAL rows.",
                 "The result of accept() for " + Compared.describe(result) + " of the partition " + result.partition(),
                 expected,
                 reducer.accept(result));

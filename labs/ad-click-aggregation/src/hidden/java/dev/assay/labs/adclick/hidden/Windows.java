@@ -46,9 +46,9 @@ final class Windows {
     private static void step(ClickAggregator aggregator, Oracle oracle, List<LogEntry<LogEvent>> log, int i) {
         Effect effect = aggregator.accept(log.get(i));
         Compared.effect("record " + i, effect, oracle.verdict(i), oracle.results(i));
-        Require.equal(
+        Require.matches(
                 "watermark",
-                "The watermark after a record",
+                "watermarkMs() was not the largest time of the records that were not rejected, minus outOfOrderMs.",
                 "The watermark after record " + i,
                 oracle.watermark(i),
                 aggregator.watermarkMs());
@@ -125,8 +125,9 @@ final class Windows {
                     + " the watermark has reached a time as soon as it equals that time.",
             hintFor = {"verdict", "results"})
     void edges(AdClickSolution solution) {
-        Require.equal(
+        Require.matches(
                 "watermark",
+                "watermarkMs() was not Long.MIN_VALUE before the first record.",
                 "The watermark before the first record",
                 Long.MIN_VALUE,
                 solution.aggregator(SMALL, 0).watermarkMs());

@@ -124,14 +124,19 @@ final class Writers {
         site.runFor(40_000);
         expected.forEach((id, row) -> {
             var there = site.database().committed(Tables.ROWS, id);
-            Require.equal(
+            Require.matches(
                     "stored",
-                    "A row in the database, which must have the highest tier and that tier's count,",
+                    "The writer's run() did not store a row with its highest tier and that tier's count.",
                     "The stored row " + id,
                     row,
                     there == null ? null : there.value());
         });
-        Require.equal("stored", "The number of stored rows", expected.size(), site.database().rows(Tables.ROWS).size());
+        Require.matches(
+                "stored",
+                "The writer's run() did not store exactly one row for each row key and partition in the results.",
+                "The number of stored rows",
+                expected.size(),
+                site.database().rows(Tables.ROWS).size());
     }
 
     @Test
@@ -297,9 +302,9 @@ final class Writers {
         site.runFor(1_000);
         expected.forEach((id, row) -> {
             var there = site.database().committed(Tables.ROWS, id);
-            Require.equal(
+            Require.matches(
                     "stored",
-                    "A row in the database, which must have the highest tier and that tier's count,",
+                    "The writer's run() did not store a row with its highest tier and that tier's count.",
                     "The stored row " + id,
                     row,
                     there == null ? null : there.value());
@@ -325,8 +330,9 @@ final class Writers {
                 "Of " + asked.size() + " impressions, only " + tracked.size() + " were tracked.");
         List<Correction> corrections = solution.reconciler().reconcile(Traffic.CONFIG, all, served, 0, end + 600_000);
         corrections.forEach(correction -> served.put(correction.key(), correction.truth()));
-        Require.equal(
+        Require.matches(
                 "books",
+                "reconcile() still returned corrections after all of its corrections had been applied.",
                 "The list of corrections after all corrections had been applied",
                 List.of(),
                 solution.reconciler().reconcile(Traffic.CONFIG, all, served, 0, end + 600_000));
@@ -334,6 +340,12 @@ final class Writers {
                 .filter(row -> row.getKey().filterId() == 0)
                 .mapToLong(Map.Entry::getValue)
                 .sum();
-        Require.equal("books", "The sum of all clicks after corrections", (long) logged.size(), sum);
+        Require.matches(
+                "books",
+                "After the corrections of reconcile() were applied, the counts did not add up to the"
+                        + " number of logged impressions.",
+                "The sum of all clicks after corrections",
+                (long) logged.size(),
+                sum);
     }
 }

@@ -168,7 +168,8 @@ final class PipelineTest {
             id = "P28",
             title = "A writer survives timeouts, and never lowers a tier",
             hint = "A write that timed out may not have taken effect. Move the position only with or after the rows,"
-                    + " and keep the highest tier of each row.",
+                    + " and keep the highest tier of each row. It may also take effect later, so make each write"
+                    + " conditional on the version that you read.",
             hintFor = "stored")
     void writer(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -182,11 +183,7 @@ final class PipelineTest {
             site.keepWriting(0, "writer");
             RowKey key = new RowKey("ad-1", 0, 0);
             for (Row row : List.of(new Row(0, key, Tier.FINAL, 4), new Row(0, key, Tier.FAST, 3))) {
-                site.world().instance("worker " + row.tier()).begin("commit", () -> {
-                    long position = site.results().open(site.resultTopic(), 0, 1);
-                    site.results().commit(site.resultTopic(), 0, 1, position + 1, List.<Result>of(row));
-                    return null;
-                });
+                commit(site, row);
                 site.runFor(30_000);
                 var stored = site.database().committed(Tables.ROWS, key.rowId(0));
                 Require.equal(
@@ -195,6 +192,37 @@ final class PipelineTest {
                         new StoredRow(Tier.FINAL, 4),
                         stored == null ? null : stored.value());
             }
+        });
+        schedules.forEach(schedule -> lateWrite(solution, schedule));
+    }
+
+    /** The write of a FAST row times out, and takes effect only after the FINAL row has been committed. */
+    private static void lateWrite(AdClickSolution solution, Schedule schedule) {
+        int[] writes = new int[1];
+        Faults faults =
+                call -> call.port().equals("database") && !call.operation().startsWith("get") && writes[0]++ == 0
+                        ? new Fault.LateEffect(10_000)
+                        : Faults.NONE;
+        Site site = new Site(world(solution, schedule, faults), solution, solution, AdConfig.standard(List.of()), 1);
+        site.keepWriting(0, "writer");
+        RowKey key = new RowKey("ad-1", 0, 0);
+        commit(site, new Row(0, key, Tier.FAST, 3));
+        site.runFor(5_000);
+        commit(site, new Row(0, key, Tier.FINAL, 4));
+        site.runFor(30_000);
+        var stored = site.database().committed(Tables.ROWS, key.rowId(0));
+        Require.equal(
+                "stored",
+                "After a write that timed out took effect late, the row that the writer's run() has stored",
+                new StoredRow(Tier.FINAL, 4),
+                stored == null ? null : stored.value());
+    }
+
+    private static void commit(Site site, Row row) {
+        site.world().instance("worker " + row.tier()).begin("commit", () -> {
+            long position = site.results().open(site.resultTopic(), 0, 1);
+            site.results().commit(site.resultTopic(), 0, 1, position + 1, List.<Result>of(row));
+            return null;
         });
     }
 }

@@ -61,8 +61,12 @@ final class Aggregation {
             Oracle oracle = new Oracle(config, log);
             boolean restarts = random.chance(500);
             ClickAggregator aggregator = solution.aggregator(config, partition);
-            Require.equal(
-                    "watermark", "The watermark before the first record", Long.MIN_VALUE, aggregator.watermarkMs());
+            Require.matches(
+                    "watermark",
+                    "watermarkMs() was not Long.MIN_VALUE before the first record.",
+                    "The watermark before the first record",
+                    Long.MIN_VALUE,
+                    aggregator.watermarkMs());
             for (int i = 0; i < log.size(); i++) {
                 String where = log.get(i) + " with " + config;
                 if (restarts && random.chance(150)) {
@@ -76,9 +80,10 @@ final class Aggregation {
                     requireRecordsChecked(aggregator, log.get(i - 1));
                 }
                 Compared.effect(where, aggregator.accept(log.get(i)), oracle.verdict(i), oracle.results(i));
-                Require.equal(
+                Require.matches(
                         "watermark",
-                        "The watermark",
+                        "watermarkMs() was not the largest time of the records that were not rejected,"
+                                + " minus outOfOrderMs.",
                         "The watermark after " + where,
                         oracle.watermark(i),
                         aggregator.watermarkMs());
@@ -228,9 +233,10 @@ final class Aggregation {
         List<Correction> actual = reconciler.reconcile(config, shuffled, Collections.unmodifiableMap(served), from, to);
         if (!expected.equals(actual)) {
             String input = shuffled.size() <= 6 ? shuffled.toString() : "of " + shuffled.size() + " records";
-            Require.equal(
+            Require.matches(
                     "corrections",
-                    "The list of corrections",
+                    "reconcile() did not return exactly one correction, in order, for each key of the"
+                            + " range whose served count differs from the log's.",
                     "With " + config + " and the log " + input + ", the list of corrections in [" + from + ", " + to
                             + ")",
                     expected,

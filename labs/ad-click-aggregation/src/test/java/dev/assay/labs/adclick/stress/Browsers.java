@@ -99,8 +99,9 @@ final class Browsers {
             }
             Request<ClickResponse> unknown = entrance.handle(0, entrance.click("unknown", "no-such-ad"));
             world.runFor(MARGIN_MILLIS);
-            Require.equal(
+            Require.matches(
                     "answer",
+                    "handle() did not return 404, untracked and without a location, for an unknown ad.",
                     "The response of handle() for an ad that does not exist",
                     new ClickResponse(404, null, false),
                     unknown.result());
@@ -189,8 +190,9 @@ final class Browsers {
                     appends <= 3L * burst.size(),
                     "handle() made more than three attempts to append a" + " click.");
             if (!hasFaults && copies.get(i) > 0) {
-                Require.equal(
+                Require.matches(
                         "appends",
+                        "handle() appended another click on an impression that was already tracked.",
                         "The number of copies in the log after another click on a tracked impression",
                         copies.get(i),
                         entrance.logged(id));
@@ -209,7 +211,12 @@ final class Browsers {
                         "The log has an entry that is not the click of a valid request.",
                         "The log has " + entry.value() + ", which is not the click of a valid request.");
             }
-            Require.equal("logged", "The partition of a click", partitionOf(click), entry.partition());
+            Require.matches(
+                    "logged",
+                    "handle() did not append the click to the partition that the partitioner returns.",
+                    "The partition of a click",
+                    partitionOf(click),
+                    entry.partition());
         }
     }
 }

@@ -260,8 +260,10 @@ final class Pipeline {
             site.runFor(swarm.stop());
             world.runUntil(() -> expected.equals(stored(site)), PATIENCE_MILLIS);
             site.runFor(5_000);
-            Require.equal(
+            Require.matches(
                     "stored",
+                    "The writer's run() did not store exactly the rows of the results, each with its"
+                            + " highest tier and that tier's count.",
                     "The table of rows, each with its highest tier and that tier's count,",
                     expected,
                     stored(site));

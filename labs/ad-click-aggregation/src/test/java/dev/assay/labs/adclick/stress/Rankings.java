@@ -86,15 +86,15 @@ final class Rankings {
                     long to = Math.max(minute, other) + random.nextInt(2) * MINUTE;
                     int n = random.nextInt(7);
                     ClickCube asked = random.chance(200) ? solution.cube(table) : cube;
-                    Require.equal(
+                    Require.matches(
                             "count",
-                            "The result of count()",
+                            "count() did not return the sum of the latest counts of the range's minutes.",
                             "count(" + ad + ", " + from + ", " + to + ", " + filter + ")",
                             naive.sums(from, to, filter).getOrDefault(ad, 0L),
                             asked.count(ad, from, to, filter));
-                    Require.equal(
+                    Require.matches(
                             "top",
-                            "The result of top()",
+                            "top() did not return the n ads with the most clicks in the range, in order.",
                             "top(" + from + ", " + to + ", " + n + ", " + filter + ")",
                             naive.top(from, to, n, filter),
                             asked.top(from, to, n, filter));
@@ -169,9 +169,10 @@ final class Rankings {
                     }
                     used.add(partition);
                 }
-                Require.equal(
+                Require.matches(
                         "ways",
-                        "The number of partitions of an ad",
+                        "partitionOf() did not use exactly as many partitions as the split in effect when"
+                                + " the ad was served has ways.",
                         "With " + plan + ", the number of partitions for impressions served on day " + splits,
                         ways,
                         used.size());
@@ -278,9 +279,10 @@ final class Rankings {
                     }
                 }
                 expected.removeIf(list -> list.top().isEmpty());
-                Require.equal(
+                Require.matches(
                         "top",
-                        "The list of windows that the reducer returned",
+                        "The reducer's accept() did not return exactly the windows that all partitions"
+                                + " have just closed, each with the top ads of its summed FINAL rows.",
                         "With windows of " + config.windowMs() + " ms and a lateness of " + config.allowedLatenessMs()
                                 + " ms, the result of accept(" + next + ")",
                         expected,

@@ -138,9 +138,9 @@ public final class Entrance {
                 "handle() must return a response, but it " + (request.isAnswered() ? "returned null." : "was still"
                         + " running after 10 s."));
         ClickResponse response = request.result();
-        Require.equal(
+        Require.matches(
                 "redirect",
-                "The status or location in the answer to a click on an existing ad",
+                "For a click on an existing ad, handle() did not return 302 with the ad's redirect URL.",
                 "The response of handle() for " + ad,
                 new ClickResponse(302, "https://shop.example/" + ad, response.tracked()),
                 response);

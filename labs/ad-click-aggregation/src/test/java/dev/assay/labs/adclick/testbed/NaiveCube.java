@@ -61,7 +61,12 @@ public final class NaiveCube {
                 "top() made more scans than the fewest buckets that tile the range, or made a get.",
                 "top() of a range of " + (to - from) / MINUTE + " minutes made " + scans + " scans and "
                         + (table.gets() - before[0] - gets) + " gets; " + fewest + " scans suffice.");
-        Require.equal("reads", "The number of puts made by count() and top()", 0, table.puts() - before[2]);
+        Require.matches(
+                "reads",
+                "count() or top() wrote to the table. They may only read.",
+                "The number of puts made by count() and top()",
+                0,
+                table.puts() - before[2]);
     }
 
     /** The fewest aligned buckets, by trying: from left to right, the best way to each minute. */
