@@ -38,6 +38,8 @@ public final class PriceTable {
             "The JDK skips the count for Latin-1 text, which cannot be observed from outside.",
             "String\\.new\\(String\\)",
             "The copy shares its characters, but pays in advance for computing its hash code.",
+            "java\\.io\\.StringWriter\\.toString\\(\\)",
+            "A string is charged two bytes for each character, although Latin-1 text takes one.",
             "\\w*Math\\.(fma|IEEEremainder).*",
             "Other processors or other operands take hundreds of nanoseconds.",
             "java\\.io\\.\\w+\\.(skip|skipBytes|transferTo|readAllBytes|readNBytes)\\(.*",

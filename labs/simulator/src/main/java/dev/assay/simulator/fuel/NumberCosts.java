@@ -4,6 +4,22 @@ package dev.assay.simulator.fuel;
 public final class NumberCosts {
     private NumberCosts() {}
 
+    /** The constructors of {@code DecimalFormat}, which look up a locale's symbols and parse the pattern. */
+    public static final class Format {
+        private static final int STEPS = 500;
+        private static final long STEPS_PER_CHARACTER = 20;
+
+        private Format() {}
+
+        public static void create() {
+            Fuel.charge(STEPS);
+        }
+
+        public static void create(CharSequence pattern) {
+            Fuel.chargeLarge(STEPS + STEPS_PER_CHARACTER * Bulk.length(pattern));
+        }
+    }
+
     /** The same for {@code Double} and {@code Float}, which multiply the first digits with each other. */
     public static final class Decimal {
         private static final int STEPS_PER_DIGIT = 16;

@@ -46,13 +46,7 @@ public final class TextCosts {
     public static void indexOf(CharSequence text, CharSequence part, int from, int end) {
         int last = Math.clamp(end, 0, Bulk.length(text)) - Bulk.length(part);
         for (int at = Math.max(from, 0); at <= last && Bulk.length(part) > 0; at++) {
-            int found = text instanceof StringBuilder builder
-                    ? builder.indexOf(String.valueOf(part.charAt(0)), at)
-                    : text instanceof StringBuffer buffer
-                            ? buffer.indexOf(String.valueOf(part.charAt(0)), at)
-                            : ((String) text).indexOf(part.charAt(0), at, last + 1);
-            // These characters are read twice: here, and by the JDK.
-            Bulk.of(2 * ((found >= 0 ? found : text instanceof String ? last + 1 : text.length()) - at));
+            int found = candidate(text, part.charAt(0), at, last + 1);
             if (found < 0
                     || found > last
                     || commonPrefix(text, false, found, part, 0, part.length()) == part.length()) {
@@ -60,6 +54,24 @@ public final class TextCosts {
             }
             at = found;
         }
+    }
+
+    /** Charges for finding a character, and returns its position; negative or at least {@code end} if there is none. */
+    private static int candidate(CharSequence text, char first, int from, int end) {
+        if (!(text instanceof String) && end - from <= SHORT) {
+            // A builder's own search would read on to the end of the text.
+            int found = text.subSequence(from, end).toString().indexOf(first);
+            Bulk.of(end - from);
+            return found < 0 ? found : from + found;
+        }
+        int found = text instanceof StringBuilder builder
+                ? builder.indexOf(String.valueOf(first), from)
+                : text instanceof StringBuffer buffer
+                        ? buffer.indexOf(String.valueOf(first), from)
+                        : ((String) text).indexOf(first, from, end);
+        // These characters are read twice: here, and by the JDK.
+        Bulk.of(2 * ((found >= 0 ? found : text instanceof String ? end : text.length()) - from));
+        return found;
     }
 
     public static void lastIndexOf(CharSequence text, CharSequence part) {

@@ -57,6 +57,7 @@ public record InstructionPrices(ClassOwnership ownership) {
     /** Something is printed, through locks and encoders. */
     private static final int PRINT = 500;
     private static final int TIME = 40;
+    private static final Set<String> COMPARISONS = Set.of("compareTo", "isAfter", "isBefore");
     /** An exception looks where it is made. */
     private static final int STACK_TRACE = 300;
 
@@ -146,7 +147,7 @@ public record InstructionPrices(ClassOwnership ownership) {
             return isBulky ? WHOLE_NUMBER : 0;
         }
         if (owner.startsWith("java/time/") && !isBulky) {
-            boolean isQuery = type.returnType().isPrimitive() && (type.parameterCount() == 0 || name.equals("compareTo"));
+            boolean isQuery = type.returnType().isPrimitive() && (type.parameterCount() == 0 || COMPARISONS.contains(name));
             return name.equals("dividedBy") ? DIVISION : isQuery ? TIME / 2 : TIME;
         }
         return isBulky ? TEXT : 0;
