@@ -38,6 +38,7 @@ final class StepQueue {
         return queue.stream().anyMatch(step -> step.task() == task);
     }
 
+    @SuppressWarnings("ReferenceEquality") // equal steps are still different steps
     Step removeNext(Chooser chooser) {
         Step first = queue.remove();
         if (chooser == Chooser.FIFO || queue.isEmpty() || queue.peek().timeNanos() != first.timeNanos()) {

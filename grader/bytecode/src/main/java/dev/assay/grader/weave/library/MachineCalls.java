@@ -32,7 +32,7 @@ public record MachineCalls() implements CallHook {
         boolean registration = (owner.equals("jdk/internal/access/SharedSecrets") && name.startsWith("set"))
                 || (owner.equals("jdk/internal/misc/CDS") && called.returnType().equals(ConstantDescs.CD_void));
         if (registration) {
-            called.parameterList().forEach(unused -> code.pop());
+            called.parameterList().forEach(_ -> code.pop());
         }
         return registration;
     }

@@ -208,7 +208,6 @@ final class EdgeDriver implements Origin, SegmentCache {
                 new EdgeResponse(403, null, CacheStatus.NONE),
                 forbidden.result());
         String what = "The answer for the path \"" + invalid + "\"";
-        String subject = "The answer for an invalid path";
         Require.matches(
                 "cookie",
                 "get() did not return 400 with NONE and no body for an invalid path.",

@@ -31,6 +31,7 @@ public final class TimeWrappers {
         return datesUntil(start, end, Period.ofDays(1));
     }
 
+    @SuppressWarnings("JavaPeriodGetDays") // the months are added separately
     public static Stream<LocalDate> datesUntil(LocalDate start, LocalDate end, Period step) {
         long months = step.toTotalMonths();
         int sign = Integer.signum(Long.signum(months) + Integer.signum(step.getDays()));
