@@ -41,6 +41,24 @@ class ShortWorkTest {
     }
 
     @Test
+    void aScannerReadsAHundredThousandDecimalsWithinTheBudgets() throws Exception {
+        String report = run(woven, "decimals");
+        assertTrue(report.startsWith("100000 "), report);
+    }
+
+    @Test
+    void aScannerReadsDecimalsAsTheJdkDoes() throws Exception {
+        String expected = run(plain, "tokens");
+        assertTrue(expected.contains("1234.5 "), expected);
+        assertEquals(expected, run(woven, "tokens"));
+    }
+
+    @Test
+    void aBuilderTakesMemoryOnlyForTheCapacityThatItGains() throws Exception {
+        assertEquals("0" + " 0".repeat(11), run(woven, "builders"));
+    }
+
+    @Test
     void anOptionalInAnOptionalIsCheap() throws Exception {
         assertEquals("Optional[Optional[99999]]", run(woven, "nestedOptionals"));
     }

@@ -89,6 +89,54 @@ public class ShortWork {
         return sum + " " + Fuel.spent() + " " + Fuel.allocated();
     }
 
+    public static String decimals() {
+        StringBuilder numbers = new StringBuilder();
+        for (int i = 0; i < 100_000; i++) numbers.append(i * 7_919 % 100_003).append(".25 ");
+        Scanner in = new Scanner(numbers.toString());
+        int count = 0;
+        while (in.hasNextDouble()) count += in.nextDouble() % 1 == 0.25 ? 1 : 0;
+        return count + " " + Fuel.spent() + " " + Fuel.allocated();
+    }
+
+    public static String tokens() {
+        String text = "1 -0 2.5 3. .5 +4 007.50 1e3 1.e-2 1E999 1e 1,234.5 1,5 1.234 1.2.3 - NaN -Infinity 0x1.8p1 1d \u0663.5 x";
+        for (Locale locale : List.of(Locale.US, Locale.UK, Locale.ROOT, Locale.GERMANY)) {
+            for (boolean asks : new boolean[] {true, false}) {
+                Scanner in = new Scanner(text).useLocale(locale);
+                while (in.hasNext()) {
+                    if (asks) OUT.append(in.hasNextInt()).append(in.hasNextDouble());
+                    try { OUT.append(in.nextDouble()).append(' '); } catch (InputMismatchException e) { OUT.append(in.next().length()).append("! "); }
+                }
+                try { in.nextDouble(); } catch (NoSuchElementException e) { OUT.append(e).append(in.hasNextDouble()).append('\n'); }
+            }
+        }
+        return OUT.toString();
+    }
+
+    /** The bytes charged for refilling a builder, and for each kind of growth beyond 2 bytes a character of capacity. */
+    public static String builders() throws Exception {
+        String line = "x".repeat(1_000);
+        StringBuilder reused = new StringBuilder(2_000);
+        long before = Fuel.allocated();
+        for (int i = 0; i < 1_000; i++) {
+            reused.setLength(0);
+            reused.append(line).append('c').append(i).append(0.5).insert(0, true).replace(0, 9, "ab").setLength(2_000);
+        }
+        long refilled = Fuel.allocated() - before;
+        OUT.append(refilled);
+        List<java.util.function.Consumer<StringBuilder>> edits = List.of(b -> b.append('c'), b -> b.append(line), b -> b.append(-1),
+                b -> b.append(0.1f), b -> b.append(0.1), b -> b.insert(0, 0.5), b -> b.append(false), b -> b.appendCodePoint('c'), b -> b.replace(0, 1, "abc"),
+                b -> b.setLength(b.length() + 7), b -> b.repeat("ab", 3));
+        for (var edit : edits) {
+            StringBuilder growing = new StringBuilder();
+            before = Fuel.allocated();
+            for (int i = 0; i < 1_000; i++) edit.accept(growing);
+            long bytes = Fuel.allocated() - before;
+            OUT.append(' ').append(bytes - 2 * (growing.capacity() - 16));
+        }
+        return OUT.toString();
+    }
+
     public static String nestedOptionals() {
         for (int i = 0; i < 100_000; i++) sink = Optional.of(Optional.of(i));
         return sink.toString();

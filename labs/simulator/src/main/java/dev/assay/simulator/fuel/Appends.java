@@ -11,6 +11,8 @@ public final class Appends {
     private static final String[] UNSHARED = new String[8];
 
     private static int next;
+    /** The bytes charged for the growth of builders and not yet refunded, which limit a refund. */
+    private static long refundable;
 
     private Appends() {}
 
@@ -18,12 +20,19 @@ public final class Appends {
     public static void restart() {
         Arrays.fill(UNSHARED, null);
         next = 0;
+        refundable = 0;
+    }
+
+    static void grown(int bytes) {
+        refundable += bytes;
     }
 
     /** A variable's value was copied into a temporary builder, whose result now replaces it. */
     public static String replace(String result, String old) {
         if (old != null) {
-            Fuel.release((long) old.length() * (Bulk.GROWTH + (forget(old) ? Bulk.CHARACTER_BYTES : 0)));
+            long builder = Math.min(refundable, (long) old.length() * Bulk.GROWTH);
+            refundable -= builder;
+            Fuel.release(builder + (forget(old) ? (long) old.length() * Bulk.CHARACTER_BYTES : 0));
         }
         for (int i = 0; i < UNSHARED.length && UNSHARED[next] != null; i++) {
             next = (next + 1) % UNSHARED.length;

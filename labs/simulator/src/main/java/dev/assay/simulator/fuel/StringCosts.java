@@ -79,7 +79,7 @@ public final class StringCosts {
     }
 
     /** If the JDK does not know a name at once, it searches all the charsets that could be installed. */
-    private static void findCharset(CharSequence name) {
+    public static void findCharset(CharSequence name) {
         if (name != null && !KNOWN_CHARSETS.contains(name.toString().toUpperCase(Locale.ROOT))) {
             Fuel.charge(SEARCH_STEPS);
         }

@@ -44,8 +44,6 @@ public record InstructionPrices(ClassOwnership ownership) {
     private static final int FUNCTION = 100;
     /** A buffer checks its bounds, its order and whether its memory still lives. */
     private static final int BUFFER = 10;
-    /** A character in a builder, with its share of the room that the builder outgrows. */
-    private static final int CHARACTER_BYTES = 4;
     private static final int VALUE_BYTES = 24;
     /** Methods of buffers that create one. The others return their receiver. */
     private static final Set<String> VIEWS = Set.of("wrap", "slice", "duplicate");
@@ -86,7 +84,7 @@ public record InstructionPrices(ClassOwnership ownership) {
     /** The bytes of a call's result, unless {@link CallPrices} charges for them by length. */
     private static int allocates(String owner, String name, MethodTypeDesc type) {
         if (CallPrices.TEXTS.contains(owner)) {
-            return name.equals("append") && type.parameterType(0).equals(ConstantDescs.CD_char) ? CHARACTER_BYTES : 0;
+            return 0;
         }
         ClassDesc result = type.returnType();
         boolean isValue = result.isClassOrInterface() && !CallPrices.isText(result) && !result.equals(ConstantDescs.CD_Class)

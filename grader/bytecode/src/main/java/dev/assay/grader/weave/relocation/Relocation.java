@@ -42,7 +42,8 @@ public final class Relocation {
             // Streams of bytes stay streams of the JDK's, for System.out is one.
             "java/io/Reader java/io/StringReader java/io/BufferedReader java/io/Writer java/io/StringWriter"
                     + " java/io/BufferedWriter java/io/PrintWriter java/io/ByteArrayInputStream"
-                    + " java/io/ByteArrayOutputStream java/io/DataInputStream java/io/DataOutputStream")
+                    + " java/io/ByteArrayOutputStream java/io/DataInputStream java/io/DataOutputStream"
+                    + " java/io/BufferedInputStream java/io/BufferedOutputStream")
             .flatMap(names -> Stream.of(names.split(" ")))
             .map(name -> name.startsWith("java/") ? name : "java/util/concurrent/" + name)
             .collect(Collectors.toUnmodifiableSet());

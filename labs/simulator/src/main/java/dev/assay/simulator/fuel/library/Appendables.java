@@ -8,6 +8,13 @@ import java.io.PrintStream;
 public final class Appendables {
     private Appendables() {}
 
+    public static Appendable append(Appendable target, char character) throws IOException {
+        if (target instanceof StringBuilder builder) {
+            return builder.append(character);
+        }
+        return target instanceof StringBuffer buffer ? buffer.append(character) : target.append(character);
+    }
+
     public static Appendable append(Appendable target, CharSequence text) throws IOException {
         if (target instanceof StringBuilder builder) {
             return builder.append(text);

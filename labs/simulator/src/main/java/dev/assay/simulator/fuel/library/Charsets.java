@@ -1,5 +1,6 @@
 package dev.assay.simulator.fuel.library;
 
+import dev.assay.simulator.fuel.StringCosts;
 import java.io.UnsupportedEncodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.IllegalCharsetNameException;
@@ -8,7 +9,7 @@ import java.nio.charset.UnsupportedCharsetException;
 import java.util.List;
 import java.util.Objects;
 
-/** The encodings that every Java has, by name. */
+/** Finds charsets by name, at the same price as {@code String.getBytes}. */
 @InPlaceOf("java/nio/charset/Charset")
 public final class Charsets {
     private static final List<Charset> KNOWN = List.of(
@@ -47,6 +48,7 @@ public final class Charsets {
                 return charset;
             }
         }
-        return fallback;
+        StringCosts.findCharset(name);
+        return Charset.forName(name, fallback);
     }
 }
