@@ -58,7 +58,7 @@ final class Candidate {
     /** What was done about the data races of the reference solution and its tests. */
     final List<String> raceNotes = new ArrayList<>();
 
-    /** One line for each of the course's files and library classes with parts that cannot run. */
+    /** One line for each of the course's files and classes with parts that cannot run. */
     final List<String> unsupportedCourseCode = new ArrayList<>();
 
     /** Builds the lab. Throws {@link InvalidLab} if it does not compile or has no tests. */
@@ -149,7 +149,9 @@ final class Candidate {
         if (!(admission instanceof Admission.Admitted admitted)) {
             return Optional.empty();
         }
+        // A forbidden type in a field's declaration has no line, and stops no test.
         admitted.excused().stream()
+                .filter(refusal -> refusal.line() > 0)
                 .collect(Collectors.groupingBy(Refusal::file, TreeMap::new, Collectors.toList()))
                 .forEach((file, all) -> unsupportedCourseCode.add("%s:%d: %s%s"
                         .formatted(
@@ -157,11 +159,8 @@ final class Candidate {
                                 all.getFirst().line(),
                                 all.getFirst().message(),
                                 all.size() > 1 ? " (and %d more in this file)".formatted(all.size() - 1) : "")));
-        linker.unsupportedLibraryMethods()
-                .forEach((type, methods) -> unsupportedCourseCode.add(type + ": "
-                        + Notes.list(methods)
-                                .replace("<clinit>", "the static initializer")
-                                .replace("<init>", "a constructor")));
+        linker.unsupportedCourseMethods(admitted)
+                .forEach((type, methods) -> unsupportedCourseCode.add(type + ": " + String.join(", ", methods)));
         if (Math.max(admitted.classes().size(), tests.methods().size()) > MAX_CLASSES_AND_TESTS) {
             obstacles.addFirst(
                     "The project has more than %d tests, or classes and lambdas. Import a part of it, for example with --tests 'sorting/**'"

@@ -2,6 +2,7 @@ package dev.assay.grader.admit;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -14,20 +15,22 @@ public sealed interface Admission {
      * @param unmetered the same program before metering, for a debugger
      * @param trapped the forbidden places, sorted; a test that reaches one of them fails
      * @param excused the forbidden places in the course's own sources, which students are not shown
+     * @param given the classes of those sources with their traps, not metered, by internal name
      */
     record Admitted(SortedMap<String, byte[]> classes, SortedMap<String, byte[]> unmetered, List<Refusal> trapped,
-            List<Refusal> excused) implements Admission {
+            List<Refusal> excused, Map<String, byte[]> given) implements Admission {
         /** Copies the collections, not the class files. */
         public Admitted {
             classes = Collections.unmodifiableSortedMap(new TreeMap<>(classes));
             unmetered = Collections.unmodifiableSortedMap(new TreeMap<>(unmetered));
             trapped = List.copyOf(trapped);
             excused = List.copyOf(excused);
+            given = Map.copyOf(given);
         }
 
         /** Classes without forbidden places, which a debugger gets as they are. */
         public Admitted(SortedMap<String, byte[]> classes) {
-            this(classes, classes, List.of(), List.of());
+            this(classes, classes, List.of(), List.of(), Map.of());
         }
     }
 

@@ -125,7 +125,7 @@ public final class AdmissionCheck {
             Map<String, byte[]> unmetered = ProcessStatics.rewrite(trapped, ClassNameForms.internal(entry), writer);
             return new Admission.Admitted(
                     byBinaryName(metering.weave(unmetered, findings.unlistedTypes())), byBinaryName(unmetered),
-                    findings.sorted(), List.of());
+                    findings.sorted(), List.of(), Map.of());
         };
     }
 

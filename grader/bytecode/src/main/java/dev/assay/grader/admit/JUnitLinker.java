@@ -105,21 +105,27 @@ public final class JUnitLinker {
                 .toList();
     }
 
-    /** By binary name, the library classes that students may use, each with its methods that cannot run in full. */
-    public SortedMap<String, List<String>> unsupportedLibraryMethods() {
-        Map<String, byte[]> offered = course.offered();
+    /**
+     * By binary name, the supplied classes and the library classes that students may use, each with the methods that
+     * students can call and that can reach something that cannot run.
+     */
+    public SortedMap<String, List<String>> unsupportedCourseMethods(Admission.Admitted reference) {
+        Map<String, byte[]> offered = new HashMap<>(course.offered());
         Map<String, byte[]> all = new HashMap<>(course.rewrittenWith(offered.values()));
         all.putAll(offered);
-        TestLinkage linkage = linkage(Map.of(), all);
+        TestLinkage linkage = linkage(Map.of(), Map.copyOf(all));
+        offered.putAll(reference.given());
+        all.putAll(reference.given());
+        BlockedMethods blocked = new BlockedMethods(
+                all,
+                (name, element) -> reference.given().containsKey(name)
+                        ? Traps.isInGivenClass(element)
+                        : linkage.isUsable(name)
+                                && linkage.obstacle(name, element)
+                                        .filter(found -> found.cause() == TestLinkage.Cause.UNSUPPORTED_BY_RUNTIME)
+                                        .isPresent());
         SortedMap<String, List<String>> found = new TreeMap<>();
-        offered.keySet()
-                .forEach(name -> found.put(
-                        ClassNameForms.binary(name),
-                        linkage.obstacles(name).stream()
-                                .filter(place -> place.obstacle().cause() == TestLinkage.Cause.UNSUPPORTED_BY_RUNTIME)
-                                .map(TestLinkage.Place::method)
-                                .distinct()
-                                .toList()));
+        offered.keySet().forEach(name -> found.put(ClassNameForms.binary(name), blocked.of(name)));
         found.values().removeIf(List::isEmpty);
         return found;
     }
@@ -193,7 +199,9 @@ public final class JUnitLinker {
                                         + path,
                                 bytes));
                 addProjectSettings(compiled, entries);
-                return new Admission.Admitted(entries, entries, findings.sorted(), findings.excused());
+                Map<String, byte[]> given = new HashMap<>(trapped);
+                given.keySet().removeIf(name -> !compiled.isGiven(ClassNameForms.binary(name)));
+                return new Admission.Admitted(entries, entries, findings.sorted(), findings.excused(), given);
             }
         };
     }

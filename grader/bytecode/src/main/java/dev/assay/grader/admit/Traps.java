@@ -135,6 +135,13 @@ final class Traps {
         }
     }
 
+    /** Whether an element is the trap that a given class gets. */
+    static boolean isInGivenClass(CodeElement element) {
+        return element instanceof InvokeInstruction call
+                && call.owner().asSymbol().equals(TestTraps.RUNNING_TEST)
+                && call.name().equalsString("forbidden");
+    }
+
     private void trap(CodeBuilder code) {
         if (isGiven) {
             code.loadConstant(UnsupportedCalls.inCourseCode(model.thisClass().asInternalName(), "a part of the JDK"))

@@ -57,6 +57,25 @@ class ExhaustedBudgetsIT {
     }
 
     @Test
+    void longCallsThatReturnAreNotCalledEndless() {
+        assertSays("slow", "still returning", "slow algorithm");
+        assertFalse(message("slow").contains("infinite"), message("slow"));
+    }
+
+    @Test
+    void aFixedCostCountsForTheLineOfItsCall() {
+        assertSays("trace", "line is Work.java:36", "mainly in PrintStream.println");
+        assertSays("traces", "line is Work.java:41", "mainly in PrintStream.println");
+        assertSays("divide", "ArithmeticException", "Work.java:45");
+    }
+
+    @Test
+    void stringMethodsAreNamed() {
+        assertSays("cut", "mainly in String.substring");
+        assertSays("match", "mainly in a call to matches");
+    }
+
+    @Test
     void printingIsMentionedOnlyIfThereWasALot() {
         assertSays("chatty", "printed a lot");
         assertFalse(message("add").contains("print"), message("add"));
@@ -77,7 +96,9 @@ class ExhaustedBudgetsIT {
 
     @Test
     void courseCodeThatCannotRunIsNamedAtTheImportAndInTheGrade() {
-        assertTrue(imported.contains("course.Out: save") && imported.contains("Log.java:2"), imported);
+        assertTrue(imported.lines().anyMatch("  course.Out: save()"::equals), imported);
+        assertTrue(imported.lines().anyMatch("  Log: save(), close(String)"::equals), imported);
+        assertTrue(imported.contains("Log.java:2") && !imported.contains("Log.java:0"), imported);
         assertSays("libraryFile", "The course's class course.Out uses a call to new java.io.File", "Work.java:31");
         assertSays("suppliedFile", "The course's class Log uses", "Log.java:2");
     }

@@ -4,7 +4,8 @@ import dev.assay.simulator.fuel.CostProfile.Ending;
 
 /**
  * Tells one call that does not return from many calls that do, which samples of the stack cannot. It sees every charge
- * near the end of the instruction budget, until it finds that a call to student code has returned.
+ * in one stage of the instruction budget, until it finds that a call to student code has returned. The first stage
+ * begins at half of the budget, and the last one is the final sixteenth.
  */
 final class CallWatch {
     /** Fewer charges are a few expensive operations, and no sign of a loop. */
@@ -17,6 +18,8 @@ final class CallWatch {
     /** The sequences of prices after which the stack has been walked. */
     private final long[] seen = new long[1 << SLOT_BITS];
 
+    private boolean isLastStage;
+    private boolean returnedEarlier;
     private long prices;
     private long lastRemaining;
     private int lastDepth;
@@ -26,12 +29,26 @@ final class CallWatch {
     private int walks;
     private boolean hasReturned;
 
+    /** The watch for the last stage, which is this one if that stage has begun. */
+    CallWatch lastStage() {
+        if (isLastStage) {
+            return this;
+        }
+        CallWatch last = new CallWatch();
+        last.isLastStage = true;
+        last.returnedEarlier = hasReturned;
+        return last;
+    }
+
     boolean isWatching() {
         return !hasReturned && charges < MAX_CHARGES;
     }
 
     Ending ending() {
-        return hasReturned ? Ending.MANY_CALLS : charges < MIN_CHARGES ? Ending.UNKNOWN : Ending.ONE_LONG_CALL;
+        if (!isLastStage || (!hasReturned && charges < MIN_CHARGES)) {
+            return Ending.UNKNOWN;
+        }
+        return hasReturned ? Ending.MANY_CALLS : returnedEarlier ? Ending.SLOW_CALLS : Ending.ONE_LONG_CALL;
     }
 
     /** Notes a charge. {@code checks} counts how often trusted code has regained control. */

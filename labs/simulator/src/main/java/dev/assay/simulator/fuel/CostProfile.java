@@ -31,9 +31,12 @@ public final class CostProfile {
      */
     public record Hotspot(List<StackTraceElement> calls, String callee, int percent) {}
 
-    /** What student code was doing in the last sixteenth of its instruction budget. */
+    /** What student code was doing in the second half of its instruction budget. */
     public enum Ending {
+        /** No call was seen to return. */
         ONE_LONG_CALL,
+        /** A call returned, but none in the last sixteenth of the budget. */
+        SLOW_CALLS,
         MANY_CALLS,
         UNKNOWN
     }

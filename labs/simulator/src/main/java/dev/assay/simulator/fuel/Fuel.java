@@ -69,7 +69,7 @@ public final class Fuel {
     private static long bytesHeld;
     private static boolean isPaused;
     private static int checks;
-    /** Null until the last sixteenth of the steps. */
+    /** Null until the first sample of the steps. */
     private static CallWatch watch;
     private static long spentAtTrip;
     private static long spentBefore;
@@ -433,8 +433,9 @@ public final class Fuel {
             if (STEPS.due() < CostProfile.SAMPLES && steps >= 0 && SAMPLING.getTarget() == NOT_YET) {
                 SAMPLING.setTarget(MethodHandles.zero(void.class));
             }
-            if (STEPS.due() < CostProfile.SAMPLES / 8 && steps >= 0) {
+            if (STEPS.due() < CostProfile.SAMPLES && steps >= 0) {
                 watch = watch == null ? new CallWatch() : watch;
+                watch = STEPS.due() < CostProfile.SAMPLES / 8 ? watch.lastStage() : watch;
                 watch.charged(steps, depth, checks);
             }
         }

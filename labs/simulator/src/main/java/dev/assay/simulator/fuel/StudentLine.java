@@ -52,6 +52,11 @@ final class StudentLine {
                     break;
                 } else if (frame.getLineNumber() > 0) {
                     calls.add(frame.toStackTraceElement());
+                } else if (calls.isEmpty() && frame.getMethodName().startsWith("paid$")) {
+                    // The rewriter names such a method after the call for which it pays: paid$3$String$substring.
+                    callee = frame.getMethodName()
+                            .replaceFirst("paid\\$\\d+\\$?", "")
+                            .replace('$', '.');
                 }
             }
             return new CostProfile.Hotspot(calls, callee, 100 / CostProfile.SAMPLES);
@@ -61,6 +66,9 @@ final class StudentLine {
     /** Assay's own classes charge for JDK methods and lab calls, but their names mean nothing to students. */
     private static String callee(StackFrame frame) {
         String type = frame.getClassName();
+        if (type.contains(".simulator.fuel.library.") && frame.getMethodName().matches("\\w+")) {
+            return "a call to " + frame.getMethodName(); // a substitute has the name of the JDK's method
+        }
         boolean isKnown = (type.startsWith("dev.assay.lib.java.") || Names.isTestFile(frame.getFileName()))
                 && !(type + frame.getMethodName()).contains("$");
         return isKnown

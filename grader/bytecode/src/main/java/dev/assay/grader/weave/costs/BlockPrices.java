@@ -6,6 +6,7 @@ import java.lang.classfile.Label;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.ExceptionCatch;
+import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LabelTarget;
 import java.lang.classfile.instruction.LineNumber;
 import java.lang.classfile.instruction.LookupSwitchInstruction;
@@ -14,6 +15,7 @@ import java.lang.classfile.instruction.TableSwitchInstruction;
 import java.lang.classfile.instruction.ThrowInstruction;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -29,10 +31,19 @@ import java.util.function.ToIntFunction;
  *
  * @param steps by index of an instruction, what is paid before it
  * @param bytes what is allocated on the way whose size is known, likewise
+ * @param calls likewise, the most expensive call that is paid for, if one has a high fixed cost
  * @param targets the labels that control can jump to
  * @param loops whether any jump goes backwards
  */
-public record BlockPrices(int[] steps, int[] bytes, Set<Label> targets, boolean loops) {
+public record BlockPrices(int[] steps, int[] bytes, Map<Integer, CostlyCall> calls, Set<Label> targets, boolean loops) {
+    /** A call with a high fixed cost in steps, and its source line. */
+    public record CostlyCall(InvokeInstruction call, int steps, int line) {
+        private CostlyCall max(CostlyCall other) {
+            return other.steps > steps ? other : this;
+        }
+    }
+
+    private static final int COSTLY_STEPS = 100;
     /** A block as short as this may be paid for without being run. */
     private static final int SHORT_STEPS = 8;
     /** So much may be paid at one place for short blocks that are not run. */
@@ -53,6 +64,8 @@ public record BlockPrices(int[] steps, int[] bytes, Set<Label> targets, boolean 
         List<Integer> starts = new ArrayList<>();
         int[] steps = new int[elements.size()];
         int[] bytes = new int[elements.size()];
+        Map<Integer, CostlyCall> calls = new HashMap<>();
+        int line = 0;
         int first = -1;
         boolean loops = false;
         for (int i = 0; i < elements.size(); i++) {
@@ -63,13 +76,21 @@ public record BlockPrices(int[] steps, int[] bytes, Set<Label> targets, boolean 
                         first = -1;
                     }
                 }
-                case LineNumber _ when isPerLine -> first = -1;
+                case LineNumber number -> {
+                    line = number.line();
+                    first = isPerLine ? -1 : first;
+                }
                 case Instruction instruction -> {
                     if (first < 0) {
                         first = i;
                         starts.add(i);
                     }
-                    steps[first] += weighs.applyAsInt(instruction);
+                    int cost = weighs.applyAsInt(instruction);
+                    steps[first] += cost;
+                    if (cost >= COSTLY_STEPS && line > 0 && instruction instanceof InvokeInstruction call
+                            && call.opcode() != Opcode.INVOKESPECIAL) {
+                        calls.merge(first, new CostlyCall(call, cost, line), CostlyCall::max);
+                    }
                     bytes[first] += allocates.applyAsInt(instruction);
                     if (instruction instanceof BranchInstruction branch && places.containsKey(branch.target())) {
                         loops = true;
@@ -82,9 +103,9 @@ public record BlockPrices(int[] steps, int[] bytes, Set<Label> targets, boolean 
             }
         }
         if (!isPerLine) {
-            new Payments(elements, places, starts).merge(steps, bytes);
+            new Payments(elements, places, starts).merge(steps, bytes, calls);
         }
-        return new BlockPrices(steps, bytes, targets, loops);
+        return new BlockPrices(steps, bytes, calls, targets, loops);
     }
 
     private static Set<Label> targets(List<CodeElement> elements) {
@@ -134,7 +155,7 @@ public record BlockPrices(int[] steps, int[] bytes, Set<Label> targets, boolean 
 
     /** Finds the blocks that pay for others. */
     private record Payments(List<CodeElement> elements, Map<Label, Integer> places, List<Integer> starts) {
-        void merge(int[] steps, int[] bytes) {
+        void merge(int[] steps, int[] bytes, Map<Integer, CostlyCall> calls) {
             long handlerCount = elements.stream().filter(ExceptionCatch.class::isInstance).count();
             if (starts.size() < 2 || (long) starts.size() * starts.size() * (handlerCount + 1) > MAX_FLOW_STEPS) {
                 return;
@@ -164,6 +185,9 @@ public record BlockPrices(int[] steps, int[] bytes, Set<Label> targets, boolean 
                 payer[block] = candidate;
                 steps[starts.get(candidate)] += steps[at];
                 bytes[starts.get(candidate)] += bytes[at];
+                if (calls.containsKey(at)) {
+                    calls.merge(starts.get(candidate), calls.remove(at), CostlyCall::max);
+                }
                 steps[at] = 0;
                 bytes[at] = 0;
             }

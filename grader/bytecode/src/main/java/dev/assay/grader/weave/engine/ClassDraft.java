@@ -13,6 +13,7 @@ import java.lang.classfile.ClassBuilder;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
@@ -125,10 +126,15 @@ public final class ClassDraft {
                 .anyMatch(type -> type != null && type.methods().containsKey(method.key()));
     }
 
-    /** The name of a private static method of this class that calls another one and pays. */
-    public String wrapper(String key, MethodTypeDesc type, Consumer<CodeBuilder> body) {
+    /**
+     * The name of a private static method of this class that pays for a call. In student code the name includes the
+     * called method, such as {@code paid$3$String$substring}, for the report on an exhausted budget.
+     */
+    public String wrapper(String key, InvokeInstruction call, MethodTypeDesc type, Consumer<CodeBuilder> body) {
         return names.computeIfAbsent(key, unused -> {
-            String made = "paid$" + names.size();
+            String owner = call.owner().asInternalName();
+            String called = "$" + owner.substring(owner.lastIndexOf('/') + 1) + "$" + call.name().stringValue();
+            String made = "paid$" + names.size() + (ownership.isStudent() ? called : "");
             int flags = ClassFile.ACC_PRIVATE | ClassFile.ACC_STATIC | ClassFile.ACC_SYNTHETIC;
             wrappers.put(made, builder -> builder.withMethodBody(made, type, flags, body));
             return made;

@@ -45,7 +45,7 @@ public record PricedCalls(MethodPlan plan) implements CallHook {
         }
         NullReceivers.check(code, call, plan);
         String key = call.opcode() + owner + "." + call.name() + call.type();
-        String wrapper = plan.type().wrapper(key, type, body -> {
+        String wrapper = plan.type().wrapper(key, call, type, body -> {
             write(body, call, price, new SavedArguments(type, 0));
             body.return_(TypeKind.from(type.returnType()));
         });

@@ -46,8 +46,11 @@ public final class BudgetReport {
         }
         return switch (Fuel.ending()) {
                     case ONE_LONG_CALL ->
-                        "One call to your code ran for a long time and never returned. Look for an infinite loop or a"
-                                + " slow algorithm.";
+                        "One call to your code ran for a long time and was still running when the budget ended. The"
+                                + " cause may be a slow algorithm or an infinite loop.";
+                    case SLOW_CALLS ->
+                        "Calls to your code were still returning after half of the budget was used, but the last one"
+                                + " ran for a long time. Look for a slow algorithm.";
                     case MANY_CALLS ->
                         "Your code was called many times. Make each call cheaper, or look for a mistake that causes"
                                 + " needless calls, such as " + needlessCalls + ".";
@@ -59,11 +62,14 @@ public final class BudgetReport {
     }
 
     private static String describe(CostProfile.Hotspot hotspot) {
+        String callee = hotspot.callee().matches("StringBuilder\\.(append|toString)")
+                ? hotspot.callee() + ", which + and += on strings also call"
+                : hotspot.callee();
         return "\nYour most expensive line is %s, with about %d%% of the budget's second half%s.%s"
                 .formatted(
                         CallPath.place(hotspot.calls().getFirst()),
                         hotspot.percent(),
-                        hotspot.callee().isEmpty() ? "" : ", mainly in " + hotspot.callee(),
+                        callee.isEmpty() ? "" : ", mainly in " + callee,
                         new CallPath(_ -> true).of(hotspot.calls().toArray(StackTraceElement[]::new)));
     }
 }
