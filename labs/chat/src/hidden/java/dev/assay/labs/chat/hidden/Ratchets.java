@@ -520,8 +520,8 @@ final class Ratchets {
             for (int i = 0; i < 60; i++) {
                 pair.seal(0);
             }
-            opens(pair.sides.get(1), pair.seal(0), "The result of decrypt for a message with 60 missing before it, and"
-                    + " 100 of the chain before");
+            opens(pair.sides.get(1), pair.seal(0), "The result of decrypt for a message that follows 60 missing ones,"
+                    + " while keys of an earlier chain are still stored,");
         });
         missingBefore(new Pair(solution, solution, Schedule.of(5)), Session.MAX_SKIP);
         missingBefore(new Pair(solution, solution, Schedule.of(5)), Session.MAX_SKIP + 1);
