@@ -77,7 +77,18 @@ public final class TinyLab {
         Files.createDirectories(home.resolve("labs/tiny"));
         jar(home.resolve("labs/tiny/contract.jar"), contract, Files.readAllBytes(classes.resolve(contract)));
         jar(home.resolve("box/assay-kit.jar"), "empty", new byte[0]);
-        jar(home.resolve("box/assay-simulator.jar"), "empty", new byte[0]);
+        // The weaver reads the prices of JDK calls from the simulator's classes.
+        Path simulator = home.resolve("box/assay-simulator.jar");
+        if (Files.isDirectory(runtime())) {
+            int exit = java.util.spi.ToolProvider.findFirst("jar")
+                    .orElseThrow()
+                    .run(System.out, System.err, "-c0f", simulator.toString(), "-C", runtime().toString(), ".");
+            if (exit != 0) {
+                throw new IOException("the simulator's classes could not be packed");
+            }
+        } else {
+            Files.copy(runtime(), simulator);
+        }
     }
 
     private static void jar(Path jar, String name, byte[] bytes) throws IOException {
