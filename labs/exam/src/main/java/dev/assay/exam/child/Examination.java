@@ -32,7 +32,6 @@ import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Trial;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.fuel.CallPath;
-import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.StubLog;
 import dev.assay.simulator.text.PrintLog;
@@ -48,9 +47,6 @@ import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Runs the tests of an order in their order, each with fresh static fields and fresh fuel. */
 final class Examination {
-    private static final String SHORT = " This test had a smaller budget than usual, because earlier tests used up"
-            + " most of the budget that all tests share.";
-
     private final ExaminationOrder order;
     private final Channel channel;
     private final SolutionLoaders loaders;
@@ -191,17 +187,9 @@ final class Examination {
         // code has swallowed the error that told it to stop has not passed.
         Optional<Verdict> verdict = testContext.verdict()
                 .or(() -> Fuel.tripped() ? Optional.of(FaultAttribution.spent()) : around);
-        Finished finished = finished(test, testContext, verdict.map(one -> explained(one, budget)));
+        Finished finished = finished(test, testContext, verdict.map(one -> budgets.explain(one, budget)));
         budgets.spent(finished.fuelSpent());
         return new Execution(finished.printing(TestOutputs.of(testContext.output())), testContext);
-    }
-
-    /** Whoever reads that a test had too little has to know that it had less than others. */
-    private Verdict explained(Verdict verdict, long budget) {
-        boolean isShort = verdict.kind() == Verdict.Kind.SPENT
-                && verdict.rule().equals(Exhausted.Kind.FUEL.name())
-                && budget < order.fuelPerTest();
-        return isShort ? verdict.saying(verdict.message() + SHORT) : verdict;
     }
 
     private static String workloadNote(TestContext testContext) {

@@ -140,7 +140,10 @@ public final class JUnitTests {
             TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
         }
         OptionalInt timeoutPercent = TimeLimits.takeUsedPercent();
+        // A test with threads gets a part of its budget for each schedule, and a timeout can end a test earlier.
+        boolean usedWholeBudget = test.threads().isEmpty() && listener.fuelSpent() >= fuel;
         return listener.verdict()
+                .map(one -> usedWholeBudget ? shared.explain(one, fuel) : one)
                 .map(one -> TestResult.failed(test.id(), one, listener.fuelSpent()))
                 .orElseGet(() -> Finished.passed(test.id(), 1, listener.fuelSpent())
                         .observing(seen -> seen.passing(listener.passedCases())))

@@ -1,5 +1,8 @@
 package dev.assay.exam.child.limits;
 
+import dev.assay.exam.Verdict;
+import dev.assay.simulator.fuel.Exhausted;
+
 /**
  * What the tests of one examination may spend together, and how much of that the next one gets. Each has a share of its
  * own, a seventh of what a test may spend at most, about as much as honest solutions need for their dearest one; what
@@ -25,6 +28,17 @@ public final class FuelBudget {
     /** How much the next test may spend, at least 1. */
     public long next() {
         return Math.min(most, share + spare / 2);
+    }
+
+    /** Adds the reason to the verdict on a test that used up a budget which earlier tests had reduced. */
+    public Verdict explain(Verdict verdict, long budget) {
+        boolean isReduced = verdict.kind() == Verdict.Kind.SPENT
+                && verdict.rule().equals(Exhausted.Kind.FUEL.name())
+                && budget < most;
+        return isReduced
+                ? verdict.saying(verdict.message() + "\nThis test had a smaller budget than usual, because earlier tests"
+                        + " used up most of the budget that all tests share.")
+                : verdict;
     }
 
     /** A test has spent this much, or has not been run and spent nothing. */

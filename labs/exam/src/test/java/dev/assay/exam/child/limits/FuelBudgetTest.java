@@ -3,6 +3,7 @@ package dev.assay.exam.child.limits;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.exam.Verdict;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -60,5 +61,16 @@ class FuelBudgetTest {
             assertTrue(all.next() > Long.MAX_VALUE / 8);
             all.spent(0);
         }
+    }
+
+    @Test
+    void aReducedBudgetIsExplained() {
+        FuelBudget budgets = new FuelBudget(700);
+        Verdict spent = Verdict.of(Verdict.Kind.SPENT, "FUEL", "Used up.");
+        assertEquals("Used up.", budgets.explain(spent, 700).message());
+        assertEquals(
+                "Used up.\nThis test had a smaller budget than usual, because earlier tests used up most of the budget"
+                        + " that all tests share.",
+                budgets.explain(spent, 699).message());
     }
 }
