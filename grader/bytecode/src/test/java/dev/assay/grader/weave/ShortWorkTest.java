@@ -47,7 +47,13 @@ class ShortWorkTest {
     }
 
     @Test
-    void aScannerReadsDecimalsAsTheJdkDoes() throws Exception {
+    void aNewScannerForEachOfTenThousandLinesFitsTheBudgets() throws Exception {
+        String report = run(woven, "scannerPerLine");
+        assertTrue(report.startsWith("49995000 "), report);
+    }
+
+    @Test
+    void aScannerReadsNumbersAsTheJdkDoes() throws Exception {
         String expected = run(plain, "tokens");
         assertTrue(expected.contains("1234.5 "), expected);
         assertEquals(expected, run(woven, "tokens"));

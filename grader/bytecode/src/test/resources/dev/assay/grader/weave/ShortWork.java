@@ -110,7 +110,26 @@ public class ShortWork {
                 try { in.nextDouble(); } catch (NoSuchElementException e) { OUT.append(e).append(in.hasNextDouble()).append('\n'); }
             }
         }
+        String whole = "1 -0 007 +4 -999999999 2147483647 2147483648 1,234 9223372036854775807 9223372036854775808 ff 2.5 - \u0663";
+        for (int radix : new int[] {10, 16}) {
+            for (int mode = 0; mode < 4; mode++) {
+                Scanner in = new Scanner(whole + "\n12 rest\n").useRadix(radix);
+                for (int i = 0; i < 15; i++) {
+                    if (mode > 1) OUT.append(in.hasNextLong()).append(in.hasNextInt());
+                    try { OUT.append(mode % 2 == 0 ? in.nextInt() : in.nextLong()).append(' '); } catch (InputMismatchException e) { OUT.append(e).append(in.next().length()); }
+                }
+                OUT.append(in.nextLine());
+                try { in.nextInt(); } catch (NoSuchElementException e) { OUT.append(e).append(in.hasNextLong()).append('\n'); }
+            }
+        }
         return OUT.toString();
+    }
+
+    /** Reads 10,000 lines, each with a scanner of its own. */
+    public static String scannerPerLine() {
+        long sum = 0;
+        for (int i = 0; i < 10_000; i++) sum += new Scanner(i + " rest").nextInt();
+        return sum + " " + Fuel.spent();
     }
 
     /** The bytes charged for refilling a builder, and for each kind of growth beyond 2 bytes a character of capacity. */
