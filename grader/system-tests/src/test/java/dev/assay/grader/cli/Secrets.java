@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 final class Secrets {
     /** Violations, and what test beds make violations of: {@code awaitLeader("the leader crashed")}. */
     private static final Pattern SENTENCE =
-            Pattern.compile("(?s)(Violation\\.of|FixedText\\.of|Require\\.that|\\b(await|require|vote)\\w*)\\(.*?\\);");
+            Pattern.compile("(?s)(Violation\\.of|FixedText\\.of|Require\\.(that|matches)|\\b(await|require|vote)\\w*)\\(.*?\\);");
     private static final Pattern PUBLIC_WORDS =
             Pattern.compile("(?s)\\b(title|hint) = (\"(?:[^\"\\\\]|\\\\.)*\"[\\s+]*)+");
     /** Quotes only public names: a stress test, and methods of the contract. */
