@@ -19,10 +19,10 @@ record Recorder(Recording recording) {
     private static final int NOBODY = -1;
     private static final int NOTHING = Recording.NOTHING;
     private static final String ASKED = "asked by the tests";
-    private static final int MOST_REMARK_CHARS = 200;
+    private static final int MAX_REMARK_CHARS = 200;
     private static final int MAX_DETAILS = 24;
-    private static final int MOST_JOURNAL_LINES = 100;
-    private static final int MOST_ROWS = 1_000;
+    private static final int MAX_JOURNAL_LINES = 100;
+    private static final int MAX_ROWS = 1_000;
     /** A run with more events or messages is not recorded to its end: nobody would read it, and memory is finite. */
     private static final int MOST = 50_000;
 
@@ -76,7 +76,7 @@ record Recorder(Recording recording) {
      */
     void read(int event, String row) {
         Set<String> read = event == NOTHING ? recording.rowsAskedFor : recording.events.get(event).rowsRead;
-        if (read.size() < MOST_ROWS) {
+        if (read.size() < MAX_ROWS) {
             read.add(row);
         }
     }
@@ -116,10 +116,10 @@ record Recorder(Recording recording) {
         if (event != NOTHING) {
             Event at = recording.events.get(event);
             at.rowsWritten.add(row);
-            if (at.written.size() < MOST_JOURNAL_LINES) {
+            if (at.written.size() < MAX_JOURNAL_LINES) {
                 at.written.addAll(changes);
             }
-            if (at.writtenAsCompared.size() < MOST_JOURNAL_LINES) {
+            if (at.writtenAsCompared.size() < MAX_JOURNAL_LINES) {
                 at.writtenAsCompared.addAll(compared);
             }
         }
@@ -182,7 +182,7 @@ record Recorder(Recording recording) {
     void effect(Object what) {
         if (recording.current != null) {
             String words = Components.inWords(what);
-            if (recording.current.effects.size() < MOST_JOURNAL_LINES) {
+            if (recording.current.effects.size() < MAX_JOURNAL_LINES) {
                 recording.current.effects.add(words);
             }
             noted(words, words);
@@ -190,7 +190,7 @@ record Recorder(Recording recording) {
     }
 
     void armed(String timer, long delayMillis) {
-        if (recording.current != null && recording.current.actions.size() < MOST_JOURNAL_LINES) {
+        if (recording.current != null && recording.current.actions.size() < MAX_JOURNAL_LINES) {
             recording.current.actions.add(new Action(
                     "set timer " + shortened(timer) + " to " + delayMillis + " ms", Fuel.hereInSubmission()));
         }
@@ -270,13 +270,13 @@ record Recorder(Recording recording) {
         if (recording.current == null) {
             return;
         }
-        if (recording.current.journal.size() < MOST_JOURNAL_LINES) {
+        if (recording.current.journal.size() < MAX_JOURNAL_LINES) {
             recording.current.journal.add(line);
             recording.current.shown.add(shown);
             // A service answers on its caller's stack.
             recording.current.actions.add(
                     new Action(shown, recording.isOutside(recording.current.node()) ? "" : Fuel.hereInSubmission()));
-        } else if (recording.current.journal.size() == MOST_JOURNAL_LINES) {
+        } else if (recording.current.journal.size() == MAX_JOURNAL_LINES) {
             recording.current.journal.add("and more");
             recording.current.shown.add("and more");
             recording.current.actions.add(new Action("and more", ""));
@@ -284,6 +284,6 @@ record Recorder(Recording recording) {
     }
 
     private static String shortened(String text) {
-        return text.length() <= MOST_REMARK_CHARS ? text : text.substring(0, MOST_REMARK_CHARS) + "...";
+        return text.length() <= MAX_REMARK_CHARS ? text : text.substring(0, MAX_REMARK_CHARS) + "...";
     }
 }

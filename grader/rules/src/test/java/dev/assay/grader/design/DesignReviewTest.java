@@ -92,7 +92,7 @@ class DesignReviewTest {
                 sample.fuelPerTest(),
                 sample.parts(),
                 sample.tests(),
-                List.of(new DesignRule(kind, classes, "Mend it.", test)), Guidance.NONE);
+                List.of(new DesignRule(kind, classes, "Fix it.", test)), Guidance.NONE);
     }
 
     private static DesignReview review(LabManifest lab, String... sources) {
@@ -156,7 +156,7 @@ class DesignReviewTest {
         Diagnostic last = review.advice().getLast();
         assertEquals(Diagnostic.Severity.WARNING, last.severity());
         assertEquals(
-                "tiny/Pure.java:7 Mend it. (design: Pure uses Time)",
+                "tiny/Pure.java:7 Fix it. (design: Pure uses Time)",
                 last.file() + ":" + last.line() + " " + last.message());
         ExaminationResult.Outcomes outcomes = outcomes(Outcome.Status.PASSED);
         assertEquals(outcomes, review.judged(outcomes));
@@ -170,7 +170,7 @@ class DesignReviewTest {
         Outcome judged = review.judged(outcomes(Outcome.Status.PASSED)).of("A1").orElseThrow();
         assertEquals(Outcome.Status.FAILED, judged.status());
         assertEquals(
-                "design Mend it. Found: Pure uses Time. tiny/Pure.java",
+                "design Fix it. Found: Pure uses Time. tiny/Pure.java",
                 judged.rule() + " " + judged.message() + " " + judged.file());
         ExaminationResult.Outcomes failed = outcomes(Outcome.Status.FAILED);
         assertSame(failed.outcomes().getFirst(), review.judged(failed).outcomes().getFirst());
