@@ -152,6 +152,12 @@ record ProblemScenarios(FakeCourse course) {
             case DOUBTFUL_ITEM -> () -> declared("'demo': {'max': 10}");
             case OUT_OF_RANGE -> () -> declared("'report': {'max': 4}");
             case ASSUMED_RUBRIC -> () -> declared("");
+            case UNDECLARED_RUBRIC ->
+                () -> {
+                    declared("");
+                    edit("\"labs\": {", "\"requireDeclaredRubrics\": true, \"labs\": {");
+                };
+            case DOUBTFUL_GROUP -> () -> groups("ada,solo\nbo,solo");
             case REUSED_RUBRIC ->
                 () -> {
                     declared("");
@@ -269,7 +275,8 @@ record ProblemScenarios(FakeCourse course) {
                     update(ROSTER, "'bo': {'excused': ['kvv']}");
                     edit("\"labs\": {", "\"labs\": {\"kvs\": {\"due\": \"2020-10-01 12:00\"}, ");
                 };
-            case SIMILAR_ITEMS -> () -> rubric("ada,report,5,x\nbo,report,5,x\nbo,reprot,3,x");
+            case ITEM_SPELLED_TWICE -> () -> rubric("ada,report,5,x\nbo,report,5,x\nbo,reprot,3,x");
+            case SIMILAR_ITEMS -> () -> rubric("ada,report,5,x\nbo,report,5,x\nbo,report draft,3,x");
             case IGNORED_COLUMNS ->
                 () -> {
                     course.write("rubric.csv", "student,Report,Year\nada,1,3\nbo,2,2\n");

@@ -5,6 +5,7 @@ import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Entry;
+import dev.assay.grader.course.model.Names;
 import dev.assay.grader.course.model.Place;
 import dev.assay.grader.course.model.Rubric;
 import dev.assay.grader.course.model.RubricItem;
@@ -15,6 +16,7 @@ import dev.assay.grader.lab.NearName;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -68,6 +70,7 @@ final class ManualPoints {
     private final Map<String, List<Person>> groups = new HashMap<>();
     private final Map<String, Boolean> deductions = new HashMap<>();
     private final Set<String> enrolled;
+    private final Set<String> dropped;
     private final List<Claim> unclaimed = new ArrayList<>();
     private final List<Rubric.Row> rows = new ArrayList<>();
     private final Map<String, SortedMap<String, List<Claim>>> claims = new HashMap<>();
@@ -77,6 +80,7 @@ final class ManualPoints {
         this.labId = labId;
         this.problems = problems;
         rubric = ledger.rubrics().getOrDefault(labId, Rubric.NONE);
+        dropped = ledger.course().map(CourseFile::droppedNames).orElse(Set.of());
         items = ledger.course()
                 .flatMap(course -> course.lab(labId))
                 .map(CourseFile.LabSettings::items)
@@ -140,12 +144,18 @@ final class ManualPoints {
             return;
         }
         rows.add(claim.row());
-        if (people.isEmpty() && claim.row().points().isPresent()) {
+        if (people.isEmpty() && claim.row().points().isPresent() && !hasLeftUnlisted(claim.row())) {
             unclaimed.add(claim);
         }
         people.forEach(person -> claims.computeIfAbsent(person.id(), _ -> new TreeMap<>(String.CASE_INSENSITIVE_ORDER))
                 .computeIfAbsent(claim.row().item(), _ -> new ArrayList<>())
                 .add(claim));
+    }
+
+    /** Whether a row is for a student who is marked as dropped, and was never on a class list. */
+    private boolean hasLeftUnlisted(Rubric.Row row) {
+        return dropped.contains(row.recipient())
+                && ledger.classList().find(row.recipient(), labId).isEmpty();
     }
 
     private RubricItem declared(String item) {
@@ -158,13 +168,29 @@ final class ManualPoints {
 
     /**
      * The students whose grade a row could change. An unknown name may mean a similar one, or anyone who lacks an
-     * item that most students have.
+     * item that most students have. A row without a name may continue the row above, as merged cells do in CSV, or be
+     * for anyone who lacks its item.
      */
     private List<String> affected(Rubric.Row row, Set<String> calculated) {
         List<Person> named =
                 groups.getOrDefault(row.recipient(), student(row).stream().toList());
         if (!named.isEmpty()) {
             return named.stream().map(Person::id).filter(calculated::contains).toList();
+        }
+        if (hasLeftUnlisted(row)) {
+            return List.of();
+        }
+        if (Names.letters(row.recipient()).isEmpty()) {
+            List<String> above = rubric.cells()
+                    .filter(other -> other.place().row() < row.place().row()
+                            && other.place().file().equals(row.place().file())
+                            && other.recipient().codePoints().anyMatch(Character::isLetterOrDigit))
+                    .max(Comparator.comparingLong(other -> other.place().row()))
+                    .map(other -> affected(other, calculated))
+                    .orElse(List.of());
+            return calculated.stream()
+                    .filter(id -> above.contains(id) || !hasRow(id, row.item()))
+                    .toList();
         }
         Set<String> similar = Stream.concat(
                         NearName.of(row.recipient(), calculated).stream(),
@@ -222,9 +248,16 @@ final class ManualPoints {
                 .forEach(item -> holders.merge(item.name(), 1, Integer::sum)));
         long graded = marks.stream().filter(mark -> mark.attempt().isPresent()).count();
         int reserved = lab.maxPoints() - lab.testPoints();
-        Set<String> invalid = checkRows(
-                marks.stream().map(mark -> mark.student().id()).collect(Collectors.toCollection(TreeSet::new)));
-        if (items.isEmpty()
+        Set<String> calculated =
+                marks.stream().map(mark -> mark.student().id()).collect(Collectors.toCollection(TreeSet::new));
+        Set<String> invalid = checkRows(calculated);
+        if (!rows.isEmpty()
+                && ledger.course()
+                        .filter(course -> course.lacksDeclaration(labId))
+                        .isPresent()) {
+            String proposal = RubricProposal.items(rows, rubric.flaws(), reserved);
+            problems.add(ProblemType.UNDECLARED_RUBRIC, labId, List.copyOf(calculated), proposal, Evidence.of());
+        } else if (items.isEmpty()
                 && !rows.isEmpty()
                 && ledger.course().flatMap(course -> course.lab(labId)).isPresent()) {
             String formula = RubricProposal.formula(rows);
@@ -244,10 +277,14 @@ final class ManualPoints {
                         && (item.kind() != RubricItem.Kind.LISTED || holders.containsKey(item.name())))
                 .map(RubricItem::name)
                 .toList();
+        Map<List<String>, List<String>> spelledTwice = new HashMap<>();
         for (Mark mark : marks) {
             Student student = mark.student();
             byItem(student).forEach(all -> check(mark, all));
             List<String> own = of(student).stream().map(Standing.Item::name).toList();
+            for (String both : spelledTwice.computeIfAbsent(own, ManualPoints::spelledTwice)) {
+                problems.add(ProblemType.ITEM_SPELLED_TWICE, labId, student, both, Evidence.of(both));
+            }
             // Numbered items, such as "part 1" and "part 2", are similar on purpose.
             own.stream()
                     .filter(item -> own.size() > 1
@@ -259,9 +296,14 @@ final class ManualPoints {
                                     own.stream()
                                             .filter(other -> !other.equals(item))
                                             .toList())
-                            .map(other -> String.join(" and ", new TreeSet<>(List.of(item, other))))
-                            .ifPresent(both ->
-                                    problems.add(ProblemType.SIMILAR_ITEMS, labId, student, both, Evidence.of(both))));
+                            .ifPresent(other -> {
+                                String both = String.join(" and ", new TreeSet<>(List.of(item, other)));
+                                // A name that continues another, such as "report draft", is rarely a typo.
+                                ProblemType type = Math.abs(item.length() - other.length()) > 1
+                                        ? ProblemType.SIMILAR_ITEMS
+                                        : ProblemType.ITEM_SPELLED_TWICE;
+                                problems.add(type, labId, student, both, Evidence.of(both));
+                            }));
             if (!own.isEmpty()
                     && (graded > 0 || lab.namesSubmissions())
                     && !mark.isWaiting()
@@ -295,13 +337,24 @@ final class ManualPoints {
         }
     }
 
+    /** Each pair of names that seem to mean one item, as "Report and Report (20)". */
+    private static List<String> spelledTwice(List<String> names) {
+        return names.stream()
+                .flatMap(one -> names.stream()
+                        .filter(other -> one.compareTo(other) < 0 && RubricItem.areSpellingsOfOne(one, other))
+                        .map(other -> one + " and " + other))
+                .toList();
+    }
+
     /** Reports the rows and cells that do not count, and returns the students whom an invalid one may belong to. */
     private Set<String> checkRows(Set<String> calculated) {
         unclaimed.forEach(claim -> problems.add(
                 ProblemType.UNKNOWN_RECIPIENT,
                 labId,
                 affected(claim.row(), calculated),
-                "\"%s\" (%s)".formatted(claim.row().recipient(), claim.describe()),
+                claim.row().recipient().isEmpty()
+                        ? "no id (%s)".formatted(claim.describe())
+                        : "\"%s\" (%s)".formatted(claim.row().recipient(), claim.describe()),
                 Released.RECIPIENT.of(claim.row().recipient(), claim.facts())));
         Set<String> invalid = new HashSet<>();
         for (Rubric.Flaw flaw : rubric.flaws()) {
@@ -309,7 +362,7 @@ final class ManualPoints {
             String column = cell.item() + " in " + cell.place().file();
             if (flaw.kind() == Rubric.Flaw.Kind.INVALID) {
                 List<String> affected = affected(cell, calculated);
-                if (!affected.isEmpty() || student(cell).isEmpty()) {
+                if (!affected.isEmpty() || (student(cell).isEmpty() && !hasLeftUnlisted(cell))) {
                     invalid.addAll(affected);
                     problems.add(
                             ProblemType.INVALID_POINTS,

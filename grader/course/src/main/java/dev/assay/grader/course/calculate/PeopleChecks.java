@@ -7,6 +7,7 @@ import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Entry;
 import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.Membership;
+import dev.assay.grader.course.model.Names;
 import dev.assay.grader.course.model.Revision;
 import dev.assay.grader.course.model.Run;
 import dev.assay.grader.course.model.Source;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,6 +32,12 @@ record PeopleChecks(Ledger ledger, Problems problems) {
     private static final int MIN_INDEPENDENT_SUBMITTERS = 3;
 
     private static final int MAX_PLAUSIBLE_SUBMITTERS = 4;
+
+    /** What people write in place of a group, as {@link Names#letters} returns it. */
+    private static final Pattern WORKS_ALONE = Pattern.compile(
+            "(?:works?|working)?(?:solo|alone|individual(?:ly|s)?|indiv|single|independent(?:ly)?|allein(?:e)?|einzel(?:n|abgabe|arbeit)?)"
+                    + "(?:work|project|submission)?|(?:by)?(?:my)?self|(?:onmy)?own|no|na|nil|nobody|nopartner|ungrouped|unknown|tba"
+                    + "|not(?:assigned|inagroup|inateam)|without(?:group|team)|(?:keine|ohne)(?:gruppe)?");
 
     void checkAccounts(List<String> labs) {
         ledger.classList().people().stream()
@@ -213,6 +221,10 @@ record PeopleChecks(Ledger ledger, Problems problems) {
         Map<String, Long> spellings =
                 groups.keySet().stream().collect(Collectors.groupingBy(PeopleChecks::folded, Collectors.counting()));
         groups.forEach((team, members) -> {
+            if (members.size() > 1 && WORKS_ALONE.matcher(Names.letters(team)).matches()) {
+                List<String> ids = members.stream().map(Person::id).toList();
+                problems.add(ProblemType.DOUBTFUL_GROUP, labId, ids, team + " " + ids, Evidence.of(team, ids));
+            }
             if (List.of("Default group", "Standard-Gruppe").contains(team)) {
                 members.stream()
                         .filter(member -> !ledger.counted(labId, member.id()).isEmpty())

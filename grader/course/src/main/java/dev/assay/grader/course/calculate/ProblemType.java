@@ -103,6 +103,14 @@ public enum ProblemType {
             Kind.INCOMPLETE,
             Reach.POINTS,
             "no row for a rubric item; add one, or declare the item as optional in the lab's items"),
+    UNDECLARED_RUBRIC(
+            Kind.INCOMPLETE,
+            Reach.POINTS,
+            "this course requires a declared rubric; check each proposed item and its maximum, and paste them into the lab in the course file, in place of its items"),
+    ITEM_SPELLED_TWICE(
+            Kind.CONFLICTING,
+            Reach.POINTS,
+            "a rubric item seems to count twice, under two spellings; use one spelling and keep one value, or accept the problem if the items differ"),
     DOUBTFUL_ITEM(
             Kind.CONFLICTING,
             Reach.POINTS,
@@ -123,6 +131,10 @@ public enum ProblemType {
             Kind.IMPLAUSIBLE,
             Reach.ATTEMPTS,
             "the members of a group have each submitted different work, but would share one score; if it is a section, remove or rename the column group, and if it is a team, accept the problem"),
+    DOUBTFUL_GROUP(
+            Kind.IMPLAUSIBLE,
+            Reach.ATTEMPTS,
+            "a group's name suggests that its members work alone, but they would share one score; write \"none\" as their group, or accept the problem if they are a team"),
     UNLISTED(
             Kind.CONFLICTING,
             Reach.OWNER,
@@ -284,7 +296,7 @@ public enum ProblemType {
         this.text = text;
     }
 
-    /** Whether an instructor can accept it. Work that was not read or graded cannot be accepted. */
+    /** Whether an instructor can accept it. Work that was not read, graded or declared cannot be accepted. */
     public boolean isAcceptable() {
         return switch (this) {
             case UNGRADED,
@@ -293,6 +305,7 @@ public enum ProblemType {
                     UNREAD_SUBMISSIONS,
                     UNREAD_GROUPS,
                     UNREAD_RUBRIC,
+                    UNDECLARED_RUBRIC,
                     OTHER_SETTINGS -> false;
             default -> kind != Kind.NOTE;
         };
@@ -301,8 +314,14 @@ public enum ProblemType {
     /** Whether another person's submission may count for the student, who then must not see it. */
     boolean doubtsOwnership() {
         return switch (this) {
-            case UNREAD_GROUPS, TWO_GROUPS, SPLIT_GROUP, SIMILAR_GROUPS, IMPLAUSIBLE_TEAM, LEFTOVER_MEMBER, OLD_COPY ->
-                true;
+            case UNREAD_GROUPS,
+                    TWO_GROUPS,
+                    SPLIT_GROUP,
+                    SIMILAR_GROUPS,
+                    IMPLAUSIBLE_TEAM,
+                    DOUBTFUL_GROUP,
+                    LEFTOVER_MEMBER,
+                    OLD_COPY -> true;
             default -> false;
         };
     }

@@ -4,6 +4,7 @@ import dev.assay.grader.course.calculate.Evidence.Released;
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Policy;
+import dev.assay.grader.course.model.Rubric;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.people.ClassList;
 import dev.assay.grader.course.people.Person;
@@ -55,7 +56,8 @@ final class StudentRules {
         ledger.course().map(CourseFile::students).orElse(Map.of()).forEach((text, student) -> {
             student.grades().forEach((lab, grade) -> put(grades, text, lab, grade, (_, last) -> last));
             if ((student.dropped().isPresent() || !student.accounts().isEmpty())
-                    && people.findOne(text, "").isEmpty()) {
+                    && people.findOne(text, "").isEmpty()
+                    && !(student.dropped().isPresent() && isOnlyInRubric(ledger, text, student.accounts()))) {
                 addUnknownStudent(text, "");
             }
         });
@@ -116,6 +118,16 @@ final class StudentRules {
                 stated.mostDays(),
                 stated.due(),
                 students);
+    }
+
+    /** A student who left before the first class list is known only from a rubric's rows. */
+    private boolean isOnlyInRubric(Ledger ledger, String text, List<String> accounts) {
+        return people.find(text, "").isEmpty()
+                && ledger.rubrics().values().stream()
+                        .flatMap(Rubric::cells)
+                        .map(Rubric.Row::recipient)
+                        .anyMatch(name ->
+                                name.equalsIgnoreCase(text) || accounts.stream().anyMatch(name::equalsIgnoreCase));
     }
 
     private <T> void put(

@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The settings of a course (schema {@code assay/course/v1}). Paths in the file are relative to its folder; here they
@@ -17,6 +19,7 @@ import java.util.Optional;
  * @param store a file or a PostgreSQL URL
  * @param zone the time zone of times without an offset
  * @param isFullFeedback whether students see the values of hidden failures
+ * @param requiresDeclaredRubrics whether manual points count only in labs that declare their items
  * @param classLists exports of the class list, which are imported when they change
  * @param labs by id, in the order of the file
  * @param students by the text that names each of them in the file
@@ -29,6 +32,7 @@ public record CourseFile(
         Optional<ZoneId> zone,
         Optional<Path> courseKey,
         boolean isFullFeedback,
+        boolean requiresDeclaredRubrics,
         List<Path> classLists,
         Policy policy,
         Map<String, LabSettings> labs,
@@ -118,6 +122,23 @@ public record CourseFile(
         public int scaledTo(int maxPoints) {
             return (int) Math.round((double) points * maxPoints / outOf.orElse(maxPoints));
         }
+    }
+
+    /** The names and accounts of the students who are marked as dropped. Case does not matter in this set. */
+    public Set<String> droppedNames() {
+        Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        students.forEach((name, student) -> student.dropped().ifPresent(_ -> {
+            names.add(name);
+            names.addAll(student.accounts());
+        }));
+        return names;
+    }
+
+    /** Whether the course requires a declared rubric, and this lab has none. */
+    public boolean lacksDeclaration(String labId) {
+        return requiresDeclaredRubrics
+                && !RubricItem.areDeclared(
+                        lab(labId).orElse(LabSettings.DEFAULT).items());
     }
 
     /** What a lab is worth, in hundredths of a point. */

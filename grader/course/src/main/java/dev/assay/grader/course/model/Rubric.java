@@ -42,6 +42,8 @@ public record Rubric(List<String> files, List<Row> rows, List<Flaw> flaws) {
             UNCOUNTED,
             /** A total that is counted as an item, or that differs from the sum of the items. */
             TOTAL,
+            /** A number that is added, although another row of the header suggests a deduction. */
+            DEDUCTION,
             /** The first number in a column that clearly has no points, such as a maximum. */
             IGNORED
         }
@@ -74,6 +76,11 @@ public record Rubric(List<String> files, List<Row> rows, List<Flaw> flaws) {
                         .flatMap(List::stream)
                         .map(flaw -> new Flaw(flaw.kind(), flaw.cell().row(), flaw.text()))
                         .toList());
+    }
+
+    /** The rows, followed by the cells that have a flaw. */
+    public Stream<Row> cells() {
+        return Stream.concat(rows.stream(), flaws.stream().map(Flaw::cell));
     }
 
     /** The form in which the grade database stores it. */

@@ -20,6 +20,10 @@ public record RubricItem(String name, Kind kind, int min, int max, boolean isOpt
                     + "|^late(?:ness| submission)?$|plagiar|(?:mistakes|violations|(?:style|compiler?) errors)$|^errors$"
                     + "|^missing (?:javadoc|comments|files?|tests|readme)");
 
+    /** A maximum or a unit after a name, as in "Report (20)", "Report / 20" or "Report points". */
+    private static final Pattern SCALE = Pattern.compile(
+            "(?i)(?:[(\\[][^(\\[]*\\d[^(\\[]*|(?:/|out of|max\\.?) *\\d+|(?:\\b\\d+ *|[ _(])(?:pts|points|marks|score)\\W*)$");
+
     /** What the course file says about an item. */
     public enum Kind {
         /** Only its name is given, so its numbers are added as they are. */
@@ -48,6 +52,28 @@ public record RubricItem(String name, Kind kind, int min, int max, boolean isOpt
     /** Whether a name is a reason to doubt that its points are meant to be added. */
     public static boolean soundsLikeDeduction(String name) {
         return DEDUCTION.matcher(name.replace('_', ' ')).find();
+    }
+
+    /** Whether a name ends in a maximum or a unit, as "Report (20)" does. */
+    public static boolean statesScale(String name) {
+        return SCALE.matcher(name).find();
+    }
+
+    /** Whether two names differ only in spaces, punctuation or a stated maximum. "Part (1)" and "Part (2)" do not. */
+    public static boolean areSpellingsOfOne(String one, String other) {
+        String stem = spelling(SCALE.matcher(one).replaceFirst(""));
+        return spelling(one).equals(spelling(other))
+                || (!stem.isEmpty()
+                        && stem.equals(spelling(SCALE.matcher(other).replaceFirst("")))
+                        && (stem.equals(spelling(one))
+                                || stem.equals(spelling(other))
+                                || one.replaceAll("\\D", "").equals(other.replaceAll("\\D", ""))));
+    }
+
+    /** Drops a unit, and keeps "1.1" apart from "11". */
+    private static String spelling(String name) {
+        return Names.letters(
+                name.replaceFirst("(?i)[ _](?:pts|points|marks|score)$", "").replaceAll("(?<=\\d)\\W(?=\\d)", "x"));
     }
 
     /** What a cell adds to the grade. */

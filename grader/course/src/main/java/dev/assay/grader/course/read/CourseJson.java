@@ -113,6 +113,7 @@ public final class CourseJson {
                 "timeZone",
                 "courseKey",
                 "feedback",
+                "requireDeclaredRubrics",
                 "classList",
                 "howToSubmit",
                 "attempts",
@@ -139,6 +140,10 @@ public final class CourseJson {
                 all.get("feedback")
                         .optional()
                         .map(level -> level.oneOf("standard", "full").equals("full"))
+                        .orElse(false),
+                all.get("requireDeclaredRubrics")
+                        .optional()
+                        .map(JsonValue::bool)
                         .orElse(false),
                 paths(file, all, "classList"),
                 PolicyJson.rules(all, due, zone, "grade", "accounts", "dropped"),

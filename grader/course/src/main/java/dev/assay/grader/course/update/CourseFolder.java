@@ -173,10 +173,13 @@ public final class CourseFolder {
                 .flatMap(other -> other.items().stream())
                 .filter(item -> RubricItem.find(items, item.name()).isEmpty())
                 .forEachOrdered(item -> items.add(RubricItem.named(item.name(), RubricItem.Kind.IGNORED)));
+        // A course that opts in reads the files again, so that the proposal does not rest on an earlier release's
+        // reading.
+        boolean isPlain = items.isEmpty() && (files.isEmpty() || !course.requiresDeclaredRubrics());
         Optional<Revision> revision = changed(
                 labId,
                 Source.Role.RUBRIC,
-                items.isEmpty() ? digest(files) : digest(digest(files) + (isDeclared ? items : names)),
+                isPlain ? digest(files) : digest(digest(files) + (isDeclared ? items : names)),
                 files);
         if (revision.isEmpty()) {
             return;

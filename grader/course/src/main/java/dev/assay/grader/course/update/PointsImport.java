@@ -59,13 +59,19 @@ public final class PointsImport {
             switch (flaw.kind()) {
                 case INVALID ->
                     errors.add("row %d: %s".formatted(flaw.cell().place().row(), flaw.text()));
-                case UNCOUNTED, TOTAL -> doubts.add(flaw.cell().item() + " " + flaw.text());
+                case UNCOUNTED, TOTAL, DEDUCTION -> doubts.add(flaw.cell().item() + " " + flaw.text());
                 case IGNORED ->
                     say.accept(
                             "%s: the column %s %s".formatted(name, flaw.cell().item(), flaw.text()));
             }
         }
+        Set<String> dropped = ledger.course().map(CourseFile::droppedNames).orElse(Set.of());
         for (Rubric.Row row : rubric.rows()) {
+            if (ledger.course()
+                    .filter(course -> course.lacksDeclaration(row.labId()))
+                    .isPresent()) {
+                doubts.add("this course requires a declared rubric, and %s has none".formatted(row.labId()));
+            }
             Optional<RubricItem> declared = RubricItem.find(items.apply(row.labId()), row.item())
                     .filter(item -> item.kind() != RubricItem.Kind.LISTED);
             if (row.points().isEmpty()
@@ -81,7 +87,9 @@ public final class PointsImport {
                             row.labId(), lab -> ledger.groups(lab).keySet())
                     .contains(row.recipient());
             List<Person> people = ledger.classList().find(row.recipient(), row.labId());
-            if (!isGroup && people.size() != 1) {
+            if (!isGroup && people.isEmpty() && dropped.contains(row.recipient())) {
+                say.accept("%s: skipped, because %s is dropped".formatted(row.place(), row.recipient()));
+            } else if (!isGroup && people.size() != 1) {
                 error.accept("\"%s\" is %s; use an id that `assay class status` lists"
                         .formatted(
                                 row.recipient(),
@@ -104,7 +112,7 @@ public final class PointsImport {
         }
         if (!doubts.isEmpty()) {
             errors.addAll(doubts);
-            errors.add("change the file, or check these items and add them to the lab in the course file: "
+            errors.add("check these items and add them to the lab in the course file, or correct the file: "
                     + RubricProposal.items(rubric.rows(), rubric.flaws(), 0));
         }
         if (!errors.isEmpty()) {
