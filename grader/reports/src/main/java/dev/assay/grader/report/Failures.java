@@ -40,6 +40,21 @@ public final class Failures {
                 .toList();
     }
 
+    /** Empty only if there is a test and all tests have passed, apart from stretch goals. Otherwise, the reason. */
+    public static Optional<String> whyNotAllPassed(Scorecard card) {
+        List<TestScore> required =
+                card.tests().stream().filter(test -> !test.isStretchGoal()).toList();
+        long passed = required.stream()
+                .filter(test -> test.status() == TestStatus.PASSED)
+                .count();
+        if (required.isEmpty()) {
+            return Optional.of("there were no tests to run");
+        }
+        return passed == required.size()
+                ? Optional.empty()
+                : Optional.of("%d of %d tests passed".formatted(passed, required.size()));
+    }
+
     /** The skipped tests, except those that wait only for unwritten code. */
     public static List<TestScore> skipped(Scorecard card) {
         List<TestScore> waiting = NotStarted.of(card).map(NotStarted::tests).orElse(List.of());

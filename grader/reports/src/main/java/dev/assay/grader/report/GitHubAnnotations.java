@@ -42,6 +42,9 @@ public final class GitHubAnnotations {
             if (finding.column() > 0) {
                 properties.append("col=").append(finding.column()).append(',');
             }
+        } else {
+            TestSourceLine.of(content, finding.rule()).ifPresent(place -> properties.append(
+                    "file=%s,line=%d,".formatted(WorkflowCommands.property(place.file()), place.line())));
         }
         String title = "%s: %s".formatted(finding.rule(), finding.title());
         return "::%s %stitle=%s::%s\n".formatted(

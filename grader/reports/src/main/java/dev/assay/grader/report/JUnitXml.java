@@ -17,15 +17,25 @@ public final class JUnitXml {
 
     private final ReportContent content;
     private final Scorecard card;
+    private final boolean isStrict;
     private final StringBuilder xml = new StringBuilder();
 
-    private JUnitXml(ReportContent content) {
+    private JUnitXml(ReportContent content, boolean isStrict) {
+        this.isStrict = isStrict;
         this.content = content;
         this.card = content.card();
     }
 
     public static byte[] bytes(ReportContent content) {
-        return new JUnitXml(content).write().getBytes(StandardCharsets.UTF_8);
+        return new JUnitXml(content, false).write().getBytes(StandardCharsets.UTF_8);
+    }
+
+    /**
+     * The same without the attributes that junit-10.xsd of Jenkins's xUnit plugin rejects: {@code skipped} on the root,
+     * and {@code file} and {@code line} on a test case. Other readers use them.
+     */
+    public static byte[] strictBytes(ReportContent content) {
+        return new JUnitXml(content, true).write().getBytes(StandardCharsets.UTF_8);
     }
 
     private String write() {
@@ -37,7 +47,7 @@ public final class JUnitXml {
                 card.tests().size() + errors, failures, errors, skipped, NO_TIME);
         String lab = Sentences.line(card.lab().id());
         xml.append("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
-        xml.append("<testsuites name=\"assay\"").append(counts);
+        xml.append("<testsuites name=\"assay\"").append(isStrict ? counts.replaceFirst(" skipped=\\S+", "") : counts);
         xml.append("  <testsuite name=\"").append(escaped(lab)).append('"').append(counts);
         xml.append("    <properties>\n");
         property("score", isGraded ? TerminalCard.points(card.score()) : "");
@@ -84,8 +94,10 @@ public final class JUnitXml {
     private void testCase(String lab, TestScore test) {
         xml.append("    <testcase classname=\"%s.%s\" name=\"%s\"".formatted(
                 escaped(lab), escaped(Sentences.line(test.part())), escaped(Sentences.name(test))));
-        test.file().ifPresent(file -> xml.append(" file=\"%s\"".formatted(escaped(content.placeOf(file)))));
-        test.line().ifPresent(line -> xml.append(" line=\"%d\"".formatted(line)));
+        if (!isStrict) {
+            test.file().ifPresent(file -> xml.append(" file=\"%s\"".formatted(escaped(content.placeOf(file)))));
+            test.line().ifPresent(line -> xml.append(" line=\"%d\"".formatted(line)));
+        }
         xml.append(" time=\"").append(NO_TIME).append('"');
         if (isFailure(test)) {
             xml.append(">\n      <failure message=\"%s\" type=\"%s\">%s</failure>\n    </testcase>\n".formatted(

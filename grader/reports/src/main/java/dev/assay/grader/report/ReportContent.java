@@ -1,6 +1,7 @@
 package dev.assay.grader.report;
 
 import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.score.Audience;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.trace.TraceFile;
@@ -19,6 +20,7 @@ import java.util.Optional;
  *     with a slash at the end, or empty
  * @param classroom50 what Classroom 50 has told us; empty outside of it
  * @param afterDueDate what Gradescope additionally shows once the due date has passed; no other format reads it
+ * @param labTests the lab's tests, to locate the sources of the public ones; may be empty
  */
 public record ReportContent(
         Scorecard card,
@@ -27,7 +29,15 @@ public record ReportContent(
         Audience audience,
         String sourceRoot,
         Optional<Classroom50.Call> classroom50,
-        Optional<ReportContent> afterDueDate) {
+        Optional<ReportContent> afterDueDate,
+        List<LabManifest.Test> labTests) {
+    /** Content that locates no test's source. */
+    public ReportContent(
+            Scorecard card, List<SourceFile> sources, Map<String, TraceFile> traces, Audience audience,
+            String sourceRoot, Optional<Classroom50.Call> classroom50, Optional<ReportContent> afterDueDate) {
+        this(card, sources, traces, audience, sourceRoot, classroom50, afterDueDate, List.of());
+    }
+
     /** Content that is the same before and after the due date. */
     public ReportContent(
             Scorecard card, List<SourceFile> sources, Map<String, TraceFile> traces, Audience audience,
@@ -39,6 +49,7 @@ public record ReportContent(
     public ReportContent {
         sources = List.copyOf(sources);
         traces = Map.copyOf(traces);
+        labTests = List.copyOf(labTests);
     }
 
     /** For students, of a submission that lies at the root of wherever it is, on no platform. */

@@ -82,6 +82,19 @@ class JUnitXmlTest {
     }
 
     @Test
+    @DisplayName("for Jenkins lacks exactly the attributes that the xUnit plugin's schema rejects")
+    void jenkins() {
+        Scorecard card = SampleCards.graded("Wrong.");
+        String strict = Shape.text(ReportFormat.JENKINS.bytes(SampleCards.content(card)));
+        assertEquals(
+                Shape.text(bytes(card))
+                        .replaceFirst(" skipped=\"2\"", "")
+                        .replace(" file=\"src/main/java/Wrong.\" line=\"12\"", ""),
+                strict);
+        assertTrue(strict.contains("at Wrong.:12") && !strict.contains(" line="), strict);
+    }
+
+    @Test
     @DisplayName("makes the build red when nothing could be graded")
     void ungradable() throws Exception {
         Map<String, ReportTestSuite> suites = read(bytes(SampleCards.ungradable("It calls sleep.")));

@@ -58,7 +58,7 @@ final class Shape {
     static List<String> of(ReportFormat format, byte[] bytes) {
         return switch (format) {
             case JSON, GRADESCOPE, CLASSROOM50, PRAIRIELEARN, SARIF -> json(text(bytes));
-            case JUNIT -> xml(bytes);
+            case JUNIT, JENKINS -> xml(bytes);
             case HTML -> html(text(bytes));
             case MARKDOWN -> markdown(text(bytes));
             case GITHUB -> commands(text(bytes));

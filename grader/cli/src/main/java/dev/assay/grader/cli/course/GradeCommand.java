@@ -21,6 +21,7 @@ import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.report.Classroom50;
+import dev.assay.grader.report.Failures;
 import dev.assay.grader.report.ReportContent;
 import dev.assay.grader.report.RunJson;
 import dev.assay.grader.report.RunReport;
@@ -63,7 +64,7 @@ import picocli.CommandLine.TypeConversionException;
         },
         exitCodeList = {
             "0:The submission was graded, whatever its score.",
-            "1:The submission was graded, and its score is below --fail-under.",
+            "1:The submission was graded, but it does not meet --fail-under or --require-all-tests.",
             "2:The lab or path does not exist.",
             "3:The submission cannot be graded. score.json gives the reason.",
             "4:Internal error. No score.json is written; never record this as a zero."
@@ -72,6 +73,7 @@ import picocli.CommandLine.TypeConversionException;
             "  assay grade raft-election my-solution",
             "  assay grade raft-election submission.zip --out results/student-1",
             "  assay grade raft-election git:my-repository@main --fail-under 60",
+            "  assay grade raft-election . --public --require-all-tests",
             "  assay grade raft-election . --formats junit,markdown --audience instructor"
         })
 public final class GradeCommand extends LabCommand {
@@ -106,7 +108,8 @@ public final class GradeCommand extends LabCommand {
                 "The reports to write in addition to score.json, separated by commas (default: ${DEFAULT-VALUE}):",
                 "json          score.json: always written",
                 "html          report.html: a self-contained page",
-                "junit         junit.xml: for GitLab, Artemis and Jenkins",
+                "junit         junit.xml: for GitLab, Artemis and Jenkins's junit step",
+                "jenkins       jenkins-junit.xml: JUnit XML for Jenkins's xUnit plugin",
                 "gradescope    gradescope-results.json: copy it to /autograder/results/results.json",
                 "classroom50   classroom50-result.json: the autograder's result.json",
                 "prairielearn  prairielearn-results.json: copy it to /grade/results/results.json",
@@ -165,6 +168,12 @@ public final class GradeCommand extends LabCommand {
             description = "Exit with code 1 if the score is below POINTS.")
     private BigDecimal failUnder;
 
+    @Option(
+            names = "--require-all-tests",
+            description = "Exit with code 1 unless all tests pass. A skipped test has not passed, and stretch goals do"
+                    + " not count. With --public, this applies to the public tests.")
+    private boolean requiresAllTests;
+
     @Mixin
     private SandboxLevelOption level;
 
@@ -203,6 +212,7 @@ public final class GradeCommand extends LabCommand {
         Installation program = program();
         Lab onShelf = program.labFolders().lab(labId);
         Lab lab = publicTests ? onShelf.withPublicTests() : course.on(onShelf);
+        checkReachable(lab.manifest());
         OutputFolder folder = OutputFolder.asked(spec, out);
         ProgressLine line = new ProgressLine(terminal, verbose);
         Graded graded;
@@ -261,8 +271,8 @@ public final class GradeCommand extends LabCommand {
                 TraceFiles.write(folder, traces);
                 Optional<ReportContent> later =
                         afterDueDate ? Optional.of(full(whole, lab, sources, all)) : Optional.empty();
-                ReportContent content =
-                        new ReportContent(card, sources, traces, audience, sourceRoot(lab), classroom50, later);
+                ReportContent content = new ReportContent(
+                        card, sources, traces, audience, sourceRoot(lab), classroom50, later, lab.manifest().tests());
                 List<Path> written = write(folder, content);
                 terminal.out().print(TerminalCard.render(card, style().of(path, out.toString())));
                 terminal.out().flush();
@@ -374,6 +384,15 @@ public final class GradeCommand extends LabCommand {
         }
     }
 
+    private void checkReachable(LabManifest lab) {
+        int max = lab.parts().stream().mapToInt(LabManifest.Part::points).sum();
+        if (publicTests && failUnder != null && failUnder.compareTo(BigDecimal.valueOf(max, 2)) > 0) {
+            throw usage(("--fail-under %s can never be met with --public, because the public tests award %s points;"
+                            + " use --require-all-tests to fail if one of them fails")
+                    .formatted(failUnder.toPlainString(), TerminalCard.points(max)));
+        }
+    }
+
     private int exitCode(Scorecard card) {
         if (card.status() == Scorecard.Status.UNGRADABLE) {
             return ExitCode.UNGRADABLE;
@@ -382,6 +401,8 @@ public final class GradeCommand extends LabCommand {
             terminal.say("the score is below " + failUnder.toPlainString());
             return ExitCode.DOES_NOT_HOLD;
         }
-        return ExitCode.HOLDS;
+        Optional<String> unmet = requiresAllTests ? Failures.whyNotAllPassed(card) : Optional.empty();
+        unmet.ifPresent(reason -> terminal.say("--require-all-tests is not met: " + reason));
+        return unmet.isPresent() ? ExitCode.DOES_NOT_HOLD : ExitCode.HOLDS;
     }
 }

@@ -43,7 +43,10 @@ public enum ReportFormat {
     SARIF("assay.sarif", Sarif::bytes),
 
     /** For people: the summary of a workflow run, a merge request, a mail. */
-    MARKDOWN("report.md", Markdown::bytes);
+    MARKDOWN("report.md", Markdown::bytes),
+
+    /** JUnit XML for Jenkins's xUnit plugin, which validates it against a schema. */
+    JENKINS("jenkins-junit.xml", JUnitXml::strictBytes);
 
     private final String fileName;
     private final Function<ReportContent, byte[]> writer;
