@@ -92,10 +92,10 @@ class AssayTest {
     }
 
     @Test
-    void aProjectOfNoLabGetsTheListOfLabs() throws Exception {
+    void withoutAnyLabCheckSaysHowToAddOne() throws Exception {
         Installation stage = emptyStage();
         assertEquals(2, run(() -> stage, "check", folder.toString()));
-        assertTrue(err().contains("name the lab: assay check LAB PATH"), err());
+        assertTrue(err().contains("no labs are installed. Add --labs PACK"), err());
     }
 
     @Test

@@ -23,6 +23,9 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
     /** The folder of the {@link #testLibraries()} in the program's folder. */
     public static final String TEST_LIBRARIES = "junit";
 
+    /** The file in {@link #labs()} that marks a program that was published without labs. */
+    public static final String NO_LABS = "no-labs.txt";
+
     /** The versions of earlier releases, which the poms of their lab packs and student projects name. */
     public static final List<String> EARLIER_VERSIONS = List.of("0.1.0", "0.2.0", "0.3.0");
 
@@ -127,6 +130,11 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
     /** The folder with the program's own built labs. */
     public Path labs() {
         return home.resolve("labs");
+    }
+
+    /** Whether the built-in labs were left out on purpose. */
+    public boolean isWithoutLabs() {
+        return Files.exists(labs().resolve(NO_LABS));
     }
 
     /** All folders with built labs; of two labs with one id the first counts. */

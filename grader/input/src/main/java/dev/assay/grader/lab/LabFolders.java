@@ -14,6 +14,9 @@ import java.util.stream.Stream;
  * jars in it. Labs from outside of this repository are one more such folder.
  */
 public final class LabFolders {
+    private static final String NO_LABS = "no labs are installed. Add --labs PACK or set ASSAY_LABS to use your own lab"
+            + " pack; `assay new-lab` creates one";
+
     private final TreeMap<String, Path> folders = new TreeMap<>();
 
     /**
@@ -34,6 +37,18 @@ public final class LabFolders {
     /** The ids of all labs, in alphabetical order. */
     public List<String> ids() {
         return List.copyOf(folders.keySet());
+    }
+
+    /**
+     * The same as {@link #ids}, for commands that can do nothing without a lab.
+     *
+     * @throws UnknownLab if there is no lab
+     */
+    public List<String> requireIds() {
+        if (folders.isEmpty()) {
+            throw new UnknownLab(NO_LABS);
+        }
+        return ids();
     }
 
     /**
@@ -112,7 +127,7 @@ public final class LabFolders {
 
     private String unknown(String id) {
         if (folders.isEmpty()) {
-            return "there is no lab \"%s\", because no labs are installed; build the project first".formatted(id);
+            return "there is no lab \"%s\", because %s".formatted(id, NO_LABS);
         }
         return folders.keySet().stream()
                 .filter(known -> !id.isBlank() && (known.startsWith(id) || id.startsWith(known)))

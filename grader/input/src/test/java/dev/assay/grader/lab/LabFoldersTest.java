@@ -72,7 +72,8 @@ class LabFoldersTest {
                 "there is no lab \"ti\"; did you mean tiny?",
                 assertThrows(UnknownLab.class, () -> labFolders.lab("ti")).getMessage());
         assertEquals(
-                "there is no lab \"tiny\", because no labs are installed; build the project first",
+                "there is no lab \"tiny\", because no labs are installed. Add --labs PACK or set ASSAY_LABS to use your"
+                        + " own lab pack; `assay new-lab` creates one",
                 assertThrows(UnknownLab.class, () -> new LabFolders(List.of()).lab("tiny")).getMessage());
     }
 

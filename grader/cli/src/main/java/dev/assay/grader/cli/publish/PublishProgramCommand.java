@@ -20,6 +20,7 @@ import picocli.CommandLine.Option;
             "Package Assay itself for installation on another machine.",
             "It writes a .zip and a .tar.gz. The unpacked program needs a JDK 25 and no build step.",
             "The archives contain the compiled hidden tests, so keep them from students. They contain no solutions."
+                    + " With --no-labs, they contain no tests either."
         },
         exitCodeList = {
             "0:The archives were written.",
@@ -28,6 +29,7 @@ import picocli.CommandLine.Option;
         },
         footer = {
             "  assay publish program --out dist",
+            "  assay publish program --no-labs --out dist",
             "  tar xf dist/assay-0.4.0.tar.gz && assay-0.4.0/bin/assay labs"
         })
 final class PublishProgramCommand extends AssayCommand {
@@ -40,6 +42,12 @@ final class PublishProgramCommand extends AssayCommand {
             description = "Folder for assay-VERSION.zip and assay-VERSION.tar.gz.")
     private Path out;
 
+    @Option(
+            names = "--no-labs",
+            description = "Leave out the built-in labs, for grading only your own lab packs. The archives are named"
+                    + " assay-VERSION-no-labs.")
+    private boolean omitsLabs;
+
     @Override
     public Integer call() throws IOException {
         OutputFolder.asked(spec, out);
@@ -48,7 +56,7 @@ final class PublishProgramCommand extends AssayCommand {
             throw usage("an installed program cannot package itself; copy its folder, or run this command in a clone"
                     + " of the Assay repository");
         }
-        InstallableProgram program = new InstallableProgram(built);
+        InstallableProgram program = new InstallableProgram(built, !omitsLabs);
         Bundle files = program.bundle();
         Path zip = out.resolve(program.name() + ".zip");
         Path tar = out.resolve(program.name() + ".tar.gz");

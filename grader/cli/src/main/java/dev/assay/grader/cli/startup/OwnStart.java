@@ -92,7 +92,8 @@ public final class OwnStart {
 
     private static TrainingRun rehearsal(Installation installation, Lab lab, Path path) {
         String labId = lab.manifest().id();
-        String command = installation.hasHiddenTests() && !lab.lacksHiddenTests() ? "grade" : "check";
+        boolean isForStaff = installation.hasHiddenTests() || installation.isWithoutLabs();
+        String command = isForStaff && !lab.lacksHiddenTests() ? "grade" : "check";
         // The built labs, so that a rehearsal in the background never rebuilds a pack that is being edited.
         String labs = installation.packOf(labId).map(pack -> "--labs\n%s\n".formatted(pack.built())).orElse("");
         return process -> {

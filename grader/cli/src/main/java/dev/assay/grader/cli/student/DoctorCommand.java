@@ -129,6 +129,11 @@ public final class DoctorCommand extends AssayCommand {
         }
         List<Finding> findings = new ArrayList<>();
         findings.add(Finding.good("program", program.home().toString()));
+        if (program.isWithoutLabs()) {
+            findings.add(Finding.note("lab", "this copy has no built-in labs; use your own with --labs PACK"));
+            findings.add(Finding.note("test process", "not checked; to check it, grade a solution to one of your labs"));
+            return findings;
+        }
         LabFolders labFolders = new LabFolders(List.of(program.labs()));
         Optional<Lab> sound = Optional.empty();
         for (String id : labFolders.ids()) {

@@ -91,7 +91,7 @@ final class LabGuess {
 
     private Answer.Unknown unknown(String why) {
         return new Answer.Unknown("%s; name the lab: assay check LAB PATH. The labs are: %s".formatted(
-                why, String.join(", ", labFolders.ids())));
+                why, String.join(", ", labFolders.requireIds())));
     }
 
     private static Optional<String> mark(Path pom) throws IOException {

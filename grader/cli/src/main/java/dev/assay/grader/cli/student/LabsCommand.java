@@ -22,7 +22,7 @@ public final class LabsCommand extends LabCommand {
     public Integer call() {
         LabFolders labFolders = program().labFolders();
         int exitCode = ExitCode.HOLDS;
-        for (String id : labFolders.ids()) {
+        for (String id : labFolders.requireIds()) {
             try {
                 print(labFolders.lab(id).manifest());
             } catch (InvalidLab e) {

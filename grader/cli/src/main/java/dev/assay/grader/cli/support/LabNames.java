@@ -15,11 +15,11 @@ public final class LabNames {
      * The ids of the labs that are meant; a lab that is not yet in order can be meant too.
      *
      * @param named as on the command line; without any, all labs are meant
-     * @throws UnknownLab if a name is no lab's
+     * @throws UnknownLab if a name is no lab's, or no lab is installed
      */
     public static List<String> meant(LabFolders labFolders, List<String> named) {
         if (named.isEmpty()) {
-            return labFolders.ids();
+            return labFolders.requireIds();
         }
         for (String id : named) {
             if (!labFolders.ids().contains(id)) {

@@ -30,15 +30,21 @@ public final class InstallableProgram {
             "grader/reports/src/main/resources/dev/assay/grader/report/trace-v1.schema.json");
 
     private final Installation installation;
+    private final boolean hasLabs;
 
-    /** @param installation the built program, with its checkout */
-    public InstallableProgram(Installation installation) {
+    /**
+     * @param installation the built program, with its checkout
+     * @param hasLabs whether to include the built-in labs. Their handouts are always included, because the manual links
+     *     to them
+     */
+    public InstallableProgram(Installation installation, boolean hasLabs) {
+        this.hasLabs = hasLabs;
         this.installation = installation;
     }
 
     /** The name of the folder and of the archives, without their endings: {@code assay-0.1.0}. */
     public String name() {
-        return "assay-" + installation.versionOf("assay-kit");
+        return "assay-" + installation.versionOf("assay-kit") + (hasLabs ? "" : "-no-labs");
     }
 
     /**
@@ -58,10 +64,16 @@ public final class InstallableProgram {
         for (Path alias : installation.aliasJars()) {
             bundle.add(alias.getParent().getFileName() + "/" + alias.getFileName(), Files.readAllBytes(alias));
         }
-        for (String id : installation.labFolders().ids()) {
-            program.addWhole(installation.labFolders().lab(id));
+        if (hasLabs) {
+            for (String id : installation.labFolders().ids()) {
+                program.addWhole(installation.labFolders().lab(id));
+                addLab(bundle, installation.checkout(id), id);
+            }
+        } else {
+            bundle.add("labs/" + Installation.NO_LABS, "This copy of Assay was published without the built-in labs.\n");
         }
-        bundle.add("README.md", resource("README.md").replace("@version@", installation.versionOf("assay-kit")));
+        bundle.add("README.md", resource(hasLabs ? "README.md" : "README-no-labs.md")
+                .replace("@version@", installation.versionOf("assay-kit")));
         bundle.add("Containerfile", resource("Containerfile"));
         bundle.add(".dockerignore", resource("dockerignore"));
         bundle.add("LICENSE", Files.readString(checkout.resolve("LICENSE")));
@@ -73,9 +85,6 @@ public final class InstallableProgram {
         }
         for (String folder : List.of("docs", "handouts", "grader/course/deploy", "labs/kit/src/main/java")) {
             bundle.addAll(SHARE + folder + "/", checkout.resolve(folder));
-        }
-        for (String id : installation.labFolders().ids()) {
-            addLab(bundle, installation.checkout(id), id);
         }
         AuthorApi.addTo(bundle, SHARE + "api/", installation);
         return bundle;
