@@ -56,6 +56,23 @@ jobs:
       - run: ./assay --version
       - run: sudo env "ASSAY_JAVA_HOME=$JAVA_HOME" .ci/containers
 
+  as-root:
+    if: github.event_name == 'workflow_dispatch' || vars.NIGHTLY == 'true' || github.event.repository.visibility == 'public'
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      # The test process runs as another user, who may not be able to enter the runner's home folder.
+      - run: sudo cp -R . /srv/assay
+      - run: sudo env "JAVA_HOME=$JAVA_HOME" /srv/assay/.github/test-as-root
+
   stress:
     if: github.event_name == 'workflow_dispatch' || vars.NIGHTLY == 'true' || github.event.repository.visibility == 'public'
     runs-on: ubuntu-latest

@@ -12,7 +12,41 @@ concurrency:
   group: release-${{ github.ref }}
 
 jobs:
+  nightly-tests:
+    runs-on: ubuntu-latest
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: sudo apt-get update -qq && sudo apt-get install -y -qq redis-server nats-server
+      # The start-up caches that the integration tests share.
+      - run: .ci/run grade
+      - run: .ci/with-postgres ./mvnw -B verify -Plong -DexcludedGroups=none
+
+  as-root:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      # The test process runs as another user, who may not be able to enter the runner's home folder.
+      - run: sudo cp -R . /srv/assay
+      - run: sudo env "JAVA_HOME=$JAVA_HOME" /srv/assay/.github/test-as-root
+
   release:
+    needs: [nightly-tests, as-root]
     runs-on: ubuntu-latest
     timeout-minutes: 90
     permissions:
@@ -20,26 +54,39 @@ jobs:
     env:
       TAG: ${{ github.ref_name }}
     steps:
-      - uses: actions/checkout@v7
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
           # .ci/style needs the history.
           fetch-depth: 0
-      - uses: actions/setup-java@v6
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
           java-version: 25
           cache: maven
       - name: What is released
         run: .github/release-notes "$TAG" > "$RUNNER_TEMP/notes.md"
-      - run: sudo apt-get update -qq && sudo apt-get install -y -qq redis-server nats-server
+      - run: sudo apt-get update -qq && sudo apt-get install -y -qq redis-server nats-server shellcheck golang-go
       # This includes a search of the published files for hidden tests and solutions.
       - run: .ci/run
       - run: ./assay publish students --out handed-out
       - run: ./assay publish program --out handed-out
+      - run: ./assay publish program --no-labs --out handed-out
       - name: Checksums
         working-directory: handed-out
         run: sha256sum -- *.zip *.tar.gz > SHA256SUMS
+      - name: Try the action with these archives
+        id: trial
+        uses: ./.github/actions/grade
+        with:
+          release-url: file://${{ github.workspace }}/handed-out
+          labs: grader/cli/target/assay/labs
+          lab: raft-election
+          path: solutions/raft-election/reference
+          require-all-tests: true
+      - env:
+          SCORE: ${{ steps.trial.outputs.score }}
+        run: test "$SCORE" = 100
       - name: Release
         env:
           GH_TOKEN: ${{ github.token }}

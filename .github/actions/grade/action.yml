@@ -1,0 +1,70 @@
+# See docs/how-to/ci.md. Inputs reach the scripts only through environment variables, so they are never run as code.
+name: Grade with Assay
+description: Installs this release of Assay, grades one submission, and reports annotations, a job summary and the score.
+
+inputs:
+  lab:
+    description: The lab's id.
+    required: true
+  path:
+    description: The submission.
+    default: .
+  labs:
+    description: The folder of your lab pack.
+    default: ''
+  built-in-labs:
+    description: Whether to install the built-in labs, including their hidden tests.
+    default: 'false'
+  public:
+    description: Whether to run only the public tests.
+    default: 'false'
+  require-all-tests:
+    description: Whether the step fails unless all tests pass.
+    default: 'false'
+  fail-under:
+    description: The step fails if the score is below this number of points.
+    default: ''
+  release-url:
+    description: The URL of a folder with the release's files, if they are not to be downloaded from the action's repository.
+    default: ''
+  sha256:
+    description: The archive's checksum. By default, it is read from the release's SHA256SUMS.
+    default: ''
+
+outputs:
+  score:
+    description: The score in points. It is empty if Assay produced no result.
+    value: ${{ steps.grade.outputs.score }}
+  max:
+    description: The highest possible score.
+    value: ${{ steps.grade.outputs.max }}
+  status:
+    description: Either graded or ungradable.
+    value: ${{ steps.grade.outputs.status }}
+  reports:
+    description: The folder with score.json, report.html, junit.xml and the traces.
+    value: ${{ steps.grade.outputs.reports }}
+
+runs:
+  using: composite
+  steps:
+    - id: install
+      shell: bash
+      env:
+        # An action that is used by its path has no action_repository.
+        REPOSITORY: ${{ github.action_repository || github.repository }}
+        RELEASE_URL: ${{ inputs.release-url }}
+        SHA256: ${{ inputs.sha256 }}
+        BUILT_IN_LABS: ${{ inputs.built-in-labs }}
+      run: bash "$GITHUB_ACTION_PATH/install"
+    - id: grade
+      shell: bash
+      env:
+        ASSAY: ${{ steps.install.outputs.assay }}
+        LAB: ${{ inputs.lab }}
+        SUBMISSION: ${{ inputs.path }}
+        PACK: ${{ inputs.labs }}
+        PUBLIC: ${{ inputs.public }}
+        REQUIRE_ALL_TESTS: ${{ inputs.require-all-tests }}
+        FAIL_UNDER: ${{ inputs.fail-under }}
+      run: bash "$GITHUB_ACTION_PATH/grade"
