@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each doubt withholds only the grades that it concerns, and the remedy in its message gives the right ones. */
 class RemedyTest {
@@ -48,6 +49,7 @@ class RemedyTest {
     private Path folder;
 
     private FakeCourse course;
+    private String courseFields = "";
 
     @BeforeEach
     void prepare() throws Exception {
@@ -70,11 +72,12 @@ class RemedyTest {
     }
 
     private void update(String labFields, String students) throws Exception {
-        course.write("course.json", """
+        course.write(
+                "course.json", """
                 {'schema': 'assay/course/v1', 'timeZone': 'Europe/Berlin', 'classList': 'class.csv',
-                 'late': {'percentPerDay': 10}, 'students': {%s},
+                 'late': {'percentPerDay': 10}, 'students': {%s}, %s
                  'labs': {'kv': {'due': '2020-10-09 23:59', 'submissions': 'roster.csv' %s}}}
-                """.formatted(students, labFields).replace('\'', '"'));
+                """.formatted(students, courseFields, labFields).replace('\'', '"'));
         course.update();
     }
 
@@ -115,6 +118,22 @@ class RemedyTest {
                 "student,Max heap,Prime number,Report/ada,5,1,10/bo,5,1,8/cy,5,1,6 | - - - | 96 74 52",
                 "student,A,B,Punkte/ada,5,4,9/bo,4,3,7/cy,3,1,4 | - - - | 89 67 44",
                 "student,A,B,Total/ada,5,4,9/bo,4,3,1/cy,3,1,4 | 89 - 44 | 89 67 44",
+                "student,A,B,Punkte/ada,5,4,9/bo,4,3,8/cy,3,1,4 | - - - | 89 67 44",
+                "student,A,B,Overall/ada,5,4,10/bo,4,3,8/cy,3,1,5 | - - - | 89 67 44",
+                "student,A,Penalty,Net/ada,5,1,4/bo,4,1,3/cy,3,0,3 | - - - | 84 63 43",
+                "student,item,points/ada,A,5/ada,Overall,5/bo,A,4/bo,Overall,3/cy,A,3/cy,Overall,3 | 85 - 43 | 85 64 43",
+                "Student,Report,Penalty/Student,20,5/ada,12,3/bo,10,2/cy,7,0 | - - 47 | 89 68 47",
+                "Student,Report,Penalty/Student,(20 pts),max. 5/ada,12,3/bo,10,2/cy,7,0 | - - 47 | 89 68 47",
+                "Student,A,B,Total/Student,15,5,20/ada,12,3,15/bo,10,2,12/cy,7,0,7 | 95 72 47 | 95 72 47",
+                ",Report,Penalty/Student,20,5/ada,12,3/bo,10,2/cy,7,0 | - - 47 | 89 68 47",
+                "Student,Report,Deductions,/Student,Report,Style,Naming/ada,12,3,0/bo,10,0,2/cy,7,0,0 | - - 47 | 89 68 47",
+                "Lab 1,Report,Late,,/Student,Report,Demo,Talk,Comments/ada,12,3,0,x/bo,10,0,2,x/cy,7,0,0,x | - - 47 | 89 68 47",
+                "Max,20,20/Student,1,2/ada,12,3/bo,10,2/cy,7,0 | 95 72 47 | 95 72 47",
+                "Student,Score,/Student,1,2/ada,12,3/bo,10,2/cy,7,0 | 95 72 47 | 95 72 47",
+                "Student,Questions,/Student,1,2/ada,12,3/bo,10,2/cy,7,0 | 95 72 47 | 95 72 47",
+                "student,report,reason,Remarks,Seen/ada,12,x,see line 3,2020-10-12/bo,10,x,,/cy,7,x,ok, | 92 70 47 | 92 70 47",
+                "student,Score,Marker/ada,12,Kim/bo,10,Kim/cy,7,Lee | 92 70 47 | 92 70 47",
+                "student,A,B,C/ada,5,5,10/bo,5,5,10/cy,3,1,2 | 100 80 46 | 100 80 46",
                 "student,A,Student ID,Max points,Total/ada,5,17,20,5/bo,4,18,20,4/cy,-3,19,20,-3 | 85 64 37 | 85 64 37",
                 "student,Report/ada,13.3333333333/bo,12.125/cy,9 | 93.33 72.13 49 | 93.33 72.13 49",
                 "Name,SID,Student,Total Score,Max Points,Status,Submission ID,Submission Time,Lateness (H:M:S),View Count,1: Report (20.0 pts)"
@@ -159,6 +178,69 @@ class RemedyTest {
         write("rubric.csv", "student,report,style/ada,10,/bo,8,-2/cy,9,2");
         course.update();
         assertExported("90 66 47");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "student,item,points/ada,report,12/,demo,5/bo,report,10/,demo,4/cy,report,7/,demo,0 | - - - | UNKNOWN_RECIPIENT",
+                "student,item,points/ada,report,12/ada,demo,1/bo,demo,1/bo,report,10/-,demo,4/cy,report,7/cy,demo,0 | 93 - 47 | UNKNOWN_RECIPIENT",
+                "student,Report,Style/,points,deduction/ada,12,3/bo,10,2/cy,7,0 | - - - | INVALID_POINTS",
+                "student,report,demo/ada,12,A/bo,10,B+/cy,7,C | - - - | INVALID_POINTS",
+                "student,report,demo/ada,12,#REF!/bo,10,good/cy,7,good | - - - | INVALID_POINTS",
+                "student,report,demo/ada,12,/bo,10,/cy,7, | - - - | EMPTY_RUBRIC_CELL",
+                "student,item,points/ada,Report,15/bo,Report,8/bo,Report (20),9/cy,Report,9 | 95 - 49 | ITEM_SPELLED_TWICE",
+                "student,item,points/ada,Q 1,15/bo,Q 1,8/bo,q1 points,9/cy,Q 1,9 | 95 - 49 | ITEM_SPELLED_TWICE",
+                "student,item,points/ada,Report,15/bo,Report,8/bo,Reports,9/cy,Report,9 | 95 - 49 | ITEM_SPELLED_TWICE"
+            })
+    void aDoubtInAnUndeclaredRubricWithholdsTheGrade(String rubric, String grades, ProblemType problem)
+            throws Exception {
+        write("rubric.csv", rubric);
+        update(RUBRIC, "");
+        assertExported(grades, problem);
+        write("rubric.csv", "student,Part (1),Part (2),1.1,11/ada,1,2,3,9/bo,1,2,3,9/cy,1,2,3,9");
+        course.update();
+        assertExported("95 75 55");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", ", 'items': {}", ", 'items': ['Report', 'Penalty']"})
+    void aCourseCanRequireADeclaration(String items) throws Exception {
+        Path file = write("rubric.csv", "student,Report,Penalty/ada,12,0/bo,10,-2/cy,7,0");
+        update(RUBRIC + items, "");
+        assertExported("92 68 47");
+        courseFields = "'requireDeclaredRubrics': true,";
+        update(RUBRIC + items, "");
+        assertExported("- - -", ProblemType.UNDECLARED_RUBRIC);
+        String message = assertThrows(UnusableDataException.class, () -> course.importPoints(file))
+                .getMessage();
+        assertTrue(message.contains("requires a declared rubric"), message);
+        update(RUBRIC + proposal(course.warnings()), "");
+        assertExported("92 68 47");
+        update("", "");
+        assertExported("100 75 50");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "left", ""})
+    void aRowForAStudentWhoLeftBeforeTheFirstClassListBlocksNobody(String points) throws Exception {
+        write("rubric.csv", "student,Report/ada,15/bo,12/cy,9/ED," + points);
+        update(RUBRIC, "'ed': {'dropped': 'Left.'}");
+        assertExported("95 72 49");
+        update(RUBRIC, "'ed': {'dropped': 'Left.'}, 'cyy': {'dropped': 'Left.'}");
+        assertExported("- - -", ProblemType.UNKNOWN_STUDENT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"solo", "Individual", "(working alone)"})
+    void studentsWhoWorkAloneShareNoScore(String group) throws Exception {
+        write("groups.csv", "student,group/ada,%1$s/bo,%1$s/cy,red".formatted(group));
+        update(", 'groups': 'groups.csv'", "");
+        assertExported("- - 50", ProblemType.DOUBTFUL_GROUP);
+        write("groups.csv", "student,group/ada,none/bo,none/cy,red");
+        course.update();
+        assertExported("100 75 50");
     }
 
     @Test

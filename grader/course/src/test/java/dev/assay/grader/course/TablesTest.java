@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.course.model.StoredScore;
+import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.read.table.DelimitedTable;
 import dev.assay.grader.course.read.table.WorkbookTest;
 import java.nio.file.Path;
@@ -146,6 +147,23 @@ class TablesTest {
         course.write("class.csv", list);
         assertEquals(ALL, exported(ROSTER));
         assertEquals(course.person("ada"), course.person("#2001"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            student,name;ada,Ada Ash;bo,Bo Birch;cy,Cy Cedar;* enrolled late          | ada bo cy
+            student,name;ada,Ada Ash;bo,Bo Birch;cy,Cy Cedar;Note: Bo left, then came back;3 students | ada bo cy
+            student;ada;bo;cy;Printed by the registrar                                | ada bo cy
+            student;ada;bo;cy;Exported on 2026-10-01                                  | ada bo cy
+            student;ada;bo;cy;Maria de la Cruz                                        | Maria de la Cruz ada bo cy
+            identifier,github;Ada Ash,ada;Bo Birch,bo;Cy Cedar,cy;Di van dale,;(as of week 2) | Di van dale ada bo cy
+            """)
+    void aFootnoteBelowAClassListIsNoStudent(String rows, String students) throws Exception {
+        course.write("class.csv", rows.replace(';', '\n'));
+        exported("'maxPoints': 100");
+        assertEquals(
+                students,
+                course.book.ledger().students().stream().map(Student::id).collect(Collectors.joining(" ")));
     }
 
     @Test

@@ -121,6 +121,10 @@ class TermIT {
         assertRow("anna .* 6 +0 +6 / 200 .*");
         inCourse(0, "undo", "2", "--reason", "It was her own.");
         Files.writeString(folder.resolve("points.csv"), "student,item,points,reason\nanna,report,5,Clear.\n");
+        inCourse(2, "points", "./points.csv", "--lab", RAFT);
+        assertTrue(err.contains("requires a declared rubric") && err.contains("{\"report\": {\"max\": 5}}"), err);
+        Path course = folder.resolve("course.json");
+        Files.writeString(course, Files.readString(course).replace("Rubrics\": true", "Rubrics\": false"));
         inCourse(0, "points", "./points.csv", "--lab", RAFT);
         inCourse(0, "merge", "carl", "ben");
         inCourse(0, "drop", "dora", "--reason", "Left in week 2.");

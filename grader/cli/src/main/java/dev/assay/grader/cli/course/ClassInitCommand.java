@@ -158,6 +158,7 @@ final class ClassInitCommand extends LabCommand {
         json.addProperty("timeZone", zone);
         json.addProperty("courseKey", courseKey == null ? null : Place.name(folder, courseKey));
         json.addProperty("feedback", "standard");
+        json.addProperty("requireDeclaredRubrics", true);
         JsonArray lists = new JsonArray();
         classLists.forEach(list -> lists.add(Place.name(folder, list)));
         json.add("classList", lists);

@@ -5,7 +5,6 @@ import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Entry;
-import dev.assay.grader.course.model.Names;
 import dev.assay.grader.course.model.Place;
 import dev.assay.grader.course.model.Rubric;
 import dev.assay.grader.course.model.RubricItem;
@@ -70,7 +69,6 @@ final class ManualPoints {
     private final Map<String, List<Person>> groups = new HashMap<>();
     private final Map<String, Boolean> deductions = new HashMap<>();
     private final Set<String> enrolled;
-    private final Set<String> dropped;
     private final List<Claim> unclaimed = new ArrayList<>();
     private final List<Rubric.Row> rows = new ArrayList<>();
     private final Map<String, SortedMap<String, List<Claim>>> claims = new HashMap<>();
@@ -80,7 +78,6 @@ final class ManualPoints {
         this.labId = labId;
         this.problems = problems;
         rubric = ledger.rubrics().getOrDefault(labId, Rubric.NONE);
-        dropped = ledger.course().map(CourseFile::droppedNames).orElse(Set.of());
         items = ledger.course()
                 .flatMap(course -> course.lab(labId))
                 .map(CourseFile.LabSettings::items)
@@ -144,18 +141,14 @@ final class ManualPoints {
             return;
         }
         rows.add(claim.row());
-        if (people.isEmpty() && claim.row().points().isPresent() && !hasLeftUnlisted(claim.row())) {
+        if (people.isEmpty()
+                && claim.row().points().isPresent()
+                && !ledger.hasLeftUnlisted(claim.row().recipient())) {
             unclaimed.add(claim);
         }
         people.forEach(person -> claims.computeIfAbsent(person.id(), _ -> new TreeMap<>(String.CASE_INSENSITIVE_ORDER))
                 .computeIfAbsent(claim.row().item(), _ -> new ArrayList<>())
                 .add(claim));
-    }
-
-    /** Whether a row is for a student who is marked as dropped, and was never on a class list. */
-    private boolean hasLeftUnlisted(Rubric.Row row) {
-        return dropped.contains(row.recipient())
-                && ledger.classList().find(row.recipient(), labId).isEmpty();
     }
 
     private RubricItem declared(String item) {
@@ -168,8 +161,7 @@ final class ManualPoints {
 
     /**
      * The students whose grade a row could change. An unknown name may mean a similar one, or anyone who lacks an
-     * item that most students have. A row without a name may continue the row above, as merged cells do in CSV, or be
-     * for anyone who lacks its item.
+     * item that most students have. A row without a name may continue the row above, which may be the header.
      */
     private List<String> affected(Rubric.Row row, Set<String> calculated) {
         List<Person> named =
@@ -177,17 +169,14 @@ final class ManualPoints {
         if (!named.isEmpty()) {
             return named.stream().map(Person::id).filter(calculated::contains).toList();
         }
-        if (hasLeftUnlisted(row)) {
-            return List.of();
-        }
-        if (Names.letters(row.recipient()).isEmpty()) {
+        if (row.recipient().chars().noneMatch(Character::isLetterOrDigit)) {
             List<String> above = rubric.cells()
-                    .filter(other -> other.place().row() < row.place().row()
-                            && other.place().file().equals(row.place().file())
-                            && other.recipient().codePoints().anyMatch(Character::isLetterOrDigit))
+                    .filter(other -> !other.recipient().equals(row.recipient()))
+                    .filter(other -> other.place().file().equals(row.place().file()))
+                    .filter(other -> other.place().row() < row.place().row())
                     .max(Comparator.comparingLong(other -> other.place().row()))
                     .map(other -> affected(other, calculated))
-                    .orElse(List.of());
+                    .orElse(row.points().isEmpty() ? List.copyOf(calculated) : List.of());
             return calculated.stream()
                     .filter(id -> above.contains(id) || !hasRow(id, row.item()))
                     .toList();
@@ -251,10 +240,7 @@ final class ManualPoints {
         Set<String> calculated =
                 marks.stream().map(mark -> mark.student().id()).collect(Collectors.toCollection(TreeSet::new));
         Set<String> invalid = checkRows(calculated);
-        if (!rows.isEmpty()
-                && ledger.course()
-                        .filter(course -> course.lacksDeclaration(labId))
-                        .isPresent()) {
+        if (!rows.isEmpty() && ledger.course().stream().anyMatch(course -> course.lacksDeclaration(labId))) {
             String proposal = RubricProposal.items(rows, rubric.flaws(), reserved);
             problems.add(ProblemType.UNDECLARED_RUBRIC, labId, List.copyOf(calculated), proposal, Evidence.of());
         } else if (items.isEmpty()
@@ -277,14 +263,13 @@ final class ManualPoints {
                         && (item.kind() != RubricItem.Kind.LISTED || holders.containsKey(item.name())))
                 .map(RubricItem::name)
                 .toList();
-        Map<List<String>, List<String>> spelledTwice = new HashMap<>();
         for (Mark mark : marks) {
             Student student = mark.student();
             byItem(student).forEach(all -> check(mark, all));
             List<String> own = of(student).stream().map(Standing.Item::name).toList();
-            for (String both : spelledTwice.computeIfAbsent(own, ManualPoints::spelledTwice)) {
-                problems.add(ProblemType.ITEM_SPELLED_TWICE, labId, student, both, Evidence.of(both));
-            }
+            RubricItem.spelledTwice(own)
+                    .forEach(both ->
+                            problems.add(ProblemType.ITEM_SPELLED_TWICE, labId, student, both, Evidence.of(both)));
             // Numbered items, such as "part 1" and "part 2", are similar on purpose.
             own.stream()
                     .filter(item -> own.size() > 1
@@ -337,32 +322,22 @@ final class ManualPoints {
         }
     }
 
-    /** Each pair of names that seem to mean one item, as "Report and Report (20)". */
-    private static List<String> spelledTwice(List<String> names) {
-        return names.stream()
-                .flatMap(one -> names.stream()
-                        .filter(other -> one.compareTo(other) < 0 && RubricItem.areSpellingsOfOne(one, other))
-                        .map(other -> one + " and " + other))
-                .toList();
-    }
-
     /** Reports the rows and cells that do not count, and returns the students whom an invalid one may belong to. */
     private Set<String> checkRows(Set<String> calculated) {
         unclaimed.forEach(claim -> problems.add(
                 ProblemType.UNKNOWN_RECIPIENT,
                 labId,
                 affected(claim.row(), calculated),
-                claim.row().recipient().isEmpty()
-                        ? "no id (%s)".formatted(claim.describe())
-                        : "\"%s\" (%s)".formatted(claim.row().recipient(), claim.describe()),
+                "\"%s\" (%s)".formatted(claim.row().recipient(), claim.describe()),
                 Released.RECIPIENT.of(claim.row().recipient(), claim.facts())));
         Set<String> invalid = new HashSet<>();
-        for (Rubric.Flaw flaw : rubric.flaws()) {
+        for (Rubric.Flaw flaw :
+                rubric.without(ledger::hasLeftUnlisted, text -> text).flaws()) {
             Rubric.Row cell = flaw.cell();
             String column = cell.item() + " in " + cell.place().file();
             if (flaw.kind() == Rubric.Flaw.Kind.INVALID) {
                 List<String> affected = affected(cell, calculated);
-                if (!affected.isEmpty() || (student(cell).isEmpty() && !hasLeftUnlisted(cell))) {
+                if (!affected.isEmpty() || student(cell).isEmpty()) {
                     invalid.addAll(affected);
                     problems.add(
                             ProblemType.INVALID_POINTS,

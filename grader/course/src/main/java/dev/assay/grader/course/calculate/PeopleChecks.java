@@ -35,9 +35,8 @@ record PeopleChecks(Ledger ledger, Problems problems) {
 
     /** What people write in place of a group, as {@link Names#letters} returns it. */
     private static final Pattern WORKS_ALONE = Pattern.compile(
-            "(?:works?|working)?(?:solo|alone|individual(?:ly|s)?|indiv|single|independent(?:ly)?|allein(?:e)?|einzel(?:n|abgabe|arbeit)?)"
-                    + "(?:work|project|submission)?|(?:by)?(?:my)?self|(?:onmy)?own|no|na|nil|nobody|nopartner|ungrouped|unknown|tba"
-                    + "|not(?:assigned|inagroup|inateam)|without(?:group|team)|(?:keine|ohne)(?:gruppe)?");
+            "(?:works?|working)?(?:solo|alone|indiv(?:idual(?:ly|s)?)?|single|independent|alleine?|einzel(?:n|abgabe)?)(?:work|project)?"
+                    + "|(?:my)?self|(?:onmy)?own|no|na|nopartner|ungrouped|tba|not(?:assigned|inagroup|inateam)|(?:keine|ohne)(?:gruppe)?");
 
     void checkAccounts(List<String> labs) {
         ledger.classList().people().stream()

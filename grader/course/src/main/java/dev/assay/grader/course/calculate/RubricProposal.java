@@ -42,12 +42,9 @@ public final class RubricProposal {
         Map<String, IntSummaryStatistics> values = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         Map<String, String> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         List<Rubric.Row> cells = new ArrayList<>(rows);
-        Set<String> deductions = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         for (Rubric.Flaw flaw : flaws) {
             if (flaw.kind() == Rubric.Flaw.Kind.UNCOUNTED) {
                 cells.add(flaw.cell());
-            } else if (flaw.kind() == Rubric.Flaw.Kind.DEDUCTION) {
-                deductions.add(flaw.cell().item());
             } else if (flaw.kind() != Rubric.Flaw.Kind.INVALID) {
                 fields.put(flaw.cell().item(), "\"ignore\": true");
             }
@@ -63,8 +60,7 @@ public final class RubricProposal {
         values.forEach((item, all) -> {
             int min = Math.min(0, all.getMin());
             int max = Math.max(0, all.getMax());
-            boolean isDeduction =
-                    deductions.contains(item) || RubricItem.soundsLikeDeduction(item) || (min < 0 && max == 0);
+            boolean isDeduction = RubricItem.soundsLikeDeduction(item) || (min < 0 && max == 0);
             Matcher stated = STATED_MAXIMUM.matcher(item);
             int limit = stated.find()
                     ? Integer.parseInt(stated.group(1)) * 100

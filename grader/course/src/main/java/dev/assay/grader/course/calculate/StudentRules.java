@@ -55,9 +55,13 @@ final class StudentRules {
         });
         ledger.course().map(CourseFile::students).orElse(Map.of()).forEach((text, student) -> {
             student.grades().forEach((lab, grade) -> put(grades, text, lab, grade, (_, last) -> last));
+            boolean isOnlyInRubric = ledger.hasLeftUnlisted(text)
+                    && ledger.rubrics().values().stream()
+                            .flatMap(Rubric::cells)
+                            .anyMatch(row -> text.equalsIgnoreCase(row.recipient()));
             if ((student.dropped().isPresent() || !student.accounts().isEmpty())
-                    && people.findOne(text, "").isEmpty()
-                    && !(student.dropped().isPresent() && isOnlyInRubric(ledger, text, student.accounts()))) {
+                    && !isOnlyInRubric
+                    && people.findOne(text, "").isEmpty()) {
                 addUnknownStudent(text, "");
             }
         });
@@ -118,16 +122,6 @@ final class StudentRules {
                 stated.mostDays(),
                 stated.due(),
                 students);
-    }
-
-    /** A student who left before the first class list is known only from a rubric's rows. */
-    private boolean isOnlyInRubric(Ledger ledger, String text, List<String> accounts) {
-        return people.find(text, "").isEmpty()
-                && ledger.rubrics().values().stream()
-                        .flatMap(Rubric::cells)
-                        .map(Rubric.Row::recipient)
-                        .anyMatch(name ->
-                                name.equalsIgnoreCase(text) || accounts.stream().anyMatch(name::equalsIgnoreCase));
     }
 
     private <T> void put(

@@ -8,8 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * The settings of a course (schema {@code assay/course/v1}). Paths in the file are relative to its folder; here they
@@ -124,21 +122,9 @@ public record CourseFile(
         }
     }
 
-    /** The names and accounts of the students who are marked as dropped. Case does not matter in this set. */
-    public Set<String> droppedNames() {
-        Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-        students.forEach((name, student) -> student.dropped().ifPresent(_ -> {
-            names.add(name);
-            names.addAll(student.accounts());
-        }));
-        return names;
-    }
-
     /** Whether the course requires a declared rubric, and this lab has none. */
     public boolean lacksDeclaration(String labId) {
-        return requiresDeclaredRubrics
-                && !RubricItem.areDeclared(
-                        lab(labId).orElse(LabSettings.DEFAULT).items());
+        return requiresDeclaredRubrics && !RubricItem.areDeclared(labs.getOrDefault(labId, LabSettings.DEFAULT).items);
     }
 
     /** What a lab is worth, in hundredths of a point. */

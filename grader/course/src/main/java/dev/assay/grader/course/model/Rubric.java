@@ -42,8 +42,6 @@ public record Rubric(List<String> files, List<Row> rows, List<Flaw> flaws) {
             UNCOUNTED,
             /** A total that is counted as an item, or that differs from the sum of the items. */
             TOTAL,
-            /** A number that is added, although another row of the header suggests a deduction. */
-            DEDUCTION,
             /** The first number in a column that clearly has no points, such as a maximum. */
             IGNORED
         }

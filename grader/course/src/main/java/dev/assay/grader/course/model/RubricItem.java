@@ -1,8 +1,11 @@
 package dev.assay.grader.course.model;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * An entry of a lab's {@code items} in the course file.
@@ -20,9 +23,9 @@ public record RubricItem(String name, Kind kind, int min, int max, boolean isOpt
                     + "|^late(?:ness| submission)?$|plagiar|(?:mistakes|violations|(?:style|compiler?) errors)$|^errors$"
                     + "|^missing (?:javadoc|comments|files?|tests|readme)");
 
-    /** A maximum or a unit after a name, as in "Report (20)", "Report / 20" or "Report points". */
-    private static final Pattern SCALE = Pattern.compile(
-            "(?i)(?:[(\\[][^(\\[]*\\d[^(\\[]*|(?:/|out of|max\\.?) *\\d+|(?:\\b\\d+ *|[ _(])(?:pts|points|marks|score)\\W*)$");
+    private static final Pattern MAXIMUM =
+            Pattern.compile("(?i)(?:[(\\[/]|out of|max|\\b(?=\\d+ *p))\\D{0,8}\\d[^(\\[/]*$");
+    private static final Pattern UNIT = Pattern.compile("(?i)(?<!\\p{L})(?:pts|points|marks|score)\\W*$");
 
     /** What the course file says about an item. */
     public enum Kind {
@@ -54,26 +57,19 @@ public record RubricItem(String name, Kind kind, int min, int max, boolean isOpt
         return DEDUCTION.matcher(name.replace('_', ' ')).find();
     }
 
-    /** Whether a name ends in a maximum or a unit, as "Report (20)" does. */
-    public static boolean statesScale(String name) {
-        return SCALE.matcher(name).find();
+    /** The pairs of names that differ only in spaces, punctuation, a unit, or a maximum that one of them states. */
+    public static Stream<String> spelledTwice(List<String> names) {
+        Map<String, String> first = names.stream().collect(Collectors.toMap(RubricItem::key, one -> one, (a, _) -> a));
+        return names.stream()
+                .flatMap(name -> Stream.of(name, MAXIMUM.matcher(name).replaceFirst(""))
+                        .map(spelling -> first.getOrDefault(key(spelling), name))
+                        .filter(other -> !other.equals(name))
+                        .map(other -> other + " and " + name));
     }
 
-    /** Whether two names differ only in spaces, punctuation or a stated maximum. "Part (1)" and "Part (2)" do not. */
-    public static boolean areSpellingsOfOne(String one, String other) {
-        String stem = spelling(SCALE.matcher(one).replaceFirst(""));
-        return spelling(one).equals(spelling(other))
-                || (!stem.isEmpty()
-                        && stem.equals(spelling(SCALE.matcher(other).replaceFirst("")))
-                        && (stem.equals(spelling(one))
-                                || stem.equals(spelling(other))
-                                || one.replaceAll("\\D", "").equals(other.replaceAll("\\D", ""))));
-    }
-
-    /** Drops a unit, and keeps "1.1" apart from "11". */
-    private static String spelling(String name) {
-        return Names.letters(
-                name.replaceFirst("(?i)[ _](?:pts|points|marks|score)$", "").replaceAll("(?<=\\d)\\W(?=\\d)", "x"));
+    /** Keeps "1.1" apart from "11". */
+    private static String key(String name) {
+        return Names.letters(UNIT.matcher(name).replaceFirst("").replace('.', 'x'));
     }
 
     /** What a cell adds to the grade. */

@@ -39,6 +39,11 @@ public final class ClassListFile {
                     + "|h?ta|head ta|reader|grader|staff|admin|owner|manager|designer|observer");
     private static final Pattern POSSIBLE_ID = Pattern.compile("[\\w.-]*[a-z][\\w.-]*|[A-Z]*\\d{4,}");
 
+    /** Neither an id nor a name: a footnote's sign, label, count or date, a long text, or an English phrase. */
+    private static final Pattern FOOTNOTE =
+            Pattern.compile("[*\\u2020\\u2021\\u00B9].*|[(\\[#].* .*|.*:(?: .*)?|.* \\d+[-./]\\d+[-./]\\d.*"
+                    + "|\\d+[.)]? [Ss]tudents?|(?:\\S+ ){6}.*|.* (?:by|the|of|is|are|was|has|for|from|on|in|to) .*");
+
     private final DelimitedTable table;
     private final List<Integer> ids = new ArrayList<>();
     private final int canvas;
@@ -138,7 +143,11 @@ public final class ClassListFile {
         Map<String, Student> seen = new HashMap<>();
         int role = table.column("role", "roles", "rolle", "rollen");
         int staff = 0;
-        List<CsvRow> body = table.body();
+        List<CsvRow> body = new ArrayList<>(table.body());
+        for (CsvRow row : table.body().stream().filter(this::isFootnote).toList()) {
+            body.remove(row);
+            say.accept("%s: skipped row %d, which has a note in place of an id".formatted(table.place(), row.number()));
+        }
         List<Long> unidentified = new ArrayList<>();
         for (CsvRow row : body) {
             if (Stream.of(DelimitedTable.cell(row, role).split(", *", -1)).allMatch(STAFF.asMatchPredicate())) {
@@ -195,6 +204,14 @@ public final class ClassListFile {
             say.accept("%s: skipped %s with a staff role".formatted(table.place(), Wording.count(staff, "row")));
         }
         return facts;
+    }
+
+    private boolean isFootnote(CsvRow row) {
+        List<String> texts = identifiers(row, ids).stream()
+                .map(text -> Identifier.parse(text).value())
+                .toList();
+        return texts.stream().anyMatch(FOOTNOTE.asMatchPredicate())
+                && texts.stream().noneMatch(text -> text.matches("[\\w.@+-]+"));
     }
 
     /** Whether a name is that of the account with which teachers try a Canvas course. */

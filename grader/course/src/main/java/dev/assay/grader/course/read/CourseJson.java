@@ -141,10 +141,7 @@ public final class CourseJson {
                         .optional()
                         .map(level -> level.oneOf("standard", "full").equals("full"))
                         .orElse(false),
-                all.get("requireDeclaredRubrics")
-                        .optional()
-                        .map(JsonValue::bool)
-                        .orElse(false),
+                flag(all, "requireDeclaredRubrics"),
                 paths(file, all, "classList"),
                 PolicyJson.rules(all, due, zone, "grade", "accounts", "dropped"),
                 labs,
@@ -228,12 +225,10 @@ public final class CourseJson {
     }
 
     private static RubricItem item(String name, JsonValue json) {
-        Predicate<String> is =
-                flag -> json.get(flag).optional().map(JsonValue::bool).orElse(false);
-        if (is.test("ignore")) {
+        if (flag(json, "ignore")) {
             return RubricItem.named(name, RubricItem.Kind.IGNORED);
         }
-        boolean isDeduction = is.test("deduction");
+        boolean isDeduction = flag(json, "deduction");
         int min = json.get("min")
                 .optional()
                 .map(one -> points(one, isDeduction ? 0 : -RubricItem.LIMIT))
@@ -243,7 +238,7 @@ public final class CourseJson {
                 isDeduction ? RubricItem.Kind.DEDUCTION : RubricItem.Kind.POINTS,
                 min,
                 points(json.get("max"), min),
-                is.test("optional"));
+                flag(json, "optional"));
     }
 
     private static CourseFile.StudentSettings student(JsonValue student) {
@@ -285,6 +280,10 @@ public final class CourseJson {
 
     private static Optional<String> text(JsonValue object, String name) {
         return object.get(name).optional().map(JsonValue::string);
+    }
+
+    private static boolean flag(JsonValue object, String name) {
+        return object.get(name).optional().map(JsonValue::bool).orElse(false);
     }
 
     private static ZoneId zone(JsonValue name) {

@@ -16,10 +16,13 @@ import java.math.RoundingMode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -63,7 +66,7 @@ public final class RubricFile {
             Pattern.compile("(?i)\\b(?:max|maximum|out of|possible|available)\\b|^(?:of|von|/)$");
     private static final Pattern TOTAL = Pattern.compile("(?i).*\\b(?:(?:sub)?total|sum|summe|gesamt)\\b.*");
     private static final Pattern TOTAL_ROW =
-            Pattern.compile("(?i)(?:(?:grand |sub)?total(?: points| score| marks)?|sum|summe|gesamt):?");
+            Pattern.compile("(?i)(?:(?:grand |sub)?total(?: points| score| marks)?|overall|sum|summe|gesamt):?");
     /** The further columns that {@code class answers} writes. */
     private static final Pattern ANSWER = Pattern.compile("(?:response|expected|correct) \\d+");
 
@@ -72,6 +75,13 @@ public final class RubricFile {
     /** Points with a unit, such as "80%", "4/5" or "2 pts". */
     private static final Pattern POINTS_AS_TEXT = Pattern.compile(
             "(?i)[-+]?\\d+(?:[.,]\\d+)? *(?:%|(?:/|of|out of) *\\d+|(?:p|pts?|points?|marks?|punkte?)\\.?)");
+
+    private static final String NUMBER_AS_TITLE =
+            "(?i)\\W*(?:max(?:imum)?|out of|von)?\\W*\\d[\\d.,-]* *(?:p|pts?|points?|marks?|punkte?|max)?\\W*";
+    private static final Pattern OVERALL =
+            Pattern.compile("(?i)(?:overall|final|gesamt\\p{L}+)(?: points| marks?)?(?: *[(/].*)?");
+    private static final Pattern GRADE_AS_TEXT =
+            Pattern.compile("(?i)|\\W?\\d+(?![-./:]\\d+[-./:])\\W.*|[a-f][+-]?|pass|fail|pending|to ?do|absent");
 
     private final DelimitedTable table;
     private final String name;
@@ -101,10 +111,11 @@ public final class RubricFile {
     public static Rubric read(
             Path file, String name, String labId, Collection<String> labs, List<RubricItem> items, Consumer<String> say)
             throws IOException, UnusableDataException {
-        RubricFile rubric = DelimitedTable.read(file)
-                .fromHeader(table -> table.column(RECIPIENT) >= 0
-                        && !new RubricFile(table, name, items).pointColumns().isEmpty())
-                .map(table -> new RubricFile(table, name, items))
+        DelimitedTable all = DelimitedTable.read(file);
+        Function<DelimitedTable, RubricFile> open = table -> new RubricFile(table, name, items).withHeadings(all);
+        RubricFile rubric = all.fromHeader(table -> table.column(RECIPIENT) >= 0
+                        && !open.apply(table).pointColumns().isEmpty())
+                .map(open)
                 .orElseThrow(() -> new UnusableDataException(
                         "%s: its header must name the columns student, item, points and reason, or student and one column for each of the lab's items"
                                 .formatted(name)));
@@ -123,6 +134,31 @@ public final class RubricFile {
             }
         }
         return new Rubric(List.of(name), rubric.rows, rubric.flaws);
+    }
+
+    /** Completes undeclared titles: below "Penalty", "5" becomes "Penalty", and "Style" becomes "Style deduction". */
+    private RubricFile withHeadings(DelimitedTable all) {
+        CsvRow header = table.rows().getFirst();
+        List<CsvRow.Cell> cells = new ArrayList<>(header.cells());
+        List<Integer> counted = new RubricFile(table, name, List.of()).pointColumns();
+        IntPredicate isNumber = at -> at < cells.size() && cells.get(at).value().matches(NUMBER_AS_TITLE);
+        for (CsvRow row : table.column(ITEM) < 0 ? all.rowsAbove(table).reversed() : List.<CsvRow>of()) {
+            String heading = "";
+            // A merged heading is stored in its first column. The title of the whole table is in column 0.
+            for (int at = 1; at < cells.size(); at++) {
+                heading = cellOr(row, at, heading);
+                boolean isMerged = row.text(at).isEmpty() || (row.text(at + 1).isEmpty() && isNumber.test(at + 1));
+                boolean isOpen = RubricItem.find(items, title(at)).isEmpty() && !heading.equals(title(at));
+                if (isOpen && isNumber.test(at) && !isMerged && !heading.matches(NUMBER_AS_TITLE)) {
+                    cells.set(at, new CsvRow.Cell(heading, 0, 0, false));
+                } else if (isOpen && counted.contains(at) && RubricItem.soundsLikeDeduction(heading)) {
+                    cells.set(at, new CsvRow.Cell(title(at) + " deduction", 0, 0, false));
+                }
+            }
+        }
+        List<CsvRow> completed = new ArrayList<>(table.rows());
+        completed.set(0, new CsvRow(header.number(), header.line(), cells));
+        return new RubricFile(new DelimitedTable(table.place(), completed, table.text(), List.of()), name, items);
     }
 
     /** The body has no repetitions of the header, so this one has other columns, or the same in another order. */
@@ -194,9 +230,26 @@ public final class RubricFile {
                         < line.cells().size())
                 .isPresent();
         if (counted.contains(column)) {
-            if (counted.size() > 2 && lines.size() > 2 && lines.stream().allMatch(isSum)) {
-                lines.forEach(
-                        line -> addFlaw(Flaw.Kind.TOTAL, line, column, "counts, but is the sum of the other items"));
+            List<Line> sums = lines.stream().filter(isSum).toList();
+            // A total may be adjusted by hand. Equal rows, and sums of a single number, can be a coincidence.
+            long telling = sums.stream()
+                    .map(line -> line.cells().stream()
+                            .map(cell -> cell.points().orElse(0))
+                            .toList())
+                    .filter(points -> points.size() - Collections.frequency(points, 0) > 2)
+                    .distinct()
+                    .count();
+            Predicate<Line> reachesSum =
+                    line -> points(line.row(), column).orElse(0) >= Math.max(1, sumWithout(title, line));
+            if ((counted.size() > 2 && lines.size() > 2 && sums.size() == lines.size())
+                    || (telling > 1 && 2 * sums.size() >= lines.size())
+                    || (counted.size() > 1
+                            && OVERALL.matcher(title).matches()
+                            && lines.stream().anyMatch(reachesSum))) {
+                for (Line line : lines) {
+                    String differs = "differs from the sum in row " + line.row().number();
+                    addFlaw(Flaw.Kind.TOTAL, line, column, isSum.test(line) ? "counts, but is the sum" : differs);
+                }
             }
             return;
         }
@@ -240,6 +293,8 @@ public final class RubricFile {
         return line.cells().stream()
                 .filter(cell -> !cell.item().equals(title) && cell.points().isPresent())
                 .mapToInt(cell -> RubricItem.find(items, cell.item())
+                        .or(() -> Optional.of(RubricItem.named("", RubricItem.Kind.DEDUCTION))
+                                .filter(_ -> RubricItem.soundsLikeDeduction(cell.item())))
                         .map(item -> item.effect(cell.points().get()))
                         .orElse(cell.points().get()))
                 .sum();
@@ -297,12 +352,24 @@ public final class RubricFile {
                 .filter(column -> !others.contains(column)
                         && !NO_ITEM.matcher(DelimitedTable.cell(header, column).replace('_', ' '))
                                 .matches())
+                .filter(column -> header.size() == 2 || !hasOnlyRemarks(column))
                 .toList();
         // Beside other items, a score is their total.
         return columns.stream()
                 .filter(column -> columns.size() == 1
                         || !RESULT.matcher(DelimitedTable.cell(header, column)).matches())
                 .toList();
+    }
+
+    /** An empty column has no remarks: it may be an item that has not been graded yet. */
+    private boolean hasOnlyRemarks(int column) {
+        List<String> texts = table.body().stream()
+                .map(row -> DelimitedTable.value(row, column))
+                .toList();
+        return !RubricItem.soundsLikeDeduction(title(column))
+                && !texts.stream().allMatch(GRADE_AS_TEXT.asMatchPredicate())
+                && texts.stream().noneMatch(POINTS_AS_TEXT.asMatchPredicate().or(text -> text.matches("#\\D.*")))
+                && table.body().stream().noneMatch(row -> number(row, column).isPresent());
     }
 
     private List<Line> readRows(String labId, Collection<String> labs, List<Integer> columns) {

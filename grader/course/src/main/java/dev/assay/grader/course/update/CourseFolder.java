@@ -173,8 +173,7 @@ public final class CourseFolder {
                 .flatMap(other -> other.items().stream())
                 .filter(item -> RubricItem.find(items, item.name()).isEmpty())
                 .forEachOrdered(item -> items.add(RubricItem.named(item.name(), RubricItem.Kind.IGNORED)));
-        // A course that opts in reads the files again, so that the proposal does not rest on an earlier release's
-        // reading.
+        // A course that opts in reads its files again, because an earlier release may have misread them.
         boolean isPlain = items.isEmpty() && (files.isEmpty() || !course.requiresDeclaredRubrics());
         Optional<Revision> revision = changed(
                 labId,

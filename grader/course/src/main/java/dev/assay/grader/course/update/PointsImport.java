@@ -59,17 +59,14 @@ public final class PointsImport {
             switch (flaw.kind()) {
                 case INVALID ->
                     errors.add("row %d: %s".formatted(flaw.cell().place().row(), flaw.text()));
-                case UNCOUNTED, TOTAL, DEDUCTION -> doubts.add(flaw.cell().item() + " " + flaw.text());
+                case UNCOUNTED, TOTAL -> doubts.add(flaw.cell().item() + " " + flaw.text());
                 case IGNORED ->
                     say.accept(
                             "%s: the column %s %s".formatted(name, flaw.cell().item(), flaw.text()));
             }
         }
-        Set<String> dropped = ledger.course().map(CourseFile::droppedNames).orElse(Set.of());
         for (Rubric.Row row : rubric.rows()) {
-            if (ledger.course()
-                    .filter(course -> course.lacksDeclaration(row.labId()))
-                    .isPresent()) {
+            if (ledger.course().stream().anyMatch(course -> course.lacksDeclaration(row.labId()))) {
                 doubts.add("this course requires a declared rubric, and %s has none".formatted(row.labId()));
             }
             Optional<RubricItem> declared = RubricItem.find(items.apply(row.labId()), row.item())
@@ -87,7 +84,7 @@ public final class PointsImport {
                             row.labId(), lab -> ledger.groups(lab).keySet())
                     .contains(row.recipient());
             List<Person> people = ledger.classList().find(row.recipient(), row.labId());
-            if (!isGroup && people.isEmpty() && dropped.contains(row.recipient())) {
+            if (!isGroup && ledger.hasLeftUnlisted(row.recipient())) {
                 say.accept("%s: skipped, because %s is dropped".formatted(row.place(), row.recipient()));
             } else if (!isGroup && people.size() != 1) {
                 error.accept("\"%s\" is %s; use an id that `assay class status` lists"

@@ -20,6 +20,9 @@ final class CourseCalendar {
     private static final DateTimeFormatter UTC =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
+    /** The start of 2025. A sequence number has 31 bits, which hold 68 years of seconds. */
+    private static final long SEQUENCE_START_SECONDS = 1_735_689_600;
+
     private CourseCalendar() {}
 
     /** The file's text; empty if there are no dates to show, because a calendar must have at least one event. */
@@ -51,7 +54,10 @@ final class CourseCalendar {
                 "BEGIN:VEVENT",
                 "UID:" + UUID.nameUUIDFromBytes(identity.getBytes(UTF_8)),
                 "DTSTAMP:" + UTC.format(course.now()),
+                // Calendars replace an event only by one with a higher number, and a site keeps no earlier versions.
+                "SEQUENCE:" + Math.max(0, course.now().getEpochSecond() - SEQUENCE_START_SECONDS),
                 "DTSTART:" + UTC.format(time),
+                "DURATION:PT1M",
                 "SUMMARY:" + escaped("%s is %s (%s)".formatted(lab.lab().title(), kind, course.title())),
                 "TRANSP:TRANSPARENT",
                 "END:VEVENT");

@@ -21,6 +21,10 @@ class CourseCalendarTest {
     private static final String DUE = "2026-10-09T23:59+02:00[Europe/Berlin]";
 
     private static Optional<String> calendar(String title, Optional<String> due) {
+        return calendar(title, due, Instant.EPOCH);
+    }
+
+    private static Optional<String> calendar(String title, Optional<String> due, Instant now) {
         LabManifest lab = new LabManifest(
                 "clocks", "Clocks", "1", "c", "s", "e", "x", 0, 1, List.of(), List.of(), List.of(), Guidance.NONE);
         return CourseCalendar.of(new Course(
@@ -28,7 +32,7 @@ class CourseCalendarTest {
                 new Course.LateRules(true, Duration.ZERO, 0, 0, 0, Optional.empty()),
                 List.of(new Course.Assignment(
                         lab, false, 100, 100, Optional.empty(), due.map(ZonedDateTime::parse), Optional.empty())),
-                Instant.EPOCH));
+                now));
     }
 
     private static String field(String name, String title, String due) {
@@ -60,6 +64,18 @@ class CourseCalendarTest {
         assertEquals("DTSTART:20261009T215900Z", field("DTSTART", "A", DUE));
         assertEquals(field("UID", "A", DUE), field("UID", "A", "2026-11-01T12:00Z"));
         assertNotEquals(field("UID", "A", DUE), field("UID", "B", DUE));
+    }
+
+    @Test
+    @DisplayName("gives events a duration, and a higher sequence number in each later version")
+    void sequence() {
+        assertEquals("DURATION:PT1M", field("DURATION", "A", DUE));
+        assertEquals("SEQUENCE:0", field("SEQUENCE", "A", DUE));
+        Instant now = Instant.parse("2025-01-02T00:00:00Z");
+        assertTrue(calendar("A", Optional.of(DUE), now).orElseThrow().contains("SEQUENCE:86400\r"));
+        assertTrue(calendar("A", Optional.of("2026-10-01T12:00Z"), now.plusSeconds(1))
+                .orElseThrow()
+                .contains("SEQUENCE:86401\r"));
     }
 
     @Test

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
 
@@ -48,6 +49,7 @@ public final class Ledger {
     private final Enrollment enrollment;
     private final ClassList classList;
     private final Set<String> dropped = new HashSet<>();
+    private final Set<String> droppedNames = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<String, Map<String, List<Entry>>> decisions = new HashMap<>();
     private final SortedMap<String, LabLedger> labs = new ConcurrentSkipListMap<>();
     private ClassList ofAllRuns;
@@ -70,9 +72,10 @@ public final class Ledger {
         enrollment = new Enrollment(facts.accounts(), entries, students);
         classList = enrollment.classList();
 
-        students.forEach((text, student) -> student.dropped()
-                .flatMap(_ -> classList.findOne(text, ""))
-                .ifPresent(person -> dropped.add(person.id())));
+        students.forEach((text, student) -> student.dropped().ifPresent(_ -> {
+            classList.findOne(text, "").ifPresent(person -> dropped.add(person.id()));
+            droppedNames.add(text);
+        }));
         for (Entry entry : entries) {
             if (entry.decision() instanceof Decision.Drop(String account)) {
                 owner(account).ifPresent(person -> dropped.add(person.id()));
@@ -222,6 +225,11 @@ public final class Ledger {
     /** The students who get grades, sorted by id. */
     public List<Student> students() {
         return people().stream().map(Person::student).toList();
+    }
+
+    /** Whether the course file marks this name as dropped, and no class list or submission has it. */
+    public boolean hasLeftUnlisted(String name) {
+        return droppedNames.contains(name) && classList.find(name, "").isEmpty();
     }
 
     /** Whether a student has left the course. */

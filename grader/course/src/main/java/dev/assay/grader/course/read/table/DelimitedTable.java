@@ -178,6 +178,12 @@ public record DelimitedTable(String place, List<CsvRow> rows, Text text, List<De
         return found;
     }
 
+    /** The rows of this file that are above a part of it, in the same sheet. */
+    public List<CsvRow> rowsAbove(DelimitedTable part) {
+        return Stream.concat(Stream.of(this), otherSheets.stream()).filter(sheet -> sheet.text.equals(part.text))
+                .flatMap(sheet -> sheet.rows.stream()).takeWhile(row -> row.number() < part.rows.getFirst().number()).toList();
+    }
+
     private int idColumn() {
         return column(Stream.of(Columns.IDS, Columns.EMAIL).flatMap(List::stream).toList());
     }

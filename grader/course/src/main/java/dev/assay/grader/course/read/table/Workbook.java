@@ -2,10 +2,12 @@ package dev.assay.grader.course.read.table;
 
 import dev.assay.grader.course.UnusableDataException;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
@@ -18,10 +20,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import java.util.zip.ZipOutputStream;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
@@ -52,6 +56,10 @@ final class Workbook {
     /** The built-in date formats of East Asian locales, which have no format code in the file. */
     private static final Pattern LOCAL_DATE_FORMAT = Pattern.compile("2[7-9]|3[0-6]|5[0-8]");
 
+    /** Spreadsheets show such a time as it is written, even if it ends in Z. */
+    private static final Pattern ISO_TIME =
+            Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)T?(\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d{1,9})?)?)?\\d*Z?");
+
     private final TableFile source;
     private final Map<String, byte[]> parts = new TreeMap<>();
     private boolean needsCalculation;
@@ -63,9 +71,9 @@ final class Workbook {
 
     /** The CSV text of the sheet that the path names, or else of each visible sheet, by name. */
     static Map<String, String> sheets(TableFile source) throws IOException, UnusableDataException {
-        byte[] bytes = source.bytes();
+        source.bytes(); // Refuses a file that is too large.
         try {
-            return new Workbook(source).read(bytes);
+            return new Workbook(source).read();
         } catch (IOException | XMLStreamException | RuntimeException e) {
             // The library reports a file that it does not understand with various unchecked exceptions.
             UnusableDataException refusal = new UnusableDataException(
@@ -78,8 +86,8 @@ final class Workbook {
         }
     }
 
-    private Map<String, String> read(byte[] bytes) throws IOException, XMLStreamException, UnusableDataException {
-        unpack();
+    private Map<String, String> read() throws IOException, XMLStreamException, UnusableDataException {
+        byte[] bytes = unpack();
         Map<String, String> targets = new HashMap<>();
         scan("/workbook.xml.rels", xml -> targets.put(attribute(xml, "Id"), attribute(xml, "Target")));
         scan(
@@ -108,10 +116,12 @@ final class Workbook {
         return sheets;
     }
 
-    /** Counts the bytes as they are unpacked, because the sizes that a zip file states can be wrong. */
-    private void unpack() throws IOException, UnusableDataException {
+    /** Returns a copy for the library. Counts the bytes, because the sizes that a zip file states can be wrong. */
+    private byte[] unpack() throws IOException, UnusableDataException {
         int left = MAX_UNPACKED_MEGABYTES << 20;
-        try (ZipFile zip = new ZipFile(source.file().toFile())) {
+        ByteArrayOutputStream copy = new ByteArrayOutputStream();
+        try (ZipFile zip = new ZipFile(source.file().toFile());
+                ZipOutputStream out = new ZipOutputStream(copy)) {
             for (ZipEntry entry : zip.stream().toList()) {
                 try (InputStream in = zip.getInputStream(entry)) {
                     byte[] part = in.readNBytes(entry.getSize() > left ? 0 : left + 1);
@@ -120,9 +130,21 @@ final class Workbook {
                     }
                     left -= part.length;
                     parts.put("/" + entry.getName().toLowerCase(Locale.ROOT), part);
+                    out.putNextEntry(new ZipEntry(entry.getName()));
+                    out.write(forLibrary(part));
                 }
             }
         }
+        return copy.toByteArray();
+    }
+
+    /** The library rejects Strict Open XML and ISO date cells, and takes conditional formats (dxf) for cell formats. */
+    private static byte[] forLibrary(byte[] part) {
+        return new String(part, StandardCharsets.ISO_8859_1)
+                .replace("purl.oclc.org/ooxml/officeDocument/", "schemas.openxmlformats.org/officeDocument/2006/")
+                .replaceAll("(<(?:\\w+:)?c\\s[^<>]*?\\bt=[\"'])d(?=[\"'])", "$1str")
+                .replaceAll("(?s)<((?:\\w+:)?dxfs)\\b[^<>]*(?<!/)>.*?</\\1>", "")
+                .getBytes(StandardCharsets.ISO_8859_1);
     }
 
     /** Visits each element of the part whose path has this ending. */
@@ -151,7 +173,8 @@ final class Workbook {
         scan(part, xml -> {
             if (xml.getLocalName().equals("mergeCell")) {
                 merges.add(CellRangeAddress.valueOf(attribute(xml, "ref")));
-            } else if (xml.getLocalName().equals("c") && List.of("e", "str").contains(attribute(xml, "t"))) {
+            } else if (xml.getLocalName().equals("c")
+                    && List.of("d", "e", "str").contains(attribute(xml, "t"))) {
                 types.put(attribute(xml, "r"), attribute(xml, "t"));
             }
         });
@@ -202,7 +225,7 @@ final class Workbook {
         }
     }
 
-    /** @param type "e" for an error, "str" for a formula whose result is a text, and otherwise empty */
+    /** @param type "d" for an ISO date, "e" for an error, "str" for a formula whose result is a text, and otherwise empty */
     private String text(Cell cell, String type) {
         if (type.equals("e")) {
             return "%s (formula error in %s)".formatted(cell.getText(), cell.getAddress());
@@ -214,22 +237,22 @@ final class Workbook {
         if (cell.getFormula() != null && isMissing) {
             return "#UNCALCULATED (formula in %s; recalculate and save the workbook)".formatted(cell.getAddress());
         }
-        if (!(cell.getValue() instanceof BigDecimal stored)) {
-            return cell.getText().replace("_x000D_", "");
-        }
         String format = LITERAL.matcher(Objects.requireNonNullElse(cell.getDataFormatString(), ""))
                 .replaceAll("")
                 .toLowerCase(Locale.ROOT);
+        Matcher iso = ISO_TIME.matcher(cell.getText());
+        if (type.equals("d") && iso.matches()) {
+            String time = iso.group(1) + "T" + Objects.requireNonNullElse(iso.group(2), "00:00");
+            return time(LocalDateTime.parse(time), !time.startsWith("1899"), format);
+        }
+        if (!(cell.getValue() instanceof BigDecimal stored)) {
+            return cell.getText().replace("_x000D_", "");
+        }
         if (format.matches(".*[ymdhs].*")
                 || LOCAL_DATE_FORMAT
                         .matcher(String.valueOf(cell.getDataFormatId()))
                         .matches()) {
-            LocalDateTime time = cell.asDate().plusNanos(500_000_000).truncatedTo(ChronoUnit.SECONDS);
-            // A date without a time of day must not pass for midnight, nor a time of day for one in 1899.
-            boolean hasTime =
-                    format.contains("h") || stored.stripTrailingZeros().scale() > 0;
-            String pattern = stored.doubleValue() < 1 ? "HH:mm:ss" : hasTime ? "uuuu-MM-dd HH:mm:ss" : "uuuu-MM-dd";
-            return DateTimeFormatter.ofPattern(pattern, Locale.ROOT).format(time);
+            return time(cell.asDate(), stored.doubleValue() >= 1, format);
         }
         boolean isPercent = format.contains("%");
         String number = BigDecimal.valueOf(stored.doubleValue())
@@ -240,5 +263,13 @@ final class Workbook {
         // A format such as 000000 keeps the leading zeros of an id.
         int zeros = format.matches("0+") && number.matches("\\d+") ? format.length() - number.length() : 0;
         return "0".repeat(Math.max(0, zeros)) + number + (isPercent ? "%" : "");
+    }
+
+    /** A date without a time of day must not pass for midnight, nor a time of day for one in 1899. */
+    private static String time(LocalDateTime time, boolean hasDate, String format) {
+        boolean hasTime = format.contains("h") || time.toLocalTime().toNanoOfDay() > 0;
+        return DateTimeFormatter.ofPattern(
+                        !hasDate ? "HH:mm:ss" : hasTime ? "uuuu-MM-dd HH:mm:ss" : "uuuu-MM-dd", Locale.ROOT)
+                .format(time.plusNanos(500_000_000).truncatedTo(ChronoUnit.SECONDS));
     }
 }

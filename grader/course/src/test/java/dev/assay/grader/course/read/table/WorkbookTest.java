@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -117,6 +119,55 @@ public class WorkbookTest {
         assertEquals(
                 expected.startsWith("#"),
                 DelimitedTable.formulaError(row, List.of(1)).isPresent());
+    }
+
+    @Test
+    void aConditionalFormatDoesNotReplaceACellFormat() throws Exception {
+        Path book = book();
+        List<String> before = body(with(book, "path"));
+        String formats = IntStream.range(164, 180)
+                .mapToObj("<dxf><numFmt numFmtId='%d' formatCode='0%%'/></dxf>"::formatted)
+                .collect(Collectors.joining("", "</cellStyles><dxfs>", "</dxfs>"));
+        edit(book, "xl/styles.xml", xml -> xml.replace("</cellStyles>", formats));
+        assertEquals(before, body(with(book, "path")));
+    }
+
+    @Test
+    void readsStrictOpenXml() throws Exception {
+        Path book = book();
+        List<String> before = body(with(book, "path"));
+        for (String part : List.of(
+                "_rels/.rels",
+                "xl/_rels/workbook.xml.rels",
+                "xl/workbook.xml",
+                "xl/styles.xml",
+                "xl/worksheets/sheet5.xml")) {
+            edit(
+                    book,
+                    part,
+                    xml -> xml.replaceAll(
+                            "schemas.openxmlformats.org/(officeDocument|spreadsheetml)/2006",
+                            "purl.oclc.org/ooxml/$1"));
+        }
+        assertEquals(before, body(with(book, "path")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "6, B5, 2026-10-09T23:58:59.99999979045242400, 2026-10-09 23:59:00",
+        "6, B5, 2026-10-09T00:00:00.000Z, 2026-10-09",
+        "6, B5, 17:30:00, 17:30:00",
+        "5, C2, 2026-10-10, 2026-10-10 00:00:00"
+    })
+    void readsIsoDateCells(int sheet, String cell, String stored, String expected) throws Exception {
+        Path book = book();
+        edit(
+                book,
+                "xl/worksheets/sheet%d.xml".formatted(sheet),
+                xml -> xml.replaceFirst(
+                        "(<c r=\"%s\" s=\"\\d+\") t=\"n\"><v>[^<]*".formatted(cell), "$1 t=\"d\"><v>" + stored));
+        CsvRow row = with(book, sheet == 6 ? "kind" : "path").rows().get(cell.charAt(1) - '1');
+        assertEquals(expected, row.text(cell.charAt(0) - 'A'));
     }
 
     @Test
