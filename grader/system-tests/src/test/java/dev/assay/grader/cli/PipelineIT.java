@@ -150,11 +150,15 @@ class PipelineIT {
     }
 
     @Test
-    void aMistakeInTheInputsGivesNoScore() throws Exception {
-        Run unreachable = action(Map.of("public", "true", "fail-under", "100"));
+    void aThresholdThatThePublicTestsCannotReachIsExplained() throws Exception {
+        action(Map.of("public", "true", "fail-under", "100")).expect(1, "use --require-all-tests");
+    }
 
-        assertEquals(
-                "", unreachable.expect(2, "use --require-all-tests").outputs().get("score"));
+    @Test
+    void aMistakeInTheInputsGivesNoScore() throws Exception {
+        Run unknown = action(Map.of("lab", "missing"));
+
+        assertEquals("", unknown.expect(2, "missing").outputs().get("score"));
         action(Map.of("require-all-tests", "yes")).expect(2, "require-all-tests must be true or false");
     }
 

@@ -212,7 +212,6 @@ public final class GradeCommand extends LabCommand {
         Installation program = program();
         Lab onShelf = program.labFolders().lab(labId);
         Lab lab = publicTests ? onShelf.withPublicTests() : course.on(onShelf);
-        checkReachable(lab.manifest());
         OutputFolder folder = OutputFolder.asked(spec, out);
         ProgressLine line = new ProgressLine(terminal, verbose);
         Graded graded;
@@ -384,21 +383,16 @@ public final class GradeCommand extends LabCommand {
         }
     }
 
-    private void checkReachable(LabManifest lab) {
-        int max = lab.parts().stream().mapToInt(LabManifest.Part::points).sum();
-        if (publicTests && failUnder != null && failUnder.compareTo(BigDecimal.valueOf(max, 2)) > 0) {
-            throw usage(("--fail-under %s can never be met with --public, because the public tests award %s points;"
-                            + " use --require-all-tests to fail if one of them fails")
-                    .formatted(failUnder.toPlainString(), TerminalCard.points(max)));
-        }
-    }
-
     private int exitCode(Scorecard card) {
         if (card.status() == Scorecard.Status.UNGRADABLE) {
             return ExitCode.UNGRADABLE;
         }
         if (failUnder != null && BigDecimal.valueOf(card.score(), 2).compareTo(failUnder) < 0) {
             terminal.say("the score is below " + failUnder.toPlainString());
+            if (publicTests && failUnder.compareTo(BigDecimal.valueOf(card.max(), 2)) > 0) {
+                terminal.say("the public tests award only " + TerminalCard.points(card.max())
+                        + " points; use --require-all-tests to fail only if one of them fails");
+            }
             return ExitCode.DOES_NOT_HOLD;
         }
         Optional<String> unmet = requiresAllTests ? Failures.whyNotAllPassed(card) : Optional.empty();
