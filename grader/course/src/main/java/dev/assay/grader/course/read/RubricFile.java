@@ -150,7 +150,8 @@ public final class RubricFile {
                 boolean isMerged = row.text(at).isEmpty() || (row.text(at + 1).isEmpty() && isNumber.test(at + 1));
                 boolean isOpen = RubricItem.find(items, title(at)).isEmpty() && !heading.equals(title(at));
                 if (isOpen && isNumber.test(at) && !isMerged && !heading.matches(NUMBER_AS_TITLE)) {
-                    cells.set(at, new CsvRow.Cell(heading, 0, 0, false));
+                    boolean isNegative = title(at).matches("\\D*[-−]\\d.*") && !RubricItem.soundsLikeDeduction(heading);
+                    cells.set(at, new CsvRow.Cell(isNegative ? heading + " deduction" : heading, 0, 0, false));
                 } else if (isOpen && counted.contains(at) && RubricItem.soundsLikeDeduction(heading)) {
                     cells.set(at, new CsvRow.Cell(title(at) + " deduction", 0, 0, false));
                 }
@@ -381,13 +382,19 @@ public final class RubricFile {
         boolean hasItemColumns = hasListedColumns() || (item < 0 && table.column("points") < 0);
         int width = table.rows().getFirst().size();
         List<Line> lines = new ArrayList<>();
+        String lastItem = "";
         for (CsvRow row : table.body()) {
+            lastItem = cellOr(row, item, lastItem);
             String rowLab = cellOr(row, lab, labId);
             String why = DelimitedTable.cell(row, reason);
             String error = "";
             if (!labs.contains(rowLab)) {
                 error = "\"%s\" is not a lab; use --lab, or add a column named lab".formatted(rowLab);
                 rowLab = labId;
+            } else if (RubricItem.soundsLikeDeduction(lastItem)
+                    && DelimitedTable.cell(row, item).isEmpty()
+                    && points(row, columns.getFirst()).orElse(0) > 0) {
+                error = "it names no item, and may belong to \"%s\" above it; name the item in each row".formatted(lastItem);
             } else if (why.length() > MAX_REASON_CHARS) {
                 error = "the reason has more than %d characters".formatted(MAX_REASON_CHARS);
             } else if (IntStream.range(width, row.size())
