@@ -210,7 +210,7 @@ public final class FakeCourse implements AutoCloseable {
         store.note(lab, submission, key, score);
     }
 
-    private static byte[] score(int points) {
+    public static byte[] score(int points) {
         return ScoreJson.bytes(new Scorecard(
                 new Scorecard.LabName(LAB, "Key/value server", "1", IDENTITY.labDigest()),
                 new Scorecard.Grader(IDENTITY.graderVersion(), IDENTITY.jdk()),

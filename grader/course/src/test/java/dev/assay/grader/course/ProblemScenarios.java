@@ -4,6 +4,7 @@ import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.GradeKey;
 import dev.assay.grader.course.model.Push;
+import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.StoredGrade;
 import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.read.CourseJson;
@@ -25,6 +26,7 @@ import java.util.Optional;
 /** A small course for each type of problem. The switch has no default, so a new type does not compile without one. */
 record ProblemScenarios(FakeCourse course) {
     private static final String ON_TIME = "ada,full,2020-10-09 22:00\nbo,partial,2020-10-09 22:00\n";
+    private static final Instant LATE = Instant.parse("2020-10-10T12:00:00Z");
     private static final String DOWNLOAD = "'submissions': 'in'";
     private static final String ROSTER = "'submissions': 'roster.csv'";
     private static final String RUBRIC = ROSTER + ", 'testPoints': 80, 'rubric': 'rubric.csv'";
@@ -76,6 +78,42 @@ record ProblemScenarios(FakeCourse course) {
                 () -> {
                     push(1, "ada", "", true);
                     push(1, "bo", "", true);
+                };
+            case MISSING_REPOSITORY -> () -> push(repository("bo").missing(LATE), LATE, "", true);
+            case ONLY_OTHER_BRANCH, OTHER_BRANCH ->
+                () -> {
+                    String account = type == ProblemType.OTHER_BRANCH ? "bo" : "cy";
+                    update();
+                    course.store
+                            .pushes()
+                            .add(
+                                    "kv",
+                                    List.of(repository(account, new Push.Branch("draft", "c0ffee", "other", false))),
+                                    List.of(),
+                                    List.of());
+                };
+            case STAFF_SUBMISSION, STAFF_PUSH, UNKNOWN_PUSHER ->
+                () -> {
+                    course.store.history().record("", Setting.GITHUB_TOKEN_OWNERS, "teacher");
+                    push(
+                            repository("bo"),
+                            type == ProblemType.STAFF_SUBMISSION ? LATE.minusSeconds(200_000) : LATE,
+                            type == ProblemType.UNKNOWN_PUSHER ? "tutor" : "teacher",
+                            true);
+                };
+            case UNTOUCHED_TEMPLATE ->
+                () -> {
+                    push(repository("cy"), LATE, "", true);
+                    course.store
+                            .history()
+                            .record(
+                                    "kv",
+                                    Setting.GITHUB_TEMPLATES,
+                                    course.book
+                                            .ledger()
+                                            .counted("kv", "ada")
+                                            .getFirst()
+                                            .digest());
                 };
             case UNRECORDED_PUSH -> () -> push(1, "bo", "", false);
             case SEVERAL_REPOSITORIES ->
@@ -408,15 +446,23 @@ record ProblemScenarios(FakeCourse course) {
 
     /** A late push of the code that scores 100. */
     private void push(long repository, String account, String failure, boolean isRecorded) throws Exception {
+        push(new Push.Repository(repository, account, "main", failure, List.of()), LATE, "", isRecorded);
+    }
+
+    private static Push.Repository repository(String account, Push.Branch... branches) {
+        return new Push.Repository(1, account, "main", "", List.of(branches));
+    }
+
+    private void push(Push.Repository repository, Instant time, String pusher, boolean isRecorded) throws Exception {
+        String account = repository.account();
         update();
         String digest = course.book.ledger().counted("kv", "ada").getFirst().digest();
-        Instant time = Instant.parse("2020-10-10T12:00:00Z");
         course.store
                 .pushes()
                 .add(
                         "kv",
-                        List.of(new Push.Repository(repository, account, "main", failure)),
-                        List.of(new Push(repository, account, "c0ffee", time, isRecorded, 0, digest, "")),
+                        List.of(repository),
+                        List.of(new Push(repository.id(), account, "c0ffee", time, isRecorded, 0, digest, pusher, "")),
                         List.of(new Submission(account, digest, Optional.of(time), "kv-" + account, 0, 0)));
         update();
     }

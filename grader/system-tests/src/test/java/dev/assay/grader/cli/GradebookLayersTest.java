@@ -31,7 +31,7 @@ class GradebookLayersTest {
             Map.entry("grading", Set.of("store")),
             Map.entry("similarity", Set.of("read")),
             Map.entry("update", Set.of("people", "read", "store", "calculate", "write", "grading")),
-            Map.entry("github", Set.of("store", "calculate", "grading", "update")),
+            Map.entry("github", Set.of("people", "store", "calculate", "grading", "update")),
             Map.entry("workflow", Set.of("store", "calculate", "write", "grading", "update", "github")));
 
     private static final JavaClasses MODULE =

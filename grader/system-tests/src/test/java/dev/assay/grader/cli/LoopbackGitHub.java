@@ -38,7 +38,7 @@ import javax.net.ssl.SSLContext;
 /**
  * A stand-in for GitHub on loopback, which the real gh and git reach over HTTPS. Its paths, parameters and fields follow
  * these operations of GitHub's OpenAPI description: repos/list-for-org, get, list-activities, create-commit-status,
- * list-commit-statuses-for-ref, create-commit-comment and list-comments-for-commit.
+ * list-commit-statuses-for-ref, create-commit-comment and list-comments-for-commit. Of GraphQL, it has only the viewer.
  */
 final class LoopbackGitHub implements AutoCloseable {
     static final String TOKEN = "token-of-the-stand-in";
@@ -271,6 +271,8 @@ final class LoopbackGitHub implements AutoCloseable {
         Matcher api = REPOSITORY.matcher(path);
         if (path.equals("/api/v3/orgs/course/repos")) {
             return page(exchange, repositories.stream().map(Repository::json).toList(), "page");
+        } else if (path.equals("/api/graphql")) {
+            return new Reply(200, Map.of(), "{\"data\": {\"viewer\": {\"login\": \"teacher\"}}}".getBytes(UTF_8));
         } else if (git.matches() && find(git.group(1)).isPresent()) {
             boolean isRefs = git.group(2).equals("info/refs");
             return new Reply(

@@ -258,7 +258,7 @@ class ReleasedFilesIT {
     }
 
     @Test
-    @DisplayName("a grading repository is published again with its settings, and then posts only new pushes")
+    @DisplayName("a grading repository is published again with its settings, and then posts only what is new")
     void gradingRepository() throws Exception {
         for (String archive : List.of("github", "class", "packs")) {
             unpack(VERSION_3, archive);
@@ -286,7 +286,12 @@ class ReleasedFilesIT {
                     "-c",
                     "cd github/grading && JDK_JAVA_OPTIONS=-Dassay.aot=off sh assay/bin/assay class update --github");
 
-            assertEquals(List.of(), ada.statuses);
+            assertEquals(
+                    List.of("100 of 100 points. This code is accepted as an attempt, 1 day late."),
+                    ada.statuses.stream()
+                            .map(status -> status.text("description"))
+                            .toList());
+            assertEquals(List.of(), ada.comments);
             assertEquals(
                     List.of(commit + " 100 of 100 points"),
                     bob.statuses.stream()

@@ -13,6 +13,7 @@ import picocli.CommandLine.Command;
         },
         subcommands = {
             ClassInitCommand.class,
+            ClassRepositoriesCommand.class,
             ClassUpdateCommand.class,
             ClassExplainCommand.class,
             ClassExportCommand.class,

@@ -19,6 +19,7 @@ import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.write.CanvasColumn;
 import dev.assay.grader.course.write.ExportedCells;
 import dev.assay.grader.course.write.FilledWorksheet;
+import dev.assay.grader.course.write.GitHubFreshness;
 import dev.assay.grader.course.write.MarkTable;
 import dev.assay.grader.intake.Wording;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -151,6 +153,9 @@ final class ClassExportCommand extends LabCommand {
             isIncomplete = labId == null && term.problems().stream()
                     .anyMatch(problem -> problem.type() == ProblemType.UNREAD_SUBMISSIONS && !labs.contains(problem.labId()));
             Ledger ledger = grades.ledger();
+            Set<String> read = new LinkedHashSet<>(labs);
+            ledger.course().filter(_ -> labId == null).ifPresent(course -> read.addAll(course.labs().keySet()));
+            read.forEach(lab -> GitHubFreshness.of(ledger, term, lab).ifPresent(store::say));
             cells = new ExportedCells(grades.history()::exported, ledger.classList());
             for (Path file : into) {
                 fill(file, ledger, term, labs);

@@ -51,6 +51,11 @@ final class ClassUpdateCommand extends LabCommand {
     private boolean isDryRun;
 
     @Option(
+            names = "--regrade",
+            description = "Regrade each lab whose tests have changed, instead of reporting a problem.")
+    private boolean regrades;
+
+    @Option(
             names = "--accept",
             paramLabel = "ID",
             description = "Release the grades that a problem blocks, until its facts change. It needs --reason. Repeat"
@@ -106,6 +111,7 @@ final class ClassUpdateCommand extends LabCommand {
                 new GitHub(System.getenv()),
                 repositories,
                 github.postsNothing,
+                regrades,
                 isDryRun,
                 threads,
                 accepted,

@@ -68,7 +68,7 @@ final class GitHubCommand extends LabCommand {
             names = "--course",
             paramLabel = "FILE",
             description = "A course file to copy into the grading repository, with its class lists, groups, rubrics and"
-                    + " overrides. It replaces the one that is there.")
+                    + " overrides. It replaces the one that is there, but labs that were published earlier are kept.")
     private Path courseFile;
 
     @Option(
@@ -98,6 +98,13 @@ final class GitHubCommand extends LabCommand {
                     "Minutes between scheduled runs: 5, 10, 15, 20, 30 or 60 (default: as before, or 60). Each run"
                             + " costs at least one Actions minute.")
     private Integer intervalMinutes;
+
+    @Option(
+            names = "--student-workflow",
+            negatable = true,
+            description = "Whether the template runs the public tests on each push, which costs at least one Actions"
+                    + " minute (default: as before, or yes).")
+    private Boolean hasStudentWorkflow;
 
     @Override
     public Integer call() throws IOException {
@@ -142,6 +149,11 @@ final class GitHubCommand extends LabCommand {
                 .forEach((id, lab) -> lab.overrides()
                         .ifPresent(file -> Overrides.read(
                                 file, program.labFolders().lab(id).manifest()))));
+        if (source.isPresent()) {
+            settings.keepPublishedLabs(ids)
+                    .forEach(id ->
+                            terminal.say("%s is still graded; to stop that, set its \"github\" to null".formatted(id)));
+        }
         for (String id : ids) {
             if (program.sources(id).isEmpty()) {
                 throw usage(
@@ -164,8 +176,11 @@ final class GitHubCommand extends LabCommand {
         settings.files().writeFolder(grading());
         for (String id : ids) {
             PublishedFolder folder = writable(template(id), StudentPackage.HOME);
+            boolean runsTests = hasStudentWorkflow != null
+                    ? hasStudentWorkflow
+                    : !folder.isPublished() || Files.exists(template(id).resolve(GitHubRepositories.STUDENT_WORKFLOW));
             folder.clear(StudentPackage.HOME);
-            folder.write(repositories.template(announced(program.labFolders().lab(id))));
+            folder.write(repositories.template(announced(program.labFolders().lab(id)), runsTests));
         }
         printCommands(course, ids, key);
     }
@@ -208,12 +223,13 @@ final class GitHubCommand extends LabCommand {
             terminal.out().println("(cd %s && gh secret set SUBMISSIONS_TOKEN)".formatted(quoted(grading())));
         }
         terminal.out().flush();
-        terminal.say("SUBMISSIONS_TOKEN is a fine-grained token for all repositories of the organization, with read and"
-                + " write access to Contents and to Commit statuses.");
+        terminal.say(
+                "SUBMISSIONS_TOKEN is a fine-grained token for all repositories of the organization, with read access to Contents, and read and write access to Commit statuses.");
         terminal.say("set the organization's base permission to \"No permission\" first, or its members can read the"
                 + " hidden tests.");
-        ids.forEach(id -> terminal.say("name each student's private copy of the template %s%sACCOUNT"
-                .formatted(owner, LabRepositories.prefix(course, id))));
+        ids.forEach(id -> terminal.say(
+                "then give each student a copy of the template: assay class repositories --lab %s --course %s"
+                        .formatted(id, quoted(grading()))));
     }
 
     /** Returns whether the commands create the repository, and do not just update it. */

@@ -2,6 +2,7 @@ package dev.assay.grader.cli.publish;
 
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonArray;
+import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.assay.grader.course.UnusableDataException;
@@ -14,6 +15,7 @@ import dev.assay.grader.publish.Bundle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,6 +60,47 @@ final class GradingCourseFile {
                 setOverrides(id, settings.overrides().get());
             }
         }
+    }
+
+    /**
+     * Takes over the settings on GitHub that the repository's course file has and its replacement lacks. Labs that are
+     * not being published also keep their overrides, or their whole entry if the replacement has none.
+     *
+     * @return the ids of the other labs that are still graded
+     */
+    List<String> keepPublishedLabs(List<String> publishing) throws IOException, UnusableDataException {
+        List<String> kept = new ArrayList<>();
+        if (!Files.exists(file)) {
+            return kept;
+        }
+        CourseFile published = CourseJson.read(file);
+        JsonObject oldLabs =
+                object(JsonParser.parseString(TextFile.read(file).text()).getAsJsonObject(), "labs");
+        published.courseKey().ifPresent(_ -> useKey());
+        for (String id : published.labs().keySet()) {
+            if (published.labs().get(id).github().isEmpty()) {
+                continue;
+            }
+            JsonObject old = object(oldLabs, id);
+            boolean isOther = !publishing.contains(id);
+            if (isOther && !object(json, "labs").has(id)) {
+                object(json, "labs").add(id, old);
+            }
+            if (!(lab(id).get("github") instanceof JsonNull)) {
+                JsonObject github = object(old, "github");
+                addMissing(github, object(lab(id), "github"), List.copyOf(github.keySet()));
+                addMissing(
+                        old, lab(id), isOther ? List.of("repositoryPrefix", "overrides") : List.of("repositoryPrefix"));
+                if (isOther) {
+                    kept.add(id);
+                }
+            }
+        }
+        return kept;
+    }
+
+    private static void addMissing(JsonObject from, JsonObject to, List<String> fields) {
+        fields.stream().filter(name -> from.has(name) && !to.has(name)).forEach(name -> to.add(name, from.get(name)));
     }
 
     private void copy(JsonObject parent, String field, String folder, List<Path> files) throws IOException {

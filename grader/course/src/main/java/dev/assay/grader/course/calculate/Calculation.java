@@ -179,7 +179,7 @@ public final class Calculation {
     }
 
     private Candidate candidate(Attempt attempt, int freeDaysLeft) {
-        int late = daysLate(attempt);
+        int late = attempt.submittedAt().map(this::daysLate).orElse(0);
         // A free day that saves nothing is not spent.
         int free = attempt.points() == 0 || policy.lossPerDay() == 0
                 ? 0
@@ -311,13 +311,20 @@ public final class Calculation {
                                         : policyFile + ", due")));
     }
 
-    /** The days that have begun since the deadline; 0 without a deadline or a time. */
-    private int daysLate(Attempt attempt) {
-        if (deadline.isEmpty() || attempt.submittedAt().isEmpty()) {
+    /** How late work at this time would be for the student of a final grade. */
+    static int daysLate(Policy policy, Mark mark, Instant time) {
+        return new Calculation(
+                        policy, "", mark.student(), mark.labId(), mark.basis().standing())
+                .daysLate(time);
+    }
+
+    /** The days that have begun since the deadline; 0 without a deadline. */
+    private int daysLate(Instant time) {
+        if (deadline.isEmpty()) {
             return 0;
         }
         ZonedDateTime last = deadline.get();
-        ZonedDateTime submitted = attempt.submittedAt().get().atZone(last.getZone());
+        ZonedDateTime submitted = time.atZone(last.getZone());
         if (!submitted.isAfter(last.plus(policy.grace()))) {
             return 0;
         }

@@ -34,6 +34,21 @@ public enum ProblemType {
             Reach.ATTEMPTS,
             "a push has not been read; run `assay class update --github` again, or accept the problem if the commit or"
                     + " its repository was deleted or no longer belongs to the lab"),
+    MISSING_REPOSITORY(
+            Kind.STALE,
+            Reach.ATTEMPTS,
+            "GitHub no longer lists the student's repository, so pushes may be missing; give the token access to all"
+                    + " repositories, or accept the problem if it was deleted or transferred"),
+    ONLY_OTHER_BRANCH(
+            Kind.INCOMPLETE,
+            Reach.ATTEMPTS,
+            "the default branch earns no points, but there is work on a branch that is not graded; have the student"
+                    + " merge it, and use `assay class retime` if that is late, or accept the problem"),
+    STAFF_SUBMISSION(
+            Kind.CONFLICTING,
+            Reach.ATTEMPTS,
+            "staff made the last change to the sources, and it does not count; if it is the student's work, have the"
+                    + " student push a change or set the grade in the course file, or else accept the problem"),
     RENAMED_REPOSITORY(
             Kind.CONFLICTING,
             Reach.ATTEMPTS,
@@ -42,7 +57,7 @@ public enum ProblemType {
     UNRECORDED_PUSH(
             Kind.IMPLAUSIBLE,
             Reach.ATTEMPTS,
-            "the counted attempt looks late, but GitHub had no record of its push; check the repository's Activity page,"
+            "an attempt that could count looks late, but GitHub had no record of its push; check the repository's Activity page,"
                     + " and run `assay class retime` or accept the problem"),
     SEVERAL_REPOSITORIES(
             Kind.CONFLICTING,
@@ -231,6 +246,11 @@ public enum ProblemType {
     UNKNOWN_LAB(Kind.INEFFECTIVE, Reach.ATTEMPTS, "a rule has no effect; fix the lab's id"),
     ASSUMED_RUBRIC(
             "the rubric is not declared, so Assay assumes this formula; check the proposed items, and paste them into the lab in the course file"),
+    UNTOUCHED_TEMPLATE("no submission, because the repository still has the template's sources"),
+    OTHER_BRANCH("work on a branch that is not graded; it counts once it is merged into the default branch"),
+    STAFF_PUSH("a push by staff after the deadline does not count"),
+    UNKNOWN_PUSHER("the counted attempt is late, and another account pushed it; if that is a member of staff, add it to"
+            + " staff in the lab's github block"),
     DROPPED_BUT_LISTED(
             "dropped, but on a newer class list; if they have enrolled again, remove dropped from the course file, or undo the drop"),
     SEVERAL_SUBMITTERS(

@@ -2,6 +2,9 @@ package dev.assay.grader.course.calculate;
 
 import dev.assay.grader.course.calculate.Evidence.Released;
 import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.calculate.ledger.PushHistory.Item;
+import dev.assay.grader.course.calculate.ledger.PushHistory.Kind;
+import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.Push;
 import dev.assay.grader.course.model.Student;
@@ -22,17 +25,19 @@ import java.util.stream.Collectors;
 
 /** Finds the final grades of one lab that the pushes on GitHub leave in doubt. */
 final class PushChecks {
+    private final Ledger ledger;
     private final Policy policy;
     private final String labId;
     private final Problems problems;
-    private final Map<String, List<Push.Repository>> unread = new HashMap<>();
+    private final Map<String, List<Push.Repository>> repositories = new HashMap<>();
     private final Map<String, List<Rename>> renamed = new HashMap<>();
-    private final Map<String, List<Push>> pushes = new HashMap<>();
+    private final Map<String, List<Item>> pushes = new HashMap<>();
 
     /** A repository that has pushes from the time when its name stood for another account. */
     private record Rename(String from, String to) {}
 
     PushChecks(Ledger ledger, Policy policy, String labId, Problems problems) {
+        this.ledger = ledger;
         this.policy = policy;
         this.labId = labId;
         this.problems = problems;
@@ -42,13 +47,12 @@ final class PushChecks {
         Map<Long, String> accounts = new HashMap<>();
         for (Push.Repository repository : ledger.repositories(labId)) {
             accounts.put(repository.id(), repository.account());
-            if (!repository.failure().isEmpty()) {
-                put(unread, recipients.apply(repository.account()), repository);
-            }
+            put(repositories, recipients.apply(repository.account()), repository);
         }
         Set<Rename> renames = new TreeSet<>(Comparator.comparing(Rename::from).thenComparing(Rename::to));
+        ledger.pushHistory(labId)
+                .forEach(item -> put(pushes, recipients.apply(item.push().account()), item));
         for (Push push : ledger.pushes(labId)) {
-            put(pushes, recipients.apply(push.account()), push);
             renames.add(new Rename(push.account(), accounts.getOrDefault(push.repository(), push.account())));
         }
         for (Rename rename : renames) {
@@ -75,33 +79,96 @@ final class PushChecks {
                     one.from() + " to " + one.to(),
                     Released.RENAME.of(one.from(), one.to()));
         }
-        for (Push.Repository one : unread.getOrDefault(student.id(), List.of())) {
-            problems.add(
-                    ProblemType.UNREAD_PUSHES, labId, student, one.failure(), Released.STUDENT_VALUE.of(one.failure()));
+        repositories.getOrDefault(student.id(), List.of()).forEach(one -> checkRepository(mark, one));
+        List<Item> own = pushes.getOrDefault(student.id(), List.of());
+        List<Push> attempts = own.stream()
+                .filter(item -> item.kind() == Kind.ATTEMPT)
+                .map(Item::push)
+                .toList();
+        for (Attempt attempt : mark.basis().standing().attempts()) {
+            attempts.stream()
+                    .filter(push -> push.submission().equals(attempt.digest())
+                            && attempt.submittedAt().equals(Optional.of(push.pushedAt())))
+                    .findFirst()
+                    .ifPresent(push -> checkAttempt(mark, attempt, push, attempts));
         }
-        List<Push> own = pushes.getOrDefault(student.id(), List.of());
-        mark.attempt()
-                .ifPresent(attempt -> own.stream()
-                        .filter(push -> push.submission().equals(attempt.digest())
-                                && attempt.submittedAt().equals(Optional.of(push.pushedAt())))
-                        .findFirst()
-                        .ifPresent(push -> checkCounted(mark, push, own)));
+        own.stream()
+                .filter(item -> item.kind() != Kind.UNCHANGED)
+                .reduce((_, later) -> later)
+                .ifPresent(last -> checkLastChange(mark, last));
     }
 
-    private void checkCounted(Mark mark, Push counted, List<Push> all) {
-        String commit = Submission.abbreviate(counted.commit());
+    private void checkRepository(Mark mark, Push.Repository repository) {
+        Student student = mark.student();
+        String failure = repository.failure();
+        if (!failure.isEmpty()) {
+            problems.add(ProblemType.UNREAD_PUSHES, labId, student, failure, Released.STUDENT_VALUE.of(failure));
+        }
+        if (repository.isMissing()) {
+            problems.add(
+                    ProblemType.MISSING_REPOSITORY,
+                    labId,
+                    student,
+                    "",
+                    Evidence.of(repository.id(), repository.readVersion()));
+        }
+        for (Push.Branch branch : ledger.ungradedBranches(labId, repository)) {
+            boolean hasNoPoints = mark.reached() == 0;
+            problems.add(
+                    hasNoPoints ? ProblemType.ONLY_OTHER_BRANCH : ProblemType.OTHER_BRANCH,
+                    labId,
+                    student,
+                    "branch " + branch.name(),
+                    Evidence.of(branch.submission()));
+        }
+    }
+
+    private void checkLastChange(Mark mark, Item last) {
+        Push push = last.push();
+        boolean hasNoAttempt = mark.basis().standing().attempts().isEmpty() && !mark.isWaiting();
+        boolean isCounted = mark.attempt()
+                .filter(one -> one.digest().equals(push.submission()))
+                .isPresent();
+        if (last.kind() == Kind.TEMPLATE && hasNoAttempt) {
+            problems.add(ProblemType.UNTOUCHED_TEMPLATE, labId, mark.student());
+        } else if (last.kind() == Kind.STAFF && !isCounted) {
+            // Staff may have uploaded or merged the student's own work.
+            boolean isDoubtful = hasNoAttempt || !isLate(mark, push);
+            addPusher(isDoubtful ? ProblemType.STAFF_SUBMISSION : ProblemType.STAFF_PUSH, mark, push);
+        }
+    }
+
+    private void checkAttempt(Mark mark, Attempt attempt, Push push, List<Push> all) {
+        String commit = Submission.abbreviate(push.commit());
         Consumer<ProblemType> add =
                 type -> problems.add(type, labId, mark.student(), "commit " + commit, Released.COMMIT.of(commit));
-        boolean isLate = mark.basis()
-                .deadline()
-                .filter(deadline -> counted.pushedAt().isAfter(deadline.plus(policy.grace())))
-                .isPresent();
-        if (isLate && !counted.isRecorded()) {
+        boolean isCounted = mark.attempt().equals(Optional.of(attempt));
+        boolean isLast = policy.attempts() == Policy.Attempts.LAST;
+        boolean couldCount = isLast
+                ? mark.submittedAt().filter(push.pushedAt()::isBefore).isEmpty()
+                : mark.daysLate() > 0 || attempt.points() > mark.reached();
+        if (isLate(mark, push) && !push.isRecorded() && (isCounted || couldCount)) {
             add.accept(ProblemType.UNRECORDED_PUSH);
         }
-        if (policy.attempts() == Policy.Attempts.LAST
-                && all.stream().anyMatch(other -> other.repository() != counted.repository())) {
+        if (isCounted && isLast && all.stream().anyMatch(other -> other.repository() != push.repository())) {
             add.accept(ProblemType.SEVERAL_REPOSITORIES);
         }
+        if (isCounted
+                && isLate(mark, push)
+                && !push.pusher().isEmpty()
+                && ledger.recipients(labId, push.account()).stream()
+                        .flatMap(person -> person.identifiers().stream())
+                        .noneMatch(id -> id.value().equalsIgnoreCase(push.pusher()))) {
+            addPusher(ProblemType.UNKNOWN_PUSHER, mark, push);
+        }
+    }
+
+    private void addPusher(ProblemType type, Mark mark, Push push) {
+        String detail = "commit %s by %s".formatted(Submission.abbreviate(push.commit()), push.pusher());
+        problems.add(type, labId, mark.student(), detail, Evidence.of(push.commit()));
+    }
+
+    private boolean isLate(Mark mark, Push push) {
+        return Calculation.daysLate(policy, mark, push.pushedAt()) > 0;
     }
 }

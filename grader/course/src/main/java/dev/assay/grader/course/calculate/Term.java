@@ -211,6 +211,16 @@ public final class Term {
         return cell(mark) + (isWithheld(mark) && mark.points().isPresent() ? " (withheld)" : "");
     }
 
+    /** How many days late work at this time would be for the student of a final grade; 0 if it would be on time. */
+    public int daysLate(Mark mark, Instant time) {
+        return Calculation.daysLate(policy, mark, time);
+    }
+
+    /** Whether work that is this many days late does not count. */
+    public boolean isTooLate(int daysLate) {
+        return daysLate > policy.mostDays();
+    }
+
     /** All open problems, the blocking ones first. */
     public List<Problem> problems() {
         return problems;

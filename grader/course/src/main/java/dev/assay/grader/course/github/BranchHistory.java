@@ -1,6 +1,5 @@
 package dev.assay.grader.course.github;
 
-import dev.assay.grader.course.github.GitHub.Activity;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,22 +13,14 @@ final class BranchHistory {
     private BranchHistory() {}
 
     /** GitHub's record that a branch moved between two commits. A commit of zeros means that the branch did not exist. */
-    record Move(String ref, String before, String after, Instant time) {}
+    record Move(String ref, String before, String after, Instant time, String pusher) {}
 
     /**
-     * What GitHub has recorded about a branch.
-     *
-     * @param pushes oldest first
-     * @param hasGap whether a push starts at a commit whose own push has no record
-     */
-    record Records(List<Activity> pushes, boolean hasGap) {}
-
-    /**
-     * A branch continues another one if it starts at the commit at which the other has ended.
+     * The moves of a branch, oldest first. A branch continues another one if it starts at the commit at which the other has ended.
      *
      * @param head the branch's current commit; empty if it has none
      */
-    static Records of(List<Move> moves, String ref, Optional<String> head) {
+    static List<Move> of(List<Move> moves, String ref, Optional<String> head) {
         Map<String, List<Move>> byRef = new TreeMap<>();
         moves.stream()
                 .filter(move -> exists(move.after()))
@@ -41,16 +32,7 @@ final class BranchHistory {
             history.addAll(0, byRef.getOrDefault(next.get(), List.of()));
             byRef.remove(next.get());
         }
-        List<Activity> pushes = history.stream()
-                .map(move -> new Activity(move.after(), move.time()))
-                .distinct()
-                .toList();
-        boolean hasGap = history.stream()
-                .skip(1)
-                .map(Move::before)
-                .anyMatch(commit -> exists(commit)
-                        && pushes.stream().noneMatch(push -> push.commit().equals(commit)));
-        return new Records(pushes, hasGap);
+        return history;
     }
 
     private static Optional<String> predecessor(
@@ -67,7 +49,7 @@ final class BranchHistory {
                 .map(Move::ref);
     }
 
-    private static boolean exists(String commit) {
+    static boolean exists(String commit) {
         return !commit.matches("0+");
     }
 }

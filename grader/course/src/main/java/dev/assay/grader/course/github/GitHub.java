@@ -1,8 +1,12 @@
 package dev.assay.grader.course.github;
 
+import dev.assay.grader.course.TemporaryFolder;
 import dev.assay.grader.io.JsonValue;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,6 +14,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** Everything that one run asks of GitHub. It lists each organization only once. */
@@ -28,14 +34,37 @@ public final class GitHub {
             "-c",
             "maintenance.auto=false");
 
-    private final Subprocess programs;
+    private static final Duration INVITATION_LIFETIME = Duration.ofDays(7);
+
+    private final Host host;
     private final RestClient api;
     private final Map<String, Listing> listings = new HashMap<>();
+    private final Map<String, String> userIds = new HashMap<>();
 
     /** @param environment the variables for gh and git, such as {@code GH_TOKEN} and {@code GH_HOST} */
     public GitHub(Map<String, String> environment) {
-        programs = new Subprocess(environment);
-        api = new RestClient(programs);
+        this(new Subprocess(environment));
+    }
+
+    GitHub(Host host) {
+        this.host = host;
+        api = new RestClient(host);
+    }
+
+    Host host() {
+        return host;
+    }
+
+    WritePace pace() {
+        return api.pace();
+    }
+
+    boolean canWriteSoon() {
+        return api.canWriteSoon();
+    }
+
+    void waitOutLimits(Consumer<String> say) {
+        api.waitOutLimits(say);
     }
 
     /** @param pushedAt the last push to any branch; empty if there was none */
@@ -56,15 +85,15 @@ public final class GitHub {
     }
 
     /** @param failure why repositories may be missing; empty if the list is complete */
-    record Listing(List<Repository> repositories, String failure) {}
+    record Listing(List<Repository> repositories, String failure, Instant startedAt) {}
 
-    /** GitHub's record that a branch was moved to a commit. */
-    record Activity(String commit, Instant time) {}
+    record Invitation(long id, String login, boolean isExpired) {}
 
     record Status(String context, String state, String description) {}
 
     Listing repositories(String organization) {
         return listings.computeIfAbsent(organization.toLowerCase(Locale.ROOT), _ -> {
+            Instant start = host.now();
             List<Repository> found = new ArrayList<>();
             try {
                 // In this order, neither a push nor a new repository moves an entry to another page.
@@ -73,9 +102,9 @@ public final class GitHub {
                         "&sort=created&direction=asc",
                         GitHub::repository,
                         found);
-                return new Listing(found, "");
+                return new Listing(found, "", start);
             } catch (GitHubException e) {
-                return new Listing(found, e.getMessage());
+                return new Listing(found, e.getMessage(), start);
             }
         });
     }
@@ -85,18 +114,116 @@ public final class GitHub {
         return api.get(path(repository, ""), GitHub::repository).pushedAt();
     }
 
-    /** The pushes and merges to the default branch, oldest first, including those that a force push has undone. */
-    BranchHistory.Records activity(Repository repository, Optional<String> head) throws GitHubException {
-        List<BranchHistory.Move> all = api.list(
+    /** The pushes and merges to all branches, oldest first, including those that a force push has undone. */
+    List<BranchHistory.Move> activity(Repository repository) throws GitHubException {
+        return api.list(
                 path(repository, "/activity"),
                 "&direction=asc",
                 json -> new BranchHistory.Move(
                         json.get("ref").string(),
                         json.get("before").string(COMMIT, "a commit"),
                         json.get("after").string(COMMIT, "a commit"),
-                        time(json.get("timestamp"))),
+                        time(json.get("timestamp")),
+                        login(json.get("actor"))),
                 new ArrayList<>());
-        return BranchHistory.of(all, "refs/heads/" + repository.branch(), head);
+    }
+
+    /** The login of the token's owner. Unlike the REST API, GraphQL also answers for an app's token. */
+    String viewer() throws GitHubException {
+        return api.graph(
+                "query { viewer { login } }",
+                Map.of(),
+                false,
+                data -> data.get("viewer").get("login").string());
+    }
+
+    /** The GraphQL id of a user or an organization. */
+    String userId(String login) throws GitHubException {
+        if (!userIds.containsKey(login)) {
+            try {
+                userIds.put(
+                        login,
+                        api.get("users/" + login, json -> json.get("node_id").string()));
+            } catch (GitHubException e) {
+                throw new GitHubException("cannot find the account %s (%s)".formatted(login, e.getMessage()), e);
+            }
+        }
+        return userIds.get(login);
+    }
+
+    /** Creates a private repository from a template, with the mutation that {@code gh repo create} uses. */
+    Repository copy(Repository template, String organization, String name) throws GitHubException {
+        String source = api.get(path(template, ""), json -> json.get("node_id").string());
+        api.graph(
+                "mutation($input: CloneTemplateRepositoryInput!) { cloneTemplateRepository(input: $input) { repository { id } } }",
+                Map.of(
+                        "input",
+                        Map.of(
+                                "repositoryId",
+                                source,
+                                "ownerId",
+                                userId(organization),
+                                "name",
+                                name,
+                                "visibility",
+                                "PRIVATE")),
+                true,
+                data -> data.get("cloneTemplateRepository")
+                        .get("repository")
+                        .get("id")
+                        .string());
+        return api.get("repos/%s/%s".formatted(organization, name), GitHub::repository);
+    }
+
+    /** Pushes a template's files to an empty repository as one commit. */
+    void pushFiles(Repository template, Repository empty) throws GitHubException {
+        try (TemporaryFolder temporary = new TemporaryFolder()) {
+            fetch(template, List.of("refs/heads/" + template.branch()), temporary.folder());
+            String folder = "--git-dir=" + temporary.folder();
+            String commit = git(List.of(
+                            folder,
+                            "-c",
+                            "user.name=Assay",
+                            "-c",
+                            "user.email=assay@example.invalid",
+                            "commit-tree",
+                            "-m",
+                            "Initial commit",
+                            "FETCH_HEAD^{tree}"))
+                    .strip();
+            git(List.of(folder, "push", "--quiet", "--", empty.cloneUrl(), commit + ":refs/heads/" + empty.branch()));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot create a temporary folder", e);
+        }
+    }
+
+    boolean isCollaborator(Repository repository, String login) throws GitHubException {
+        return api.exists(path(repository, "/collaborators/" + login));
+    }
+
+    List<Invitation> invitations(Repository repository) throws GitHubException {
+        return api.list(
+                path(repository, "/invitations"),
+                "",
+                json -> new Invitation(
+                        json.get("id").longValue(0, Long.MAX_VALUE),
+                        login(json.get("invitee")),
+                        json.get("expired")
+                                .optional()
+                                .map(JsonValue::bool)
+                                .orElseGet(() -> time(json.get("created_at"))
+                                        .plus(INVITATION_LIFETIME)
+                                        .isBefore(host.now()))),
+                new ArrayList<>());
+    }
+
+    /** Grants write access. Returns whether the user must accept an invitation, which members need not. */
+    boolean invite(Repository repository, String login) throws GitHubException {
+        return api.write("PUT", path(repository, "/collaborators/" + login), Map.of("permission", "push")) == 201;
+    }
+
+    void cancel(Repository repository, Invitation invitation) throws GitHubException {
+        api.write("DELETE", path(repository, "/invitations/" + invitation.id()), Map.of());
     }
 
     /** A commit's statuses, newest first. */
@@ -115,7 +242,8 @@ public final class GitHub {
     }
 
     void post(Repository repository, String commit, Status status) throws GitHubException {
-        api.post(
+        api.write(
+                "POST",
                 path(repository, "/statuses/" + commit),
                 Map.of("context", status.context(), "state", status.state(), "description", status.description()));
     }
@@ -129,18 +257,18 @@ public final class GitHub {
     }
 
     void comment(Repository repository, String commit, String markdown) throws GitHubException {
-        api.post(path(repository, "/commits/%s/comments".formatted(commit)), Map.of("body", markdown));
+        api.write("POST", path(repository, "/commits/%s/comments".formatted(commit)), Map.of("body", markdown));
     }
 
-    /** The commit of the default branch; empty if the repository is empty. */
-    Optional<String> head(Repository repository) throws GitHubException {
-        String ref = "refs/heads/" + repository.branch();
-        return git(List.of("ls-remote", "--", repository.cloneUrl(), ref))
+    /** The commit of each branch, sorted by the branch's name. */
+    Map<String, String> branches(Repository repository) throws GitHubException {
+        Map<String, String> commits = new TreeMap<>();
+        git(List.of("ls-remote", "--heads", "--", repository.cloneUrl()))
                 .lines()
-                .map(line -> line.split("\t", 2))
-                .filter(fields -> fields.length == 2 && fields[1].equals(ref))
-                .map(fields -> fields[0])
-                .findFirst();
+                .map(line -> line.split("\trefs/heads/", 2))
+                .filter(fields -> fields.length == 2)
+                .forEach(fields -> commits.put(fields[1], fields[0]));
+        return commits;
     }
 
     /** Fetches commits without their history into a bare repository, which is created if necessary. */
@@ -155,7 +283,7 @@ public final class GitHub {
     private String git(List<String> words) throws GitHubException {
         List<String> command = new ArrayList<>(GIT);
         command.addAll(words);
-        Subprocess.Output output = programs.run(command, "");
+        Host.Output output = host.run(command, "");
         if (output.exitCode() != 0) {
             throw new GitHubException("git: " + output.firstErrorLine());
         }
@@ -177,6 +305,11 @@ public final class GitHub {
                 json.get("private").bool(),
                 json.get("is_template").optional().map(JsonValue::bool).orElse(false),
                 json.get("archived").optional().map(JsonValue::bool).orElse(false));
+    }
+
+    /** Empty for a user that GitHub does not name, such as a deleted one. */
+    private static String login(JsonValue user) {
+        return user.optional().map(one -> one.get("login").string()).orElse("");
     }
 
     private static Instant time(JsonValue json) {

@@ -4,11 +4,35 @@ package dev.assay.grader.course.github;
 public final class GitHubException extends Exception {
     private static final long serialVersionUID = 1;
 
+    static final int FORBIDDEN = 403;
+    static final int NOT_FOUND = 404;
+    static final int UNPROCESSABLE = 422;
+
+    private final int status;
+    private final boolean isWrite;
+
     GitHubException(String message) {
-        super(message);
+        this(message, 0, false);
     }
 
     GitHubException(String message, Throwable cause) {
         super(message, cause);
+        status = 0;
+        isWrite = false;
+    }
+
+    GitHubException(String message, int status, boolean isWrite) {
+        super(message);
+        this.status = status;
+        this.isWrite = isWrite;
+    }
+
+    /** The HTTP status; 0 if there was no response, or a rate limit. */
+    int status() {
+        return status;
+    }
+
+    boolean isRejectedWrite() {
+        return isWrite && status == UNPROCESSABLE;
     }
 }

@@ -55,7 +55,19 @@ public record LabRepositories(
 
     /** The key of the account that a repository's name stands for; empty if it is not named like a submission. */
     Optional<String> account(GitHub.Repository repository) {
-        String name = repository.name();
+        return account(repository.name());
+    }
+
+    /** The name of the repository that students get copies of. */
+    String template() {
+        return prefix + "template";
+    }
+
+    boolean isStudentName(String name) {
+        return account(name).isPresent() && !settings.ignores(name) && !name.equalsIgnoreCase(template());
+    }
+
+    private Optional<String> account(String name) {
         return startsWith(name, prefix) && longerPrefixes.stream().noneMatch(other -> startsWith(name, other))
                 ? Optional.of(Identifier.github(name.substring(prefix.length())))
                 : Optional.empty();

@@ -3,9 +3,10 @@ package dev.assay.grader.course.github;
 import dev.assay.grader.Parallel;
 import dev.assay.grader.course.TemporaryFolder;
 import dev.assay.grader.course.calculate.ProblemType;
-import dev.assay.grader.course.github.GitHub.Activity;
+import dev.assay.grader.course.github.BranchHistory.Move;
 import dev.assay.grader.course.grading.ClassGrading.Result;
 import dev.assay.grader.course.model.Push;
+import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.model.Upload;
@@ -15,20 +16,27 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Stores the new pushes to a lab's repositories. Each push that changes the sources is an attempt at the time that
- * GitHub recorded, so no grade depends on when this runs. A repository that cannot be read is recorded as a problem.
+ * Stores the pushes to a lab's repositories with the times that GitHub recorded. It does not decide which of them are
+ * attempts, so no grade depends on when it runs. A repository that cannot be read is recorded as a problem.
  *
  * @param receive stores the sources of submissions; called from several threads
  */
@@ -46,8 +54,10 @@ public record PushCollector(
     /** GitHub's times are in whole seconds, so a second push within this time might not change the listing. */
     private static final Duration SETTLING_TIME = Duration.ofSeconds(1);
 
-    /** How long a push waits for GitHub's record before it is graded without one. */
-    private static final Duration RECORD_DELAY = Duration.ofMinutes(10);
+    /** Other branches are only pointed out, so a few are enough. */
+    private static final int MAX_BRANCHES = 10;
+
+    private static final String TEMPLATE_VERSION = "github template version";
 
     /** How long after a push Assay keeps looking for GitHub's record of it. */
     private static final Duration RECORD_WAIT = Duration.ofDays(14);
@@ -55,49 +65,123 @@ public record PushCollector(
     /** The same for a repository's only commit, which usually came from the template and may never get a record. */
     private static final Duration FIRST_RECORD_WAIT = Duration.ofHours(1);
 
-    /**
-     * The pushes to a repository.
-     *
-     * @param recorded those that GitHub has a record of
-     * @param isComplete false if a missing record may still appear
-     */
-    private record History(List<Activity> pushes, List<Activity> recorded, boolean isComplete) {}
+    /** A push before its sources are read. Without a record, its time is the latest at which it can have happened. */
+    private record Activity(String commit, Instant time, boolean isRecorded, String pusher) {
+        boolean is(Push push) {
+            return commit.equals(push.commit()) && time.equals(push.pushedAt());
+        }
+    }
+
+    /** The pushes to the default branch, oldest first, and the current commits of the other branches. */
+    private record History(List<Activity> pushes, Map<String, String> otherBranches) {}
 
     private record Changed(GitHub.Repository remote, Push.Repository stored) {}
 
-    private record Read(Push.Repository repository, List<Push> pushes, List<Submission> attempts) {}
+    private record Read(Push.Repository repository, List<Push> pushes, List<Submission> rows) {}
 
     /** Returns false if the listing failed, or if a repository has a new failure. */
     public boolean collect() {
         GitHub.Listing listing = github.repositories(lab.organization());
-        String failure = listing.failure().isEmpty() ? "" : lab.organization() + ": " + listing.failure();
+        String failure = listing.failure();
+        if (failure.isEmpty() && listing.repositories().stream().noneMatch(GitHub.Repository::isPrivate)) {
+            failure = "the token sees no private repository; its resource owner must be the organization, which may"
+                    + " have to approve it";
+        }
         if (!failure.isEmpty()) {
+            failure = lab.organization() + ": " + failure;
             say.accept("cannot list the repositories of %s. Check the organization and GH_TOKEN.".formatted(failure));
         }
-        List<Changed> changed = changed(listing);
         Map<Long, List<Push>> known =
                 store.pushes().all(lab.labId()).stream().collect(Collectors.groupingBy(Push::repository));
-        List<Read> all = Parallel.map(
-                changed,
-                THREADS,
-                one -> read(one, known.getOrDefault(one.remote().id(), List.of())));
         List<Push.Repository> before = store.pushes().repositories(lab.labId());
-        List<Read> news = all.stream()
-                .filter(one -> !one.pushes().isEmpty() || !before.contains(one.repository()))
-                .toList();
+        List<Read> news = new ArrayList<>(Parallel.map(
+                changed(listing),
+                THREADS,
+                one -> read(one, known.getOrDefault(one.remote().id(), List.of()))));
+        news.removeIf(one -> one.pushes().isEmpty() && before.contains(one.repository()));
+        boolean isRead =
+                news.stream().allMatch(one -> one.repository().failure().isEmpty());
+        if (failure.isEmpty()) {
+            Set<Long> listed =
+                    listing.repositories().stream().map(GitHub.Repository::id).collect(Collectors.toSet());
+            before.stream()
+                    .filter(one -> !listed.contains(one.id()) && !one.isMissing())
+                    .forEach(one -> news.add(new Read(one.missing(listing.startedAt()), List.of(), List.of())));
+            failure = Stream.of(readTemplate(listing), readTokenOwner(!news.isEmpty()))
+                    .filter(text -> !text.isEmpty())
+                    .collect(Collectors.joining("; "));
+        }
         if (!news.isEmpty()) {
             store.pushes()
                     .add(
                             lab.labId(),
                             news.stream().map(Read::repository).toList(),
                             news.stream().flatMap(one -> one.pushes().stream()).toList(),
-                            news.stream()
-                                    .flatMap(one -> one.attempts().stream())
-                                    .toList());
+                            news.stream().flatMap(one -> one.rows().stream()).toList());
         }
         store.history().record(lab.labId(), ProblemType.UNLISTED_REPOSITORIES.setting(), failure);
-        return failure.isEmpty()
-                && news.stream().allMatch(one -> one.repository().failure().isEmpty());
+        if (failure.isEmpty()) {
+            String time = listing.startedAt().truncatedTo(ChronoUnit.SECONDS).toString();
+            store.history().record(lab.labId(), Setting.GITHUB_READ, time);
+        }
+        return failure.isEmpty() && isRead;
+    }
+
+    /** Stores the digests of the template's versions. Returns why that failed; empty if it did not. */
+    private String readTemplate(GitHub.Listing listing) {
+        Optional<GitHub.Repository> template = listing.repositories().stream()
+                .filter(one -> one.name().equalsIgnoreCase(lab.template()))
+                .filter(one ->
+                        !store.history().setting(lab.labId(), TEMPLATE_VERSION).equals(Optional.of(one.version())))
+                .findFirst();
+        if (template.isEmpty()) {
+            return "";
+        }
+        try (TemporaryFolder temporary = new TemporaryFolder()) {
+            List<String> commits = history(template.get(), List.of()).pushes().reversed().stream()
+                    .map(Activity::commit)
+                    .distinct()
+                    .limit(MAX_NEW_PUSHES)
+                    .toList();
+            Map<String, String> digests = sources(template.get(), commits, temporary.folder());
+            addWords(lab.labId(), Setting.GITHUB_TEMPLATES, digests.values());
+            if (!commits.isEmpty() && !digests.containsKey(commits.getFirst())) {
+                throw new GitHubException("its current commit was not fetched");
+            }
+            if (digests.size() == commits.size()) {
+                store.history()
+                        .record(lab.labId(), TEMPLATE_VERSION, template.get().version());
+            }
+            return "";
+        } catch (GitHubException e) {
+            say.accept("cannot read %s: %s".formatted(lab.template(), e.getMessage()));
+            return lab.template() + " was not read";
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot create a temporary folder", e);
+        }
+    }
+
+    /** The owner of the token is staff. Returns a failure if no member of staff is known; otherwise nothing. */
+    private String readTokenOwner(boolean hasNews) {
+        boolean isKnown =
+                store.history().setting("", Setting.GITHUB_TOKEN_OWNERS).isPresent();
+        try {
+            if (hasNews || !isKnown) {
+                addWords("", Setting.GITHUB_TOKEN_OWNERS, List.of(github.viewer()));
+            }
+            return "";
+        } catch (GitHubException e) {
+            say.accept("cannot find out who owns the token: " + e.getMessage());
+            return isKnown || !lab.settings().staff().isEmpty()
+                    ? ""
+                    : "the token's owner is unknown, so list the logins of staff in the lab's github block";
+        }
+    }
+
+    private void addWords(String labId, String setting, Collection<String> words) {
+        Set<String> all = new TreeSet<>(words);
+        all.addAll(Setting.words(store.history().setting(labId, setting)));
+        store.history().record(labId, setting, String.join(" ", all));
     }
 
     private List<Changed> changed(GitHub.Listing listing) {
@@ -110,7 +194,8 @@ public record PushCollector(
                     .filter(old -> lab.account(remote)
                             .map(old.account()::equalsIgnoreCase)
                             .orElse(true))
-                    .or(() -> lab.account(remote).map(account -> new Push.Repository(remote.id(), account, "", "")))
+                    .or(() -> lab.account(remote)
+                            .map(account -> new Push.Repository(remote.id(), account, "", "", List.of())))
                     .filter(_ -> !lab.isIgnored(remote));
             if (own.isPresent() && remote.isTemplate() && !stored.containsKey(remote.id())) {
                 say.accept("%s is a template, so it is not graded".formatted(remote.name()));
@@ -130,110 +215,172 @@ public record PushCollector(
 
     private Read read(Changed changed, List<Push> known) {
         List<Push> pushes = new ArrayList<>();
-        List<Submission> attempts = new ArrayList<>();
         Push.Repository stored = changed.stored();
-        if (lab.account(changed.remote()).isEmpty()) {
-            String why = "%s is not named like a repository of this lab"
-                    .formatted(changed.remote().name());
-            return new Read(new Push.Repository(stored.id(), stored.account(), "", why), pushes, attempts);
-        }
+        GitHub.Repository remote = changed.remote();
+        List<Push.Branch> branches = stored.branches();
         // The failure is stored, and an acceptance is tied to it, so its form must stay the same.
         String failure;
         boolean isComplete = false;
-        try (TemporaryFolder temporary = new TemporaryFolder()) {
-            Map<Activity, String> digests = new HashMap<>();
-            known.forEach(push -> digests.put(new Activity(push.commit(), push.pushedAt()), push.submission()));
-            History found = history(changed.remote(), known);
-            isComplete = found.isComplete();
-            List<Activity> history = found.pushes();
-            List<Activity> fresh = history.stream()
-                    .filter(one -> !digests.containsKey(one))
-                    .limit(MAX_NEW_PUSHES)
-                    .toList();
-            Map<String, String> fetched = sources(changed, fresh, temporary.folder());
-            String previous = "";
-            for (int sequence = 0; sequence < history.size(); sequence++) {
-                Activity one = history.get(sequence);
-                String digest = fetched.get(one.commit());
-                if (digest != null && digests.putIfAbsent(one, digest) == null) {
-                    pushes.add(new Push(
+        if (lab.account(remote).isEmpty()) {
+            failure = "%s is not named like a repository of this lab".formatted(remote.name());
+        } else {
+            try (TemporaryFolder temporary = new TemporaryFolder()) {
+                History history = history(remote, known);
+                Map<String, String> digests = new HashMap<>();
+                branches.forEach(branch -> digests.put(branch.commit(), branch.submission()));
+                known.forEach(push -> digests.put(push.commit(), push.submission()));
+                List<String> fresh = Stream.concat(
+                                history.pushes().stream().map(Activity::commit),
+                                history.otherBranches().values().stream())
+                        .filter(commit -> !digests.containsKey(commit))
+                        .distinct()
+                        .limit(MAX_NEW_PUSHES)
+                        .toList();
+                digests.putAll(sources(remote, fresh, temporary.folder()));
+                List<String> unread = new ArrayList<>();
+                pushes.addAll(pushes(stored, history.pushes(), known, digests, unread));
+                branches = branches(stored, history.otherBranches(), digests, unread);
+                failure = String.join("; ", unread);
+                Duration wait = history.pushes().size() == 1 && known.size() <= 1 ? FIRST_RECORD_WAIT : RECORD_WAIT;
+                isComplete = history.pushes().stream()
+                        .allMatch(one -> one.isRecorded()
+                                || one.time().plus(wait).isBefore(github.host().now()));
+            } catch (GitHubException e) {
+                say.accept("cannot read %s: %s".formatted(remote.name(), e.getMessage()));
+                failure = "last push: " + remote.version();
+            } catch (IOException e) {
+                throw new UncheckedIOException("cannot create a temporary folder", e);
+            }
+        }
+        String version = failure.isEmpty() && isComplete ? remote.version() : "";
+        // Earlier releases delivered only the pushes that they took for attempts.
+        List<Submission> rows = Stream.concat(known.stream(), pushes.stream())
+                .map(push -> new Submission(
+                        push.account(),
+                        push.submission(),
+                        Optional.of(push.pushedAt()),
+                        remote.name() + "@" + Submission.abbreviate(push.commit()),
+                        push.sequence(),
+                        0))
+                .toList();
+        return new Read(new Push.Repository(stored.id(), stored.account(), version, failure, branches), pushes, rows);
+    }
+
+    /** The pushes that are new, or of which more is known now. Those without sources are added to {@code unread}. */
+    private static List<Push> pushes(
+            Push.Repository stored,
+            List<Activity> history,
+            List<Push> known,
+            Map<String, String> digests,
+            List<String> unread) {
+        record Key(String commit, Instant time) {}
+        // If a branch returns to a commit within one second, the later push decides the order.
+        Map<Key, Push> pushes = new LinkedHashMap<>();
+        for (int sequence = 0; sequence < history.size(); sequence++) {
+            Activity one = history.get(sequence);
+            Optional<Push> old = known.stream().filter(one::is).findFirst();
+            if (!digests.containsKey(one.commit())) {
+                unread.add("commit %s, pushed at %s".formatted(Submission.abbreviate(one.commit()), one.time()));
+                continue;
+            }
+            pushes.put(
+                    new Key(one.commit(), one.time()),
+                    new Push(
                             stored.id(),
-                            stored.account(),
+                            old.map(Push::account).orElse(stored.account()),
                             one.commit(),
                             one.time(),
-                            found.recorded().contains(one),
+                            one.isRecorded() || old.filter(Push::isRecorded).isPresent(),
                             sequence,
-                            digest,
-                            ""));
-                    // A late edit of the README must not make the work late.
-                    if (!digest.equals(previous)) {
-                        String origin = changed.remote().name() + "@" + Submission.abbreviate(one.commit());
-                        attempts.add(
-                                new Submission(stored.account(), digest, Optional.of(one.time()), origin, sequence, 0));
-                    }
-                }
-                previous = digests.get(one);
-            }
-            failure = history.stream()
-                    .filter(one -> !digests.containsKey(one))
-                    .map(one -> "commit %s, pushed at %s".formatted(Submission.abbreviate(one.commit()), one.time()))
-                    .collect(Collectors.joining("; "));
-        } catch (GitHubException e) {
-            say.accept("cannot read %s: %s".formatted(changed.remote().name(), e.getMessage()));
-            failure = "last push: " + changed.remote().version();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot create a temporary folder", e);
+                            digests.get(one.commit()),
+                            old.map(Push::pusher)
+                                    .filter(login -> !login.isEmpty())
+                                    .orElse(one.pusher()),
+                            old.map(Push::posted).orElse("")));
         }
-        String version = failure.isEmpty() && isComplete ? changed.remote().version() : "";
-        return new Read(new Push.Repository(stored.id(), stored.account(), version, failure), pushes, attempts);
+        return pushes.values().stream().filter(push -> !known.contains(push)).toList();
     }
 
-    /** All pushes, oldest first. The branch's current commit is among them even if GitHub has no record of its push. */
+    private static List<Push.Branch> branches(
+            Push.Repository stored, Map<String, String> commits, Map<String, String> digests, List<String> unread) {
+        List<Push.Branch> branches = new ArrayList<>();
+        commits.forEach((name, commit) -> {
+            if (digests.containsKey(commit)) {
+                boolean isPosted =
+                        stored.branches().stream().anyMatch(old -> old.commit().equals(commit) && old.isPosted());
+                branches.add(new Push.Branch(name, commit, digests.get(commit), isPosted));
+            } else {
+                unread.add("commit %s on another branch".formatted(Submission.abbreviate(commit)));
+            }
+        });
+        return branches;
+    }
+
+    /** The default branch's pushes include each commit that it is known to have had, even without a record of its push. */
     private History history(GitHub.Repository remote, List<Push> known) throws GitHubException {
         if (remote.pushedAt().isPresent()) {
-            Duration left =
-                    Duration.between(Instant.now(), remote.pushedAt().get().plus(SETTLING_TIME));
-            Subprocess.pause(Math.min(left.toMillis(), SETTLING_TIME.toMillis()));
+            Duration left = Duration.between(
+                    github.host().now(), remote.pushedAt().get().plus(SETTLING_TIME));
+            github.host().pause(left.compareTo(SETTLING_TIME) < 0 ? left : SETTLING_TIME);
         }
-        Optional<String> head = github.head(remote);
-        BranchHistory.Records records = github.activity(remote, head);
-        List<Activity> history = new ArrayList<>(records.pushes());
-        if (head.isPresent() && history.stream().noneMatch(one -> one.commit().equals(head.get()))) {
-            Optional<Instant> time = known.stream()
-                    .filter(push -> push.commit().equals(head.get()))
-                    .map(Push::pushedAt)
-                    .findFirst();
+        // In this order, a push during the read looks like one whose record is delayed.
+        List<Move> moves = github.activity(remote);
+        Map<String, String> branches = github.branches(remote);
+        Optional<String> head = Optional.ofNullable(branches.remove(remote.branch()));
+        List<Activity> history = new ArrayList<>();
+        for (Move move : BranchHistory.of(moves, "refs/heads/" + remote.branch(), head)) {
+            if (BranchHistory.exists(move.before()) && !endsAt(history, move.before())) {
+                Instant time = storedTime(known, history, move.before())
+                        .filter(move.time()::isAfter)
+                        .orElse(move.time());
+                history.add(new Activity(move.before(), time, false, ""));
+            }
+            history.add(new Activity(move.after(), move.time(), true, move.pusher()));
+        }
+        if (head.isPresent() && !endsAt(history, head.get())) {
+            Optional<Instant> time =
+                    storedTime(known.reversed().stream().limit(1).toList(), history, head.get());
             // Read after the commit, so it is never earlier than that commit's push.
             time = time.isPresent() ? time : github.lastPush(remote);
-            Instant pushedAt = time.orElseThrow(() -> new GitHubException("its push has no time"));
-            boolean isFirst = history.isEmpty()
-                    && known.stream().allMatch(push -> push.commit().equals(head.get()));
-            if (history.isEmpty() || pushedAt.plus(RECORD_DELAY).isBefore(Instant.now())) {
-                history.add(new Activity(head.get(), pushedAt));
-            }
-            return new History(
-                    history,
-                    records.pushes(),
-                    pushedAt.plus(isFirst ? FIRST_RECORD_WAIT : RECORD_WAIT).isBefore(Instant.now()));
+            history.add(new Activity(
+                    head.get(), time.orElseThrow(() -> new GitHubException("its push has no time")), false, ""));
         }
-        return new History(
-                history,
-                history,
-                !records.hasGap() || history.getLast().time().plus(RECORD_WAIT).isBefore(Instant.now()));
+        Map<String, Instant> lastMoves = new HashMap<>();
+        moves.forEach(move -> lastMoves.put(move.after(), move.time()));
+        Map<String, String> newest = new TreeMap<>();
+        branches.keySet().stream()
+                .sorted(Comparator.comparing((String name) -> lastMoves.getOrDefault(branches.get(name), Instant.MAX))
+                        .reversed())
+                .limit(MAX_BRANCHES)
+                .forEach(name -> newest.put(name, branches.get(name)));
+        return new History(history, newest);
     }
 
-    /** Stores the sources of pushes, and returns their digests by commit. A commit that fails is left out. */
-    private Map<String, String> sources(Changed changed, List<Activity> pushes, Path folder) {
-        List<String> commits = pushes.stream().map(Activity::commit).distinct().toList();
-        Student student = Student.of(changed.stored().account());
+    private static boolean endsAt(List<Activity> history, String commit) {
+        return !history.isEmpty() && history.getLast().commit().equals(commit);
+    }
+
+    /** When an earlier run saw a commit on the branch, after the pushes so far. */
+    private static Optional<Instant> storedTime(List<Push> known, List<Activity> history, String commit) {
+        return known.stream()
+                .filter(push -> push.commit().equals(commit))
+                .map(Push::pushedAt)
+                .filter(time ->
+                        history.isEmpty() || !time.isBefore(history.getLast().time()))
+                .findFirst();
+    }
+
+    /** Stores the sources of commits, and returns their digests by commit. A commit that fails is left out. */
+    private Map<String, String> sources(GitHub.Repository remote, List<String> commits, Path folder) {
+        Student student = Student.of(lab.account(remote).orElse(remote.name()));
         Map<String, String> digests = new HashMap<>();
-        for (String commit : fetch(changed.remote(), commits, folder)) {
+        for (String commit : fetch(remote, commits, folder)) {
             Upload upload = new Upload(student, "git:%s@%s".formatted(folder, commit), Optional.empty(), "", 0, 0);
             Result received = receive.apply(List.of(upload)).getFirst();
             if (received.submission().isReceived()) {
                 digests.put(commit, received.submission().digest());
             } else {
-                say.accept("cannot read %s: %s".formatted(changed.remote().name(), received.message()));
+                say.accept("cannot read %s: %s".formatted(remote.name(), received.message()));
             }
         }
         return digests;

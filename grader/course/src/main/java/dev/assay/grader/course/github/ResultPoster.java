@@ -1,14 +1,20 @@
 package dev.assay.grader.course.github;
 
+import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.calculate.ledger.PushHistory.Item;
+import dev.assay.grader.course.calculate.ledger.PushHistory.Kind;
 import dev.assay.grader.course.github.GitHub.Status;
+import dev.assay.grader.course.github.PostQueue.Priority;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Push;
 import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.course.people.Person;
 import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.course.update.Gradebook;
-import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.report.ScoreJson;
 import dev.assay.grader.score.Audience;
 import dev.assay.grader.score.Points;
@@ -17,153 +23,265 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Posts a status and the feedback for each push. It first looks at what the commit already has, so nothing is posted
- * twice even if the database was not saved after the last run. What it reads there never affects a grade.
+ * Queues a status and the feedback for each push. A post first looks at what the commit already has, so nothing is
+ * posted twice even if the database was not saved after the last run. What it reads there never affects a grade.
  */
 public final class ResultPoster {
     private static final String NOT_GRADED = "Not graded yet because of an internal error. Assay will try again.";
+    private static final String SCORE = "^[\\d.]+ of [\\d.]+ points";
+    private static final int MAX_BRANCH_CHARS = 40;
+
+    /** These follow the description in {@link Push#posted} until the comment is on GitHub. */
+    private static final String COMMENT_DUE = "\ncomment due";
+
+    private static final String COMMENT_REFUSED = "\ncomment refused";
 
     private final GitHub github;
     private final LabRepositories lab;
-    private final LabManifest manifest;
+    private final BiFunction<Audience, Scorecard, Scorecard> view;
     private final ClassStore store;
-
+    private final Ledger ledger;
+    private final Term term;
+    private final PostQueue queue;
     private final Audience audience;
     private final DateTimeFormatter times;
-    private final Map<String, Attempt> graded = new HashMap<>();
-    private final Set<String> ungraded;
+    private final Set<Submission.Key> ungraded;
 
-    /** How many results were posted, and how many are left for the next run. */
-    public record Outcome(int posted, int failed) {}
+    /** The feedback for a push, and the status without remarks, which identifies the comment. */
+    private record Feedback(Status score, Attempt attempt, boolean isFirst) {}
 
-    /** Posts the scores that the store has now. */
-    public ResultPoster(GitHub github, LabRepositories lab, LabManifest manifest, CourseFile course, Gradebook book) {
+    /** @param view reduces a score to what an audience may see */
+    public ResultPoster(
+            GitHub github,
+            LabRepositories lab,
+            BiFunction<Audience, Scorecard, Scorecard> view,
+            Gradebook book,
+            Term term,
+            PostQueue queue) {
         this.github = github;
         this.lab = lab;
-        this.manifest = manifest;
+        this.view = view;
+        this.term = term;
+        this.queue = queue;
         store = book.store();
-        Ledger ledger = book.ledger();
+        ledger = book.ledger();
+        CourseFile course = ledger.course().orElseThrow();
         audience = course.isFullFeedback() ? Audience.STUDENT_FULL : Audience.STUDENT;
         times = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'xxx", Locale.ROOT)
                 .withZone(course.zone().orElse(ZoneOffset.UTC));
-        ledger.submissions(lab.labId()).values().forEach(own -> own.forEach(one -> graded.put(one.digest(), one)));
-        ungraded = ledger.ungraded(lab.labId()).stream().map(Submission::digest).collect(Collectors.toSet());
+        ungraded = ledger.ungraded(lab.labId()).stream().map(Submission::key).collect(Collectors.toSet());
     }
 
-    /** Posts what is new. After a regrade, only each student's latest push gets its new score. */
-    public Outcome post(Consumer<String> say) {
+    /** Queues what is new. After a regrade, each student's latest push and the one that counts get their new scores. */
+    public void enqueue(Consumer<String> say) {
         Map<Long, GitHub.Repository> remotes = new HashMap<>();
-        github.repositories(lab.organization()).repositories().stream()
-                .filter(remote -> !remote.isArchived() && !lab.isIgnored(remote))
-                .forEach(remote -> remotes.put(remote.id(), remote));
-        Map<String, List<Push>> byAccount = store.pushes().all(lab.labId()).stream()
-                .collect(Collectors.groupingBy(
-                        push -> push.account().toLowerCase(Locale.ROOT), LinkedHashMap::new, Collectors.toList()));
-        int posted = 0;
-        int failed = 0;
-        for (List<Push> pushes : byAccount.values()) {
-            List<Disclosure> disclosures = Disclosure.of(pushes, lab.settings().dailyLimit(), this::runsTests);
-            for (int i = 0; i < pushes.size(); i++) {
-                Push push = pushes.get(i);
-                GitHub.Repository remote = remotes.get(push.repository());
-                boolean isLatest = i == pushes.size() - 1;
-                if (remote == null
-                        || !(isLatest
-                                || push.posted().isEmpty()
-                                || push.posted().equals(NOT_GRADED))) {
-                    continue;
-                }
-                if (!remote.isPrivate()) {
+        Set<Long> stored = ledger.repositories(lab.labId()).stream()
+                .map(Push.Repository::id)
+                .collect(Collectors.toSet());
+        for (GitHub.Repository remote : github.repositories(lab.organization()).repositories()) {
+            if (stored.contains(remote.id()) && !remote.isArchived() && !lab.isIgnored(remote)) {
+                if (remote.isPrivate()) {
+                    remotes.put(remote.id(), remote);
+                } else {
                     say.accept("%s is public, so its results are not posted; make it private".formatted(remote.name()));
-                    break;
-                }
-                try {
-                    posted += post(remote, push, disclosures.get(i), isLatest) ? 1 : 0;
-                } catch (GitHubException e) {
-                    say.accept("cannot post to %s: %s".formatted(remote.name(), e.getMessage()));
-                    failed++;
                 }
             }
         }
-        return new Outcome(posted, failed);
+        ledger.pushHistory(lab.labId()).stream()
+                .collect(Collectors.groupingBy(
+                        item -> item.push().account().toLowerCase(Locale.ROOT),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .values()
+                .forEach(items -> enqueueStudent(items, remotes));
+        for (Push.Repository repository : ledger.repositories(lab.labId())) {
+            GitHub.Repository remote = remotes.get(repository.id());
+            ledger.ungradedBranches(lab.labId(), repository).stream()
+                    .filter(branch -> remote != null && !branch.isPosted())
+                    .forEach(branch -> queue.add(Priority.LATEST_STATUS, remote.name(), () -> warn(remote, branch)));
+        }
     }
 
-    private Optional<Scorecard> card(String digest) {
-        return Optional.ofNullable(graded.get(digest))
-                .map(one -> store.scoreJson(one.grade()))
-                .map(ScoreJson::read);
+    private boolean warn(GitHub.Repository remote, Push.Branch branch) throws GitHubException {
+        String name = PrintableText.line(remote.branch(), MAX_BRANCH_CHARS);
+        Status status = status("error", "This branch is not graded. Merge it into %s and push.".formatted(name));
+        boolean isNew = post(remote, branch.commit(), status);
+        store.pushes().recordPosted(lab.labId(), remote.id(), branch);
+        return isNew;
     }
 
-    private boolean runsTests(String digest) {
-        return card(digest)
-                .map(card -> card.status() == Scorecard.Status.GRADED)
-                .orElse(true);
+    private void enqueueStudent(List<Item> items, Map<Long, GitHub.Repository> remotes) {
+        List<String> students = ledger
+                .recipients(lab.labId(), items.getLast().push().account())
+                .stream()
+                .map(Person::id)
+                .toList();
+        List<Mark> marks = term.marks(lab.labId()).stream()
+                .filter(mark -> students.contains(mark.student().id()))
+                .toList();
+        List<Attempt> attempts = students.stream()
+                .flatMap(id -> ledger.submissions(lab.labId()).getOrDefault(id, List.of()).stream())
+                .toList();
+        Set<String> free = items.stream()
+                .filter(item -> item.kind() == Kind.TEMPLATE || item.kind() == Kind.STAFF)
+                .map(item -> item.push().submission())
+                .collect(Collectors.toCollection(HashSet::new));
+        attempts.stream().filter(one -> !one.score().isGraded()).forEach(one -> free.add(one.digest()));
+        List<Disclosure> disclosures = Disclosure.of(
+                items.stream().map(Item::push).toList(), lab.settings().dailyLimit(), one -> !free.contains(one));
+        Set<String> commits = new HashSet<>();
+        for (int i = items.size() - 1; i >= 0; i--) {
+            Item item = items.get(i);
+            Push push = item.push();
+            GitHub.Repository remote = remotes.get(push.repository());
+            // A commit shows one status, which is that of its last push.
+            if (remote != null && commits.add(push.repository() + push.commit())) {
+                boolean isCounted = marks.stream()
+                        .flatMap(mark -> mark.attempt().stream())
+                        .anyMatch(one -> one.digest().equals(push.submission()));
+                Priority priority = i == items.size() - 1
+                        ? Priority.LATEST_STATUS
+                        : isCounted ? Priority.COUNTED_STATUS : Priority.OLDER_STATUS;
+                enqueuePush(remote, item, disclosures.get(i), priority, attempts, marks);
+            }
+        }
     }
 
-    /** Returns whether anything was missing on GitHub. */
-    private boolean post(GitHub.Repository remote, Push push, Disclosure disclosure, boolean isLatest)
-            throws GitHubException {
-        Optional<Scorecard> card = card(push.submission()).map(whole -> audience.of(whole, manifest));
-        if (card.isEmpty() && !ungraded.contains(push.submission())) {
-            return false; // The instructor has withdrawn its run.
+    private void enqueuePush(
+            GitHub.Repository remote,
+            Item item,
+            Disclosure disclosure,
+            Priority priority,
+            List<Attempt> attempts,
+            List<Mark> marks) {
+        Push push = item.push();
+        Optional<Attempt> attempt = attempts.stream()
+                .filter(one -> item.kind() == Kind.UNCHANGED
+                        ? one.digest().equals(push.submission())
+                                && one.storedAt()
+                                        .filter(time -> !time.isAfter(push.pushedAt()))
+                                        .isPresent()
+                        : one.stored().key().equals(push.key()))
+                .reduce((_, later) -> later);
+        if (attempt.isEmpty()) {
+            withoutScore(item).ifPresent(status -> enqueue(remote, push, status, Optional.empty(), priority));
+            return;
         }
-        Status status = card.map(one -> status(one, disclosure)).orElseGet(() -> status("error", NOT_GRADED));
-        if (status.description().equals(push.posted())) {
-            return false;
-        }
-        boolean isRegraded = disclosure instanceof Disclosure.Repeated
-                && !push.posted().isEmpty()
-                && !push.posted().equals(NOT_GRADED);
-        boolean lacksComment = card.isPresent()
-                && (disclosure instanceof Disclosure.Full || isRegraded)
-                && github.comments(remote, push.commit()).stream()
-                        .noneMatch(body -> body.startsWith(CommitComment.marker(status)));
-        if (lacksComment) {
-            github.comment(
-                    remote, push.commit(), CommitComment.of(status, card.get(), audience, time(push.pushedAt())));
-        }
-        // GitHub shows only the newest status of a context.
-        boolean lacksStatus = github.statuses(remote, push.commit()).stream()
-                .filter(one -> one.context().equalsIgnoreCase(status.context()))
-                .limit(isLatest ? 1 : Long.MAX_VALUE)
-                .noneMatch(status::equals);
-        if (lacksStatus) {
-            github.post(remote, push.commit(), status);
-        }
-        store.pushes().recordPosted(lab.labId(), push, status.description());
-        return lacksComment || lacksStatus;
-    }
-
-    private Status status(Scorecard card, Disclosure disclosure) {
+        String remark = PushStatus.remark(item, attempt.get(), marks, term);
         if (disclosure instanceof Disclosure.Withheld(Instant until)) {
-            return status(
-                    "pending",
-                    "Daily limit reached. This push counts; to see a result, push again after %s."
-                            .formatted(time(until)));
+            String text = "Daily limit reached. %s push again after %s."
+                    .formatted(
+                            remark.isEmpty() ? "This push counts; to see a result," : remark + " For a result,",
+                            times.format(until));
+            enqueue(remote, push, status("pending", text), Optional.empty(), priority);
+            return;
         }
-        if (card.status() != Scorecard.Status.GRADED) {
-            return status("failure", "This code cannot be graded. Run ./assay check to see why.");
+        var result = attempt.get().score();
+        Status score = result.isGraded()
+                ? status(
+                        result.score() == result.max() ? "success" : "failure",
+                        "%s of %s points".formatted(Points.words(result.score()), Points.words(result.max())))
+                : status("failure", "This code cannot be graded. Run ./assay check to see why.");
+        String text = score.description() + (remark.isEmpty() ? "" : (result.isGraded() ? ". " : " ") + remark);
+        Feedback feedback = new Feedback(score, attempt.get(), disclosure instanceof Disclosure.Full);
+        enqueue(remote, push, status(score.state(), text), Optional.of(feedback), priority);
+    }
+
+    /** Empty if there is nothing to say, as for a new copy of the template or a withdrawn run. */
+    private Optional<Status> withoutScore(Item item) {
+        Push push = item.push();
+        if (ungraded.stream()
+                .anyMatch(key ->
+                        key.account().equals(push.account()) && key.digest().equals(push.submission()))) {
+            return Optional.of(status("error", NOT_GRADED));
         }
-        return status(
-                card.score() == card.max() ? "success" : "failure",
-                "%s of %s points".formatted(Points.words(card.score()), Points.words(card.max())));
+        return switch (item.kind()) {
+            case ATTEMPT -> Optional.empty();
+            case UNCHANGED ->
+                Optional.of(status("pending", "The sources are unchanged, so this is not a new attempt."));
+            case STAFF ->
+                Optional.of(status("pending", "Course staff pushed this, so it does not count as an attempt."));
+            case TEMPLATE ->
+                Optional.of(status("pending", "The sources are those of the template, so this is not a submission."))
+                        .filter(_ -> push.sequence() > 0);
+        };
+    }
+
+    private void enqueue(
+            GitHub.Repository remote, Push push, Status status, Optional<Feedback> feedback, Priority priority) {
+        String shown = push.posted().replaceFirst("(?s)\n.*", "");
+        String text = status.description();
+        boolean isOlder = priority == Priority.OLDER_STATUS;
+        boolean isChanged = !shown.equals(text);
+        if (isOlder && isChanged && shown.replaceFirst(SCORE, "#").equals(text.replaceFirst(SCORE, "#"))) {
+            return; // A regrade of every old push would take hours of GitHub's allowance.
+        }
+        boolean wantsComment = lab.settings().postsComments()
+                && feedback.filter(one -> !shown.equals(push.posted())
+                                || (!shown.startsWith(one.score().description())
+                                        && (one.isFirst() || shown.matches(SCORE + ".*"))))
+                        .isPresent();
+        Set<Push> failed = new HashSet<>();
+        if (isChanged) {
+            queue.add(priority, remote.name(), () -> {
+                failed.add(push);
+                boolean isNew = post(remote, push.commit(), status);
+                store.pushes().recordPosted(lab.labId(), push, text + (wantsComment ? COMMENT_DUE : ""));
+                failed.remove(push);
+                return isNew;
+            });
+        }
+        if (wantsComment) {
+            Priority order = push.posted().endsWith(COMMENT_REFUSED)
+                    ? Priority.REFUSED_COMMENT
+                    : isOlder ? Priority.OLDER_COMMENT : Priority.CURRENT_COMMENT;
+            queue.add(
+                    order,
+                    remote.name(),
+                    () -> failed.isEmpty() && queue.acceptsComments() && comment(remote, push, text, feedback.get()));
+        }
+    }
+
+    /** GitHub shows only the newest status of a context. */
+    private boolean post(GitHub.Repository remote, String commit, Status status) throws GitHubException {
+        boolean isMissing = github.statuses(remote, commit).stream()
+                .filter(one -> one.context().equalsIgnoreCase(status.context()))
+                .limit(1)
+                .noneMatch(status::equals);
+        if (isMissing) {
+            github.post(remote, commit, status);
+        }
+        return isMissing;
+    }
+
+    private boolean comment(GitHub.Repository remote, Push push, String description, Feedback feedback)
+            throws GitHubException {
+        String marker = CommitComment.marker(feedback.score());
+        boolean isMissing = github.comments(remote, push.commit()).stream().noneMatch(body -> body.startsWith(marker));
+        boolean isRefused = false;
+        if (isMissing) {
+            Scorecard card = view.apply(
+                    audience, ScoreJson.read(store.scoreJson(feedback.attempt().grade())));
+            String markdown = CommitComment.of(feedback.score(), card, audience, times.format(push.pushedAt()));
+            isRefused = !queue.comment(remote, push.commit(), markdown);
+        }
+        store.pushes().recordPosted(lab.labId(), push, description + (isRefused ? COMMENT_REFUSED : ""));
+        return isMissing && !isRefused;
     }
 
     private Status status(String state, String description) {
         return new Status("assay/" + lab.labId(), state, description);
-    }
-
-    private String time(Instant time) {
-        return times.format(time);
     }
 }

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -16,16 +18,11 @@ import java.util.concurrent.TimeoutException;
  *
  * @param environment all variables that they get, including the token
  */
-record Subprocess(Map<String, String> environment) {
+record Subprocess(Map<String, String> environment) implements Host {
     private static final int TIMEOUT_SECONDS = 120;
 
-    record Output(int exitCode, String out, String err) {
-        String firstErrorLine() {
-            return err.strip().lines().findFirst().orElse("exit code " + exitCode);
-        }
-    }
-
-    Output run(List<String> command, String input) throws GitHubException {
+    @Override
+    public Output run(List<String> command, String input) throws GitHubException {
         try (TemporaryFolder temporary = new TemporaryFolder()) {
             Path folder = temporary.folder();
             ProcessBuilder builder = new ProcessBuilder(command)
@@ -68,10 +65,15 @@ record Subprocess(Map<String, String> environment) {
         return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
     }
 
-    /** Waits, for example before a retry. */
-    static void pause(long millis) throws GitHubException {
+    @Override
+    public Instant now() {
+        return Instant.now();
+    }
+
+    @Override
+    public void pause(Duration time) throws GitHubException {
         try {
-            Thread.sleep(Math.max(0, millis));
+            Thread.sleep(time);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new GitHubException("interrupted", e);

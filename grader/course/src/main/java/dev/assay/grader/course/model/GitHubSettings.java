@@ -9,8 +9,15 @@ import java.util.Optional;
  * @param organization owns the students' repositories; empty for the owner of the repository whose workflow runs
  * @param dailyLimit how many hidden test results a student sees in any 24 hours; empty for no limit
  * @param ignored names of repositories that belong to no student, in which {@code *} matches any text
+ * @param staff logins whose pushes are not attempts, besides the owner of the token
+ * @param postsComments whether feedback is posted as commit comments
  */
-public record GitHubSettings(Optional<String> organization, Optional<Integer> dailyLimit, List<String> ignored) {
+public record GitHubSettings(
+        Optional<String> organization,
+        Optional<Integer> dailyLimit,
+        List<String> ignored,
+        List<String> staff,
+        boolean postsComments) {
     /** Whether a repository is on the ignore list. As on GitHub, case does not matter. */
     public boolean ignores(String repository) {
         return ignored.stream()

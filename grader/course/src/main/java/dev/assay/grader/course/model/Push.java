@@ -1,6 +1,8 @@
 package dev.assay.grader.course.model;
 
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * A push to a repository's default branch.
@@ -9,6 +11,7 @@ import java.time.Instant;
  * @param isRecorded false if GitHub had no record of it, so that its time is that of the last push to any branch
  * @param sequence orders the pushes of one second
  * @param submission the digest of its sources
+ * @param pusher the login that GitHub recorded for it; empty if unknown
  * @param posted the description of the last status that was posted for it; empty if none was
  */
 public record Push(
@@ -19,7 +22,21 @@ public record Push(
         boolean isRecorded,
         int sequence,
         String submission,
+        String pusher,
         String posted) {
+    /** The key of the attempt that it is, if it is one. */
+    public Submission.Key key() {
+        return new Submission.Key(account, submission, Optional.of(pushedAt));
+    }
+
+    /**
+     * The current commit of a branch other than the default branch.
+     *
+     * @param submission the digest of its sources
+     * @param isPosted whether the commit has the status that says that it is not graded
+     */
+    public record Branch(String name, String commit, String submission, boolean isPosted) {}
+
     /**
      * A student's repository.
      *
@@ -28,5 +45,17 @@ public record Push(
      * @param readVersion what GitHub's listing said when it was last read completely; empty if it never was
      * @param failure why some of its pushes are not stored; empty if all are
      */
-    public record Repository(long id, String account, String readVersion, String failure) {}
+    public record Repository(long id, String account, String readVersion, String failure, List<Branch> branches) {
+        private static final String MISSING = "missing since ";
+
+        /** Whether GitHub's last complete listing lacked it. */
+        public boolean isMissing() {
+            return readVersion.startsWith(MISSING);
+        }
+
+        /** The same repository after a listing without it. It is read again when it returns. */
+        public Repository missing(Instant now) {
+            return isMissing() ? this : new Repository(id, account, MISSING + now, failure, branches);
+        }
+    }
 }

@@ -1,5 +1,8 @@
 package dev.assay.grader.course.model;
 
+import java.util.List;
+import java.util.Optional;
+
 /**
  * The name of a value that a command has recorded for later commands. The names are stored.
  *
@@ -11,6 +14,25 @@ public record Setting(String labId, String name) {
 
     /** The evidence of the notes that were open at the last update, separated by spaces. */
     public static final String SHOWN_NOTES = "shown notes";
+
+    /** When the last complete listing of a lab's repositories on GitHub began, as an ISO instant. */
+    public static final String GITHUB_READ = "github read";
+
+    /** The digests of all versions of a lab's template, as {@link #words}. */
+    public static final String GITHUB_TEMPLATES = "github templates";
+
+    /** The logins of everyone whose token has read the course's repositories, as {@link #words}. */
+    public static final String GITHUB_TOKEN_OWNERS = "github token owners";
+
+    /** The times of the last hour's writes to GitHub in milliseconds since 1970, as {@link #words}. */
+    public static final String GITHUB_WRITES = "github writes";
+
+    /** The items of a value that separates them by spaces. */
+    public static List<String> words(Optional<String> value) {
+        return value.filter(text -> !text.isEmpty())
+                .map(text -> List.of(text.split(" ", -1)))
+                .orElse(List.of());
+    }
 
     /** Set if the scores under a lab digest are from before the last change of overrides or course key. */
     public static String outdated(String labDigest) {

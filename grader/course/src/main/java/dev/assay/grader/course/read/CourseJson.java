@@ -296,14 +296,20 @@ public final class CourseJson {
     }
 
     private static GitHubSettings github(JsonValue json) {
-        json.only("organization", "dailyLimit", "ignore");
+        json.only("organization", "dailyLimit", "ignore", "staff", "comments");
         return new GitHubSettings(
                 json.get("organization").optional().map(name -> name.string(ORGANIZATION, "an organization's name")),
                 json.get("dailyLimit").optional().map(limit -> limit.intValue(1, MAX_DAILY_LIMIT)),
                 json.get("ignore")
                         .optional()
                         .map(all -> all.list(name -> name.string(REPOSITORY, "a repository's name without its owner")))
-                        .orElse(List.of()));
+                        .orElse(List.of()),
+                json.get("staff")
+                        .optional()
+                        .map(all ->
+                                all.list(name -> name.string(Pattern.compile("[\\w-]+(\\[bot])?"), "a GitHub login")))
+                        .orElse(List.of()),
+                json.get("comments").optional().map(JsonValue::bool).orElse(true));
     }
 
     private static Publication publication(JsonValue lab, Optional<ZoneId> zone, Optional<String> courseHowToSubmit) {

@@ -21,8 +21,8 @@ import java.util.function.UnaryOperator;
 /** Deletes everything that a store has about one person. */
 public final class Erasure {
     private static final List<String> BY_STUDENT = List.of("handin", "latest", "correction");
-    private static final List<String> BY_ACCOUNT =
-            List.of("fact", "delivery", "delivery_place", "github_repository", "github_push");
+    private static final List<String> BY_ACCOUNT = List.of(
+            "fact", "delivery", "delivery_place", "github_repository", "github_push", "github_pusher", "github_branch");
     private static final List<String> BY_SUBMISSION = List.of("grade", "failure", "recordings");
 
     private final StoreDatabase database;
@@ -70,6 +70,8 @@ public final class Erasure {
         batches.add(
                 new StoreDatabase.Batch("delete from action where value = ? and kind in ('MERGE', 'SEPARATE')", keys));
         batches.add(new StoreDatabase.Batch("delete from action where account = ? and kind <> 'GROUP_POINTS'", keys));
+        batches.add(
+                new StoreDatabase.Batch("delete from github_pusher where lower('github:' || pusher) = lower(?)", keys));
         batches.add(new StoreDatabase.Batch("delete from setting where name = '" + History.EXPORTED + "' || ?", keys));
         batches.add(StoreDatabase.Batch.of("delete from reported_grade where student = ?", request.studentId()));
         // The number keeps two groups apart that were named after different erased students.

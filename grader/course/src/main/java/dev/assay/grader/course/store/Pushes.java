@@ -8,8 +8,12 @@ import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.model.Submission;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** What a grade database knows about the students' repositories on GitHub, and which results it has posted there. */
 public final class Pushes {
@@ -21,9 +25,20 @@ public final class Pushes {
 
     /** A lab's repositories, including deleted ones. */
     public List<Push.Repository> repositories(String labId) {
+        Map<Long, List<Push.Branch>> branches = new HashMap<>();
+        database.forEach(
+                "select repository, name, commit_id, submission, is_posted from github_branch where lab = ? order by name",
+                row -> branches.computeIfAbsent(row.getLong(1), _ -> new ArrayList<>())
+                        .add(new Push.Branch(row.getString(2), row.getString(3), row.getString(4), row.getInt(5) == 1)),
+                labId);
         return database.query(
                 "select id, account, read_version, failure from github_repository where lab = ? order by id",
-                row -> new Push.Repository(row.getLong(1), row.getString(2), row.getString(3), row.getString(4)),
+                row -> new Push.Repository(
+                        row.getLong(1),
+                        row.getString(2),
+                        row.getString(3),
+                        row.getString(4),
+                        branches.getOrDefault(row.getLong(1), List.of())),
                 labId);
     }
 
@@ -31,7 +46,9 @@ public final class Pushes {
     public List<Push> all(String labId) {
         return database.query(
                 """
-                select repository, account, commit_id, pushed_at, sequence, submission, posted, is_recorded from github_push
+                select repository, p.account, commit_id, pushed_at, sequence, submission, posted, is_recorded,
+                    coalesce(pusher, '')
+                from github_push p left join github_pusher using (lab, repository, commit_id, pushed_at)
                 where lab = ? order by pushed_at, repository, sequence""",
                 row -> new Push(
                         row.getLong(1),
@@ -41,12 +58,17 @@ public final class Pushes {
                         row.getInt(8) == 1,
                         row.getInt(5),
                         row.getString(6),
+                        row.getString(9),
                         row.getString(7)),
                 labId);
     }
 
-    /** Stores repositories, their new pushes and the attempts among them in one transaction. */
-    public void add(String labId, List<Push.Repository> repositories, List<Push> pushes, List<Submission> attempts) {
+    /**
+     * Stores repositories and their pushes in one transaction. A known push gets what has been learned about it.
+     *
+     * @param rows one for each push, whether or not it is an attempt; those that no run has delivered form a new run
+     */
+    public void add(String labId, List<Push.Repository> repositories, List<Push> pushes, List<Submission> rows) {
         List<StoreDatabase.Batch> own = new ArrayList<>();
         repositories.forEach(one ->
                 own.add(StoreDatabase.Batch.of("""
@@ -54,7 +76,8 @@ public final class Pushes {
                 on conflict (lab, id) do update
                 set account = excluded.account, read_version = excluded.read_version, failure = excluded.failure""", labId, one.id(), one.account(), one.readVersion(), one.failure())));
         pushes.forEach(one -> own.add(StoreDatabase.Batch.of(
-                "insert into github_push values (?, ?, ?, ?, ?, ?, ?, '', ?) on conflict do nothing",
+                "insert into github_push values (?, ?, ?, ?, ?, ?, ?, '', ?) on conflict (lab, repository, commit_id, pushed_at)"
+                        + " do update set sequence = excluded.sequence, is_recorded = excluded.is_recorded",
                 labId,
                 one.repository(),
                 one.account(),
@@ -63,16 +86,57 @@ public final class Pushes {
                 one.sequence(),
                 one.submission(),
                 one.isRecorded() ? 1 : 0)));
+        pushes.stream()
+                .filter(one -> !one.pusher().isEmpty())
+                .forEach(one -> own.add(StoreDatabase.Batch.of(
+                        "insert into github_pusher values (?, ?, ?, ?, ?, ?) on conflict do nothing",
+                        labId,
+                        one.repository(),
+                        one.account(),
+                        one.commit(),
+                        one.pushedAt().toEpochMilli(),
+                        one.pusher())));
+        for (Push.Repository one : repositories) {
+            own.add(StoreDatabase.Batch.of(
+                    "delete from github_branch where lab = ? and repository = ?", labId, one.id()));
+            one.branches()
+                    .forEach(branch -> own.add(StoreDatabase.Batch.of(
+                            "insert into github_branch values (?, ?, ?, ?, ?, ?, ?)",
+                            labId,
+                            one.id(),
+                            one.account(),
+                            branch.name(),
+                            branch.commit(),
+                            branch.submission(),
+                            branch.isPosted() ? 1 : 0)));
+        }
+        Set<Submission.Key> delivered = new HashSet<>(database.query(
+                """
+                select account, submission, submitted_at from delivery join run on run.id = delivery.run
+                join run_source on run_source.run = run.id where lab = ? and role = 'PUSHES'""",
+                row -> new Submission.Key(row.getString(1), row.getString(2), StoreDatabase.time(row.getLong(3))),
+                labId));
+        List<Submission> fresh =
+                rows.stream().filter(row -> !delivered.contains(row.key())).toList();
         List<Fact> accounts = repositories.stream()
                 .flatMap(one -> Fact.of(Student.of(one.account())).stream())
                 .toList();
         Reading reading =
-                new Reading(Source.of(labId, Source.Role.PUSHES, "GitHub", Optional.empty()), accounts, attempts);
+                new Reading(Source.of(labId, Source.Role.PUSHES, "GitHub", Optional.empty()), accounts, fresh);
         database.append("run", number -> {
             List<StoreDatabase.Batch> batches = new ArrayList<>(own);
             batches.addAll(Readings.inserts(number, 0, reading));
             return batches;
         });
+    }
+
+    /** Records that a branch's commit has its status. */
+    public void recordPosted(String labId, long repository, Push.Branch branch) {
+        database.update(
+                "update github_branch set is_posted = 1 where lab = ? and repository = ? and commit_id = ?",
+                labId,
+                repository,
+                branch.commit());
     }
 
     /** Records that a push's status and feedback are on GitHub. */

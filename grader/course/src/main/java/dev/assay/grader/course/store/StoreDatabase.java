@@ -37,7 +37,7 @@ import org.sqlite.SQLiteException;
  */
 final class StoreDatabase implements AutoCloseable {
     /** Rises with every change of store.sql: who has an older Assay must not overlook what a newer one has written. */
-    static final int VERSION = 6;
+    static final int VERSION = 7;
     private static final String SQLITE = "jdbc:sqlite:";
     private static final String POSTGRES = "jdbc:postgresql:";
     private static final int PATIENCE_MILLIS = 30_000;
@@ -194,7 +194,7 @@ final class StoreDatabase implements AutoCloseable {
     }
 
     /**
-     * Makes what is missing. Until now every version has only brought more tables, so nothing that is there is touched.
+     * Makes what is missing. Until now every version has only brought more tables, so no grade or decision is touched.
      * It runs in one transaction.
      */
     private static void migrate(Statement statement) throws SQLException, IOException {

@@ -4,9 +4,11 @@ import dev.assay.grader.Grader;
 import dev.assay.grader.course.TemporaryFolder;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.calculate.Problem;
+import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.github.GitHub;
 import dev.assay.grader.course.github.LabRepositories;
+import dev.assay.grader.course.github.PostQueue;
 import dev.assay.grader.course.github.PushCollector;
 import dev.assay.grader.course.github.ResultPoster;
 import dev.assay.grader.course.grading.ClassGrading;
@@ -25,7 +27,6 @@ import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
-import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.LabPack;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,6 +53,7 @@ public record ClassUpdate(
      * What to update.
      *
      * @param repositories by lab id, for the labs whose pushes are fetched from GitHub
+     * @param regrades whether a lab that has changed is regraded
      * @param accepted the ids of the problems that the instructor accepts for {@code reason}
      */
     public record Request(
@@ -60,6 +62,7 @@ public record ClassUpdate(
             GitHub github,
             Map<String, LabRepositories> repositories,
             boolean postsNothing,
+            boolean regrades,
             boolean isDryRun,
             int threads,
             List<String> accepted,
@@ -117,8 +120,10 @@ public record ClassUpdate(
             boolean isComplete = true;
             for (Lab lab : request.labs()) {
                 isComplete &= grade(lab, folder, grades);
-                isComplete &= post(lab.manifest(), grades);
+                isComplete &= regrade(lab, report, grades);
             }
+            // Last, so that a limit on writing cannot keep a lab from being read.
+            isComplete &= post(report, grades);
             Term found = report.term();
             boolean isValid = true;
             for (String id : request.accepted()) {
@@ -170,13 +175,37 @@ public record ClassUpdate(
                 || new PushCollector(
                                 request.github(), repositories, grades.store(), one -> grading.receive(one, 1), say)
                         .collect();
-        List<Result> work = imports.needingScore();
+        return grade(labId, grading, imports.needingScore()) && isFetched;
+    }
+
+    private boolean grade(String labId, ClassGrading grading, List<Result> work) throws InterruptedException {
         if (work.isEmpty()) {
-            return isFetched;
+            return true;
         }
         say.accept("%s: grading %s".formatted(labId, Wording.count(work.size(), "submission")));
         Set<Status> failures = Set.of(Status.TROUBLE, Status.DIFFERENT);
-        return execution.grade(grading, work).stream().map(Result::status).noneMatch(failures::contains) && isFetched;
+        return execution.grade(grading, work).stream().map(Result::status).noneMatch(failures::contains);
+    }
+
+    /** Replaces the scores from other versions of a lab, unless the instructor has accepted them. */
+    private boolean regrade(Lab lab, UpdateReport report, Gradebook grades) throws InterruptedException {
+        String labId = lab.manifest().id();
+        Set<ProblemType> outdated = Set.of(ProblemType.CHANGED_LAB, ProblemType.MIXED_VERSIONS);
+        if (!request.regrades()
+                || report.term().problems().stream()
+                        .noneMatch(one -> one.labId().equals(labId) && outdated.contains(one.type()))) {
+            return true;
+        }
+        say.accept("regrading %s, because the lab has changed".formatted(labId));
+        String digest = grader.identity(lab).labDigest();
+        List<Result> work = grades.ledger().submissions(labId).values().stream()
+                .flatMap(List::stream)
+                .filter(one -> one.stored().wasRead()
+                        && !one.grade().key().identity().labDigest().equals(digest))
+                .map(one -> Result.stored(one.stored()))
+                .distinct()
+                .toList();
+        return grade(labId, new ClassGrading(lab, grader, grades.store()), work);
     }
 
     /** Records the overrides and the key under which a lab is graded from now on. */
@@ -199,15 +228,26 @@ public record ClassUpdate(
     }
 
     /** Returns false if a request failed. */
-    private boolean post(LabManifest lab, Gradebook grades) {
-        LabRepositories repositories = request.repositories().get(lab.id());
-        if (repositories == null || request.postsNothing() || request.isDryRun()) {
+    private boolean post(UpdateReport report, Gradebook grades) {
+        if (request.repositories().isEmpty() || request.postsNothing() || request.isDryRun()) {
             return true;
         }
-        var posts = new ResultPoster(request.github(), repositories, lab, request.course(), grades).post(say);
-        String retries = posts.failed() == 0 ? "" : "; the next run will retry " + posts.failed();
-        say.accept("%s: posted %s%s".formatted(lab.id(), Wording.count(posts.posted(), "result"), retries));
-        return posts.failed() == 0;
+        PostQueue queue = new PostQueue(request.github(), say);
+        for (Lab lab : request.labs()) {
+            LabRepositories repositories =
+                    request.repositories().get(lab.manifest().id());
+            if (repositories != null) {
+                new ResultPoster(
+                                request.github(),
+                                repositories,
+                                (audience, card) -> audience.of(card, lab.manifest()),
+                                grades,
+                                report.term(),
+                                queue)
+                        .enqueue(say);
+            }
+        }
+        return queue.send(grades.history());
     }
 
     private boolean accept(String id, Term term, Gradebook grades) {

@@ -200,6 +200,29 @@ create table if not exists github_push (
     is_recorded integer not null,
     primary key (lab, repository, commit_id, pushed_at));
 
+-- Who made a push, and the other branches of a repository, since version 7.
+create table if not exists github_pusher (
+    lab text not null,
+    repository bigint not null,
+    account text not null,
+    commit_id text not null,
+    pushed_at bigint not null,
+    pusher text not null,
+    primary key (lab, repository, commit_id, pushed_at));
+
+create table if not exists github_branch (
+    lab text not null,
+    repository bigint not null,
+    account text not null,
+    name text not null,
+    commit_id text not null,
+    submission text not null,
+    is_posted integer not null,
+    primary key (lab, repository, name));
+
+-- Version 6 stored neither, so its repositories are read once more.
+update github_repository set read_version = '' where (select max(version) from assay_store) < 7;
+
 -- One row for each committed append, so that a retry adds nothing twice.
 create table if not exists append_token (
     token text primary key,

@@ -1,8 +1,6 @@
 package dev.assay.grader.course.github;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.course.github.BranchHistory.Move;
 import java.time.Instant;
@@ -17,22 +15,12 @@ class BranchHistoryTest {
     private static List<String> history(String ref, String head, String... moves) {
         List<Move> all = Stream.of(moves)
                 .map(move -> move.split(" ", -1))
-                .map(words -> new Move(words[0], words[1], words[2], Instant.ofEpochSecond(Long.parseLong(words[3]))))
+                .map(words ->
+                        new Move(words[0], words[1], words[2], Instant.ofEpochSecond(Long.parseLong(words[3])), ""))
                 .toList();
-        return BranchHistory.of(all, ref, Optional.of(head)).pushes().stream()
-                .map(push -> push.commit() + "@" + push.time().getEpochSecond())
+        return BranchHistory.of(all, ref, Optional.of(head)).stream()
+                .map(push -> push.after() + "@" + push.time().getEpochSecond())
                 .toList();
-    }
-
-    @Test
-    void noticesAMissingRecord() {
-        Move first = new Move("main", "0", "a", Instant.ofEpochSecond(1));
-        Move second = new Move("main", "a", "b", Instant.ofEpochSecond(2));
-        Move third = new Move("main", "b", "c", Instant.ofEpochSecond(3));
-        assertTrue(BranchHistory.of(List.of(first, third), "main", Optional.of("c"))
-                .hasGap());
-        assertFalse(BranchHistory.of(List.of(first, second, third), "main", Optional.of("c"))
-                .hasGap());
     }
 
     @Test

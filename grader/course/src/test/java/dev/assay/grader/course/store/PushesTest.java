@@ -41,9 +41,14 @@ class PushesTest {
             }
             try (ClassStore store = ClassStore.open(course.place)) {
                 Pushes pushes = store.pushes();
-                Push push = new Push(ID, "github:ada", "c0ffee", TIME, true, 0, "digest", "");
-                Push.Repository read = new Push.Repository(ID, "github:ada", "main", "");
-                pushes.add("kv", List.of(new Push.Repository(ID, "github:ada", "", "failed")), List.of(), List.of());
+                Push push = new Push(ID, "github:ada", "c0ffee", TIME, true, 0, "digest", "ada", "");
+                Push.Repository read = new Push.Repository(
+                        ID, "github:ada", "main", "", List.of(new Push.Branch("draft", "beef", "other", false)));
+                pushes.add(
+                        "kv",
+                        List.of(new Push.Repository(ID, "github:ada", "", "failed", List.of())),
+                        List.of(),
+                        List.of());
                 assertEquals(
                         "failed",
                         Fixtures.ledger(store).repositories("kv").getFirst().failure());

@@ -22,6 +22,9 @@ public record GitHubRepositories(Installation installation) {
     /** The program's folder in the grading repository. */
     public static final String PROGRAM = "assay";
 
+    /** The workflow in a template that runs the public tests. */
+    public static final String STUDENT_WORKFLOW = ".github/workflows/public-tests.yml";
+
     /** The intervals in minutes that a schedule can have. */
     public static final List<Integer> INTERVALS = List.of(5, 10, 15, 20, 30, 60);
 
@@ -39,14 +42,15 @@ public record GitHubRepositories(Installation installation) {
         return INTERVALS.contains(interval) ? interval : 60;
     }
 
-    /** The student project with a workflow that runs the public tests. It has no hidden tests and uses no secret. */
-    public Bundle template(Lab lab) throws IOException {
-        return new StudentPackage(installation, lab)
-                .bundle()
-                .add(
-                        ".github/workflows/public-tests.yml",
-                        text("public-tests.yml")
-                                .replace("@lab.id@", lab.manifest().id()));
+    /** The student project, whose README says how to submit. It has no hidden tests and uses no secret. */
+    public Bundle template(Lab lab, boolean hasWorkflow) throws IOException {
+        String id = lab.manifest().id();
+        Bundle bundle = new StudentPackage(installation, lab)
+                .withReadmeSection(text("submitting.md.template").replace("@lab.id@", id))
+                .bundle();
+        return hasWorkflow
+                ? bundle.add(STUDENT_WORKFLOW, text("public-tests.yml").replace("@lab.id@", id))
+                : bundle;
     }
 
     /**

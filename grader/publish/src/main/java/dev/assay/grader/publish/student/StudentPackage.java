@@ -68,6 +68,7 @@ public final class StudentPackage {
     private final Installation installation;
     private final Lab lab;
     private final Contents contents;
+    private final String readmeSection;
 
     /**
      * What the instructor puts into a package besides the public tests.
@@ -90,6 +91,16 @@ public final class StudentPackage {
 
     /** The same with other contents. */
     public StudentPackage(Installation installation, Lab lab, Contents contents) {
+        this(installation, lab, contents, "");
+    }
+
+    /** The same with Markdown added to the end of the README. */
+    public StudentPackage withReadmeSection(String markdown) {
+        return new StudentPackage(installation, lab, contents, markdown);
+    }
+
+    private StudentPackage(Installation installation, Lab lab, Contents contents, String readmeSection) {
+        this.readmeSection = readmeSection;
         this.installation = installation;
         this.lab = lab;
         this.contents = contents;
@@ -145,7 +156,7 @@ public final class StudentPackage {
             }
         }
         addOpenSources(bundle, tests);
-        bundle.add("README.md", filled(resource("README.md.template")));
+        bundle.add("README.md", filled(resource("README.md.template")) + readmeSection);
         addProgram(bundle, tests.manifest(), tests.jar());
         addPages(bundle);
         return bundle;
@@ -166,7 +177,7 @@ public final class StudentPackage {
         tests.jar().sources().forEach((path, text) -> bundle.add(TESTS + path, text));
         boolean hidesTests = tests.manifest().tests().stream().anyMatch(LabManifest.Test::isHidden);
         bundle.add("README.md", filled(resource("junit-README.md.template")
-                .replace("@points@", hidesTests ? SOME_HIDDEN : NONE_HIDDEN)));
+                .replace("@points@", hidesTests ? SOME_HIDDEN : NONE_HIDDEN)) + readmeSection);
         Bundle jar = new Bundle();
         tests.jar().entries().forEach(jar::add);
         addProgram(bundle, tests.manifest(), jar.zipped());

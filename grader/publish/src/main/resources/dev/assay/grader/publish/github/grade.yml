@@ -29,6 +29,7 @@ jobs:
         id: load
         env:
           GH_TOKEN: ${{ github.token }}
+          ASSAY_STORE: ${{ secrets.ASSAY_STORE }}
         run: sh database pull
       - name: Write the course key
         env:
@@ -41,11 +42,12 @@ jobs:
           ASSAY_STORE: ${{ secrets.ASSAY_STORE }}
         run: |
           status=0
-          timeout -k 30 120m sh assay/bin/assay class update --github --require-level 2 || status=$?
+          timeout -k 30 120m sh assay/bin/assay class update --github --regrade --require-level 2 || status=$?
           [ "$status" = 1 ] || exit "$status"
           echo "::warning::Some final grades are withheld. The log lists the problems."
       - name: Save the grade database
         if: ${{ always() && steps.load.outcome == 'success' }}
         env:
           GH_TOKEN: ${{ github.token }}
+          ASSAY_STORE: ${{ secrets.ASSAY_STORE }}
         run: sh database push

@@ -9,6 +9,7 @@ import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.Identifier;
 import dev.assay.grader.course.model.Names;
 import dev.assay.grader.course.model.PlatformStatus;
+import dev.assay.grader.course.model.Push;
 import dev.assay.grader.course.model.Snapshot;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.model.Submission;
@@ -39,6 +40,9 @@ final class LabLedger {
     private final Set<String> teamNames = new HashSet<>();
 
     private final Snapshot.Lab lab;
+    private final List<PushHistory.Item> pushHistory;
+    private final Set<Submission.Key> pushed;
+    private final Map<Submission.Key, PushHistory.Item> changes = new HashMap<>();
     private final Deliveries deliveries;
     private final Map<String, List<Entry>> decisions;
 
@@ -46,11 +50,18 @@ final class LabLedger {
     LabLedger(
             String labId,
             Snapshot.Lab lab,
+            List<PushHistory.Item> pushHistory,
             Deliveries deliveries,
             Facts facts,
             ClassList classList,
             Map<String, List<Entry>> decisions) {
         this.lab = lab;
+        this.pushHistory = pushHistory;
+        pushed = lab.pushes().stream().map(Push::key).collect(Collectors.toSet());
+        pushHistory.stream()
+                .filter(item -> item.kind() != PushHistory.Kind.UNCHANGED)
+                .forEach(item -> changes.merge(
+                        item.push().key(), item, (old, next) -> next.kind() == PushHistory.Kind.ATTEMPT ? next : old));
         this.deliveries = deliveries;
         this.decisions = decisions;
         this.labId = labId;
@@ -62,13 +73,14 @@ final class LabLedger {
                 facts.latest(labId, person, Fact.Kind.TEAM).ifPresent(name -> add(teams, name, person));
             }
         }
-        deliveries
-                .ungraded()
-                .forEach(row -> recipients(row.account()).forEach(person -> add(waiting, person.id(), row)));
+        // This recognizes the names of teams that have no attempt yet.
+        lab.repositories().forEach(repository -> recipients(repository.account()));
+        ungraded().forEach(row -> recipients(row.account()).forEach(person -> add(waiting, person.id(), row)));
         Map<String, List<Delivery>> owned = new HashMap<>();
         for (Delivery stored : deliveries.graded()) {
             recipients(stored.submission().account()).stream()
                     .filter(person -> !isDraft(stored.submission(), person))
+                    .filter(person -> isAttempt(stored.submission()) || isKeptByInstructor(stored.submission(), person))
                     .forEach(person -> add(owned, person.id(), stored));
         }
         owned.forEach((id, rows) -> submissions.put(
@@ -80,7 +92,31 @@ final class LabLedger {
     }
 
     List<Submission> ungraded() {
-        return deliveries.ungraded();
+        return deliveries.ungraded().stream().filter(this::isAttempt).toList();
+    }
+
+    List<PushHistory.Item> pushHistory() {
+        return pushHistory;
+    }
+
+    private boolean isAttempt(Submission row) {
+        PushHistory.Item change = changes.get(row.key());
+        return change == null ? !pushed.contains(row.key()) : change.kind() == PushHistory.Kind.ATTEMPT;
+    }
+
+    /** Earlier releases counted templates and staff pushes. One that was corrected or retimed then stays an attempt. */
+    private boolean isKeptByInstructor(Submission row, Person person) {
+        return changes.containsKey(row.key())
+                && (latest(decisions.getOrDefault(person.id(), List.of()), Decision.Retime.class, row)
+                                .isPresent()
+                        || corrections(person.id()).stream()
+                                .anyMatch(one -> one.submission().equals(row.digest())));
+    }
+
+    /** A push's place can change when GitHub's records arrive late, so its delivery may have an outdated one. */
+    private long sequence(Submission row) {
+        PushHistory.Item change = changes.get(row.key());
+        return change == null ? row.sequence() : change.push().sequence();
     }
 
     Snapshot.Lab stored() {
@@ -139,7 +175,7 @@ final class LabLedger {
                 .filter(row -> row.submittedAt().isPresent())
                 .map(Submission::digest)
                 .collect(Collectors.toSet());
-        rows.sort(Comparator.comparingLong((Delivery one) -> one.submission().sequence())
+        rows.sort(Comparator.comparingLong((Delivery one) -> sequence(one.submission()))
                 .thenComparingLong(one -> one.run().number())
                 .thenComparingInt(Delivery::ordinal)
                 .thenComparing(

@@ -96,8 +96,18 @@ public final class Ledger {
             List<Run> runs = snapshot.runs().stream()
                     .filter(run -> run.labId().equals(labId))
                     .toList();
+            List<String> staff = new ArrayList<>(Setting.words(setting("", Setting.GITHUB_TOKEN_OWNERS)));
+            course().flatMap(course -> course.lab(labId))
+                    .flatMap(CourseFile.LabSettings::github)
+                    .ifPresent(github -> staff.addAll(github.staff()));
             return new LabLedger(
-                    labId, lab, new Deliveries(lab, runs, withdrawn, replaced), facts, classList, decisions(labId));
+                    labId,
+                    lab,
+                    PushHistory.of(lab.pushes(), templates(labId), staff),
+                    new Deliveries(lab, runs, withdrawn, replaced),
+                    facts,
+                    classList,
+                    decisions(labId));
         });
     }
 
@@ -237,11 +247,12 @@ public final class Ledger {
         return dropped.contains(studentId);
     }
 
-    /** The ids of the labs that have submissions, sorted. */
+    /** The ids of the labs that have submissions or repositories, sorted. */
     public List<String> labs() {
         return labs.entrySet().stream()
                 .filter(lab -> !lab.getValue().submissions().isEmpty()
-                        || !lab.getValue().waiting().isEmpty())
+                        || !lab.getValue().waiting().isEmpty()
+                        || !lab.getValue().stored().repositories().isEmpty())
                 .map(Map.Entry::getKey)
                 .toList();
     }
@@ -328,6 +339,25 @@ public final class Ledger {
     /** A lab's repositories on GitHub. */
     public List<Push.Repository> repositories(String labId) {
         return lab(labId).stored().repositories();
+    }
+
+    /** A lab's pushes with what they are for the grade, oldest first. */
+    public List<PushHistory.Item> pushHistory(String labId) {
+        return lab(labId).pushHistory();
+    }
+
+    /** The other branches of a repository whose sources are not the template's, and were never on its default branch. */
+    public List<Push.Branch> ungradedBranches(String labId, Push.Repository repository) {
+        return repository.branches().stream()
+                .filter(branch -> !templates(labId).contains(branch.submission())
+                        && pushes(labId).stream()
+                                .noneMatch(push -> push.repository() == repository.id()
+                                        && push.submission().equals(branch.submission())))
+                .toList();
+    }
+
+    private Set<String> templates(String labId) {
+        return Set.copyOf(Setting.words(setting(labId, Setting.GITHUB_TEMPLATES)));
     }
 
     /** A lab's pushes on GitHub, oldest first. */

@@ -1,0 +1,96 @@
+package dev.assay.grader.cli.course;
+
+import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.LabCommand;
+import dev.assay.grader.course.TemporaryFolder;
+import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.github.GitHub;
+import dev.assay.grader.course.github.GitHubException;
+import dev.assay.grader.course.github.LabRepositories;
+import dev.assay.grader.course.github.StudentRepositories;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.store.StoreCopy;
+import dev.assay.grader.course.update.CourseFolder;
+import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.intake.Wording;
+import dev.assay.grader.report.WorkflowCommands;
+import java.io.IOException;
+import java.nio.file.Path;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code assay class repositories}: a repository on GitHub for each student or group. */
+@Command(
+        name = "repositories",
+        description = {
+            "Create the students' repositories on GitHub.",
+            "Each student on the class list, or each group of the lab, gets a private copy of the template and an"
+                    + " invitation. The command waits for GitHub's rate limits, and lists who has no access yet.",
+            "Run it again to resume, to add students, or to renew expired invitations. It needs git, and gh with the"
+                    + " login of an owner of the organization."
+        },
+        exitCodeList = {
+            "0:Every student has access or an invitation.",
+            "1:Some students have no repository because of their account or their group's name.",
+            "2:The course file cannot be used, or the template does not exist.",
+            "4:A request to GitHub failed. Run the command again."
+        },
+        footer = "  assay class repositories --lab raft-election --course github/grading")
+final class ClassRepositoriesCommand extends LabCommand {
+    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id.")
+    private String labId;
+
+    @Mixin
+    private StoreOption store;
+
+    @Override
+    public Integer call() throws IOException {
+        CourseFile course = store.course()
+                .orElseThrow(() -> usage("there is no course.json here; pass the grading repository to --course"));
+        if (course.lab(labId).flatMap(CourseFile.LabSettings::github).isEmpty()) {
+            throw usage(("%s has no github block in %s; pass the grading repository that `assay publish github` wrote"
+                            + " to --course")
+                    .formatted(labId, course.file()));
+        }
+        // A copy has the links and drops, and cannot conflict with the database that the workflow saves.
+        try (TemporaryFolder temporary = new TemporaryFolder()) {
+            Path copy = temporary.folder().resolve("class.db");
+            StoreCopy.write(store.place(), copy);
+            try (Gradebook book = store.connect(copy.toString())) {
+                CourseFolder folder = new CourseFolder(course, book, store::say);
+                folder.recordStatements(() -> {});
+                if (book.ledger()
+                        .setting(labId, ProblemType.UNREAD_GROUPS.setting())
+                        .isPresent()) {
+                    throw new UnusableDataException(book.ledger()
+                            .setting(labId, ProblemType.UNREAD_GROUPS.setting())
+                            .get());
+                }
+                LabRepositories lab = LabRepositories.of(course, labId, System.getenv());
+                return print(
+                        new StudentRepositories(new GitHub(System.getenv()), lab, store::say).create(book.ledger()));
+            }
+        } catch (UnusableDataException unfit) {
+            throw usage("%s: %s".formatted(course.file(), unfit.getMessage()));
+        } catch (GitHubException e) {
+            store.say(e.getMessage());
+            return ExitCode.TROUBLE;
+        }
+    }
+
+    private int print(StudentRepositories.Outcome outcome) {
+        outcome.withoutAccess()
+                .forEach((student, reason) -> terminal.out()
+                        .println(WorkflowCommands.inert(PrintableText.line(
+                                "no access: %s: %s".formatted(student, reason), Integer.MAX_VALUE))));
+        terminal.out()
+                .println("%d of %s can push"
+                        .formatted(
+                                outcome.students() - outcome.withoutAccess().size(),
+                                Wording.count(outcome.students(), "student")));
+        return outcome.hasFailed() ? ExitCode.TROUBLE : outcome.hasSkipped() ? ExitCode.DOES_NOT_HOLD : ExitCode.HOLDS;
+    }
+}

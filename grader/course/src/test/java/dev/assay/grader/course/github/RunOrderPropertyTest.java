@@ -1,0 +1,151 @@
+package dev.assay.grader.course.github;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.course.TemporaryFolder;
+import dev.assay.grader.course.github.SimulatedGitHub.Repository;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Combinators;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
+
+/** No grade depends on when the runs happen, or on which of them fail. */
+@Tag("slow")
+class RunOrderPropertyTest {
+    enum Change {
+        WEAK,
+        GOOD,
+        README,
+        TEMPLATE,
+        STAFF,
+        FORCE_BACK,
+        OTHER_BRANCH
+    }
+
+    enum Run {
+        NONE,
+        CLEAN,
+        FAILED_DOWNLOAD,
+        FAILED_ACTIVITY,
+        FAILED_LISTING,
+        UNLISTED,
+        DELAYED_RECORD,
+        DELAYED_EARLIER_RECORD
+    }
+
+    record Step(int hours, Change change, Run run) {}
+
+    @Provide
+    Arbitrary<List<Step>> terms() {
+        return Combinators.combine(Arbitraries.of(1, 20, 50), Arbitraries.of(Change.class), Arbitraries.of(Run.class))
+                .as(Step::new)
+                .list()
+                .ofMinSize(2)
+                .ofMaxSize(7);
+    }
+
+    @Property(tries = 60)
+    void anyOrderOfRunsAndFailuresEndsLikeOneCleanRun(@ForAll("terms") List<Step> steps, @ForAll boolean isLast)
+            throws Exception {
+        try (TemporaryFolder one = new TemporaryFolder();
+                TemporaryFolder other = new TemporaryFolder();
+                GitHubCourse term = new GitHubCourse(one.folder(), "file", new SimulatedGitHub());
+                GitHubCourse clean = new GitHubCourse(other.folder(), "file", term.github)) {
+            term.configure(isLast ? "last" : "best", "");
+            clean.configure(isLast ? "last" : "best", "");
+            play(term, steps);
+
+            assertTrue(term.run());
+            assertTrue(clean.run());
+
+            assertEquals(attempts(clean), attempts(term));
+            assertEquals(clean.grades(), term.grades());
+            assertEquals(clean.problems(), term.problems());
+        }
+    }
+
+    @Property(tries = 40)
+    void aLostRecordNeverLowersAGradeWithoutAProblem(@ForAll("terms") List<Step> steps, @ForAll byte lost)
+            throws Exception {
+        try (TemporaryFolder one = new TemporaryFolder();
+                TemporaryFolder other = new TemporaryFolder();
+                GitHubCourse term = new GitHubCourse(one.folder(), "file", new SimulatedGitHub());
+                GitHubCourse late = new GitHubCourse(other.folder(), "file", term.github)) {
+            term.configure("best", "");
+            late.configure("best", "");
+            Repository ada = play(
+                    term,
+                    steps.stream()
+                            .filter(step -> step.change() != Change.STAFF)
+                            .map(step -> new Step(step.hours(), step.change(), Run.NONE))
+                            .toList());
+            term.run();
+            ada.activity.remove(Math.floorMod(lost, ada.activity.size()));
+
+            late.run();
+
+            assertTrue(
+                    late.grades().equals(term.grades()) || late.grades().contains("ada=withheld"),
+                    late.grades() + " for " + term.grades());
+        }
+    }
+
+    private static List<String> attempts(GitHubCourse term) {
+        return term.course.book.ledger().attempts("kv").stream()
+                .map(one -> one.digest() + one.submittedAt())
+                .toList();
+    }
+
+    private static Repository play(GitHubCourse term, List<Step> steps) throws Exception {
+        SimulatedGitHub github = term.github;
+        Repository ada = github.create("kv-ada", "template-0");
+        List<String> commits = new ArrayList<>(List.of(ada.branches.get("main")));
+        int hours = -60;
+        for (Step step : steps) {
+            hours += step.hours();
+            term.at(hours);
+            switch (step.change()) {
+                case WEAK -> ada.push("ada", "main", "work-50");
+                case GOOD -> ada.push("ada", "main", "work-100");
+                case README -> ada.push("ada", "main", github.sources.get(commits.getLast()));
+                case TEMPLATE -> ada.push("ada", "main", "template-0");
+                case STAFF -> ada.push("teacher", "main", "review-100");
+                case FORCE_BACK -> ada.move("ada", "main", commits.get(Math.max(0, commits.size() - 2)));
+                case OTHER_BRANCH -> ada.push("ada", "draft", "draft-70");
+            }
+            commits.add(ada.branches.get("main"));
+            run(term, ada, step.run(), commits.getLast());
+        }
+        term.at(hours + 1);
+        return ada;
+    }
+
+    private static void run(GitHubCourse term, Repository ada, Run run, String head) throws Exception {
+        SimulatedGitHub github = term.github;
+        List<Map<String, Object>> records = List.copyOf(ada.activity);
+        switch (run) {
+            case NONE, CLEAN -> {}
+            case FAILED_DOWNLOAD ->
+                github.fault = request -> request.contains("fetch") && request.contains(head) ? "500" : "";
+            case FAILED_ACTIVITY -> github.fault = request -> request.contains("/activity") ? "500" : "";
+            case FAILED_LISTING -> github.fault = request -> request.contains("orgs/") ? "502" : "";
+            case UNLISTED -> github.repositories.remove(ada.name);
+            case DELAYED_RECORD -> ada.activity.removeLast();
+            case DELAYED_EARLIER_RECORD -> ada.activity.remove(records.size() - 2);
+        }
+        if (run != Run.NONE) {
+            term.run();
+        }
+        github.fault = _ -> "";
+        github.repositories.put(ada.name, ada);
+        ada.activity.clear();
+        ada.activity.addAll(records);
+    }
+}

@@ -1,0 +1,84 @@
+package dev.assay.grader.publish.github;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The script that keeps the grade database on a branch, with two clones of a local repository. */
+@DisabledOnOs(OS.WINDOWS)
+class DatabaseScriptTest {
+    private static final String LOSE = "git -C origin branch -D database";
+
+    @TempDir
+    Path folder;
+
+    @BeforeEach
+    void saveOnce() throws Exception {
+        try (InputStream script = GitHubRepositories.class.getResourceAsStream("database.sh")) {
+            Files.copy(script, folder.resolve("database"));
+        }
+        shell(0, """
+                git init -q --bare origin
+                for clone in own runner; do git clone -q origin $clone; cp database $clone; done
+                sh own/database pull
+                echo 'SQLite format 3 first' > own/class.db
+                sh own/database push""");
+    }
+
+    @Test
+    void aMissingDatabaseStopsTheRunAndANewOneCannotReplaceIt() throws Exception {
+        assertTrue(shell(1, LOSE + "; sh runner/database pull").contains("./database restore FILE"));
+        shell(1, "echo empty > runner/class.db; sh runner/database push");
+    }
+
+    @Test
+    void aCloneThatHasPulledPushesTheDatabaseBack() throws Exception {
+        shell(0, LOSE + "; sh own/database push; sh runner/database pull; grep first runner/class.db");
+    }
+
+    @Test
+    void aBackupReplacesASavedOrMissingDatabase() throws Exception {
+        shell(
+                0,
+                "echo 'SQLite format 3 backup' > backup; sh runner/database restore backup; grep first runner/previous-class.db");
+        shell(0, "sh own/database pull; grep backup own/class.db");
+        shell(
+                0,
+                LOSE
+                        + "; cd own; sh database restore class.db; sh ../runner/database pull; grep backup ../runner/class.db");
+        assertTrue(shell(1, "sh own/database restore database").contains("not a grade database"));
+    }
+
+    @Test
+    void aStaleCopyCannotReplaceANewerOne() throws Exception {
+        shell(0, "sh runner/database pull; echo second >> runner/class.db; sh runner/database push");
+        assertTrue(shell(1, "echo stale >> own/class.db; sh own/database push").contains("was not saved"));
+    }
+
+    @Test
+    void aServerNeedsNoBranch() throws Exception {
+        shell(
+                0,
+                LOSE + "; export ASSAY_STORE=postgresql://db/grades; sh runner/database pull; sh runner/database push");
+    }
+
+    private String shell(int exitCode, String script) throws Exception {
+        ProcessBuilder shell = new ProcessBuilder("sh", "-ec", script)
+                .directory(folder.toFile())
+                .redirectErrorStream(true);
+        shell.environment().remove("ASSAY_STORE");
+        Process process = shell.start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(exitCode, process.waitFor(), output);
+        return output;
+    }
+}
