@@ -99,8 +99,12 @@ public record PushCollector(
                 THREADS,
                 one -> read(one, known.getOrDefault(one.remote().id(), List.of()))));
         news.removeIf(one -> one.pushes().isEmpty() && before.contains(one.repository()));
-        boolean isRead =
-                news.stream().allMatch(one -> one.repository().failure().isEmpty());
+        boolean isRead = news.stream()
+                .map(Read::repository)
+                .allMatch(one -> one.failure().isEmpty()
+                        || before.stream()
+                                .anyMatch(old ->
+                                        old.id() == one.id() && old.failure().equals(one.failure())));
         if (failure.isEmpty()) {
             Set<Long> listed =
                     listing.repositories().stream().map(GitHub.Repository::id).collect(Collectors.toSet());
