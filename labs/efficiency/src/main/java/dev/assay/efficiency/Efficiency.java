@@ -96,7 +96,8 @@ public final class Efficiency {
 
     /**
      * Asserts that the average instructions of the measured operations are within a bound. If there are several, but fewer
-     * than n, the most expensive one is spread over n operations, because the set-up may have left an array full.
+     * than n, the most expensive one is spread over n operations, because the set-up may have left an array full. It is
+     * not spread if it stays expensive when it is repeated.
      */
     public static void assertAmortizedWork(Growth bound, Scenario scenario) {
         assertAmortizedWork(bound, defaultSize(bound), scenario);
@@ -120,6 +121,31 @@ public final class Efficiency {
         measure("MEMORY", bound, maxSize, (n, unused) -> unchecked(() -> structure.build(n)));
     }
 
+    /**
+     * Asserts that retained memory is at most {@code bytesPerElement * n + fixedBytes}, such as 48n + 192, at each size and
+     * at the size after it. An object takes 16 bytes plus its fields, an array 24 plus its elements, and a reference 8.
+     * Each object is padded to a multiple of 8. The stored items count too, so store the same item n times.
+     *
+     * @throws IllegalArgumentException if a number is negative
+     */
+    public static void assertBytes(int bytesPerElement, int fixedBytes, Structure structure) {
+        assertBytes(bytesPerElement, fixedBytes, defaultSize(Growth.LINEAR), structure);
+    }
+
+    /** As {@link #assertBytes(int, int, Structure)}, for sizes up to {@code maxSize}, which is 128 to 65,536. */
+    public static void assertBytes(int bytesPerElement, int fixedBytes, int maxSize, Structure structure) {
+        if (bytesPerElement < 0 || fixedBytes < 0) {
+            throw new IllegalArgumentException("bytesPerElement and fixedBytes must not be negative");
+        }
+        call(
+                "runWithin",
+                int.class,
+                bytesPerElement,
+                fixedBytes,
+                maxSize,
+                (n, unused) -> unchecked(() -> structure.build(n)));
+    }
+
     private static int defaultSize(Growth bound) {
         return bound == Growth.QUADRATIC ? 1 << 10 : 1 << 14;
     }
@@ -131,14 +157,24 @@ public final class Efficiency {
         });
     }
 
-    /** Assay's classes need a newer Java than this jar, and a project does not have them, so they are called by name. */
     private static void measure(
             String quantity, Growth bound, int maxSize, BiFunction<Integer, Consumer<Runnable>, Object> code) {
+        call("run", String.class, quantity, bound.name(), maxSize, code);
+    }
+
+    /** Assay's classes need a newer Java than this jar, and a project does not have them, so they are called by name. */
+    private static <T> void call(
+            String method,
+            Class<T> type,
+            T first,
+            T second,
+            int maxSize,
+            BiFunction<Integer, Consumer<Runnable>, Object> code) {
         Object hasRun;
         try {
             hasRun = Class.forName(ENGINE)
-                    .getMethod("run", String.class, String.class, int.class, BiFunction.class)
-                    .invoke(null, quantity, bound.name(), maxSize, code);
+                    .getMethod(method, type, type, int.class, BiFunction.class)
+                    .invoke(null, first, second, maxSize, code);
         } catch (InvocationTargetException e) {
             throw rethrow(e.getCause());
         } catch (ReflectiveOperationException | UnsupportedClassVersionError outsideAssay) {

@@ -14,5 +14,6 @@ class EfficiencyTest {
         assertThrows(
                 TestAbortedException.class, () -> Efficiency.assertAmortizedWork(Growth.LINEAR, (n, meter) -> fail()));
         assertThrows(TestAbortedException.class, () -> Efficiency.assertMemory(Growth.LINEAR, n -> fail()));
+        assertThrows(TestAbortedException.class, () -> Efficiency.assertBytes(48, 192, n -> fail()));
     }
 }

@@ -3,6 +3,7 @@ package dev.assay.exam;
 import dev.assay.simulator.ProcessProxy;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.fuel.Statics;
+import dev.assay.simulator.fuel.junit.RunningTest;
 import java.io.PrintStream;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
@@ -12,9 +13,9 @@ import java.nio.ByteOrder;
 import java.nio.charset.Charset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Currency;
 import java.util.Date;
 import java.util.Deque;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * How much an object of a student's holds: the fields and array elements that can be reached from it, and what texts,
@@ -100,23 +102,56 @@ public final class Footprint {
      * @throws Violation if more than two million objects can be reached
      */
     public static long retained(Object given, List<Class<?>> classes) {
-        List<Object> roots = new ArrayList<>(List.of(given));
-        for (Class<?> type : classes) {
-            for (Field field : type.getDeclaredFields()) {
-                if (Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive() && !field.isSynthetic()) {
-                    roots.add(value(field, null));
+        return retainedByField(given, classes, false).values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /**
+     * Splits {@link #retained} by the submission's field that holds it, which is the last one on a shortest path.
+     *
+     * @param inBytes whether to count bytes, as a 64-bit JVM without compressed references needs them
+     * @return the amounts by names such as {@code Deque.items}; the empty name has what no such field holds
+     */
+    public static Map<String, Long> retainedByField(Object given, List<Class<?>> classes, boolean inBytes) {
+        VisitedObjects seen = new VisitedObjects(true);
+        Deque<Object> open = new ArrayDeque<>();
+        Deque<String> holders = new ArrayDeque<>();
+        List<Field> statics = classes.stream().flatMap(type -> Arrays.stream(type.getDeclaredFields()))
+                .filter(field -> Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive() && !field.isSynthetic())
+                .toList();
+        // The references to the roots count as an array.
+        Map<String, Long> amounts = new TreeMap<>(Map.of("", inBytes ? 0L : statics.size() + 2));
+        reach(given, seen, open);
+        holders.add("");
+        follow(statics, null, seen, open, holders);
+        while (!open.isEmpty()) {
+            Object object = open.remove();
+            String holder = holders.remove();
+            for (Class<?> type = object.getClass(); type != null && RunningTest.isSubmitted(type); type = type.getSuperclass()) {
+                follow(INSTANCE_FIELDS.get(type), object, seen, open, holders);
+            }
+            long own = object.getClass().isArray() ? elements(object, seen, open) : fields(object, seen, open);
+            long content = object instanceof Throwable thrown ? told(thrown, seen, open) : content(object, seen, open);
+            amounts.merge(holder, inBytes ? ObjectSize.bytes(object, content) : 1 + own + content, Long::sum);
+            holders.addAll(Collections.nCopies(open.size() - holders.size(), holder));
+        }
+        return amounts;
+    }
+
+    /** Reaches the values of fields, and notes the field for each object that is new. */
+    private static void follow(List<Field> fields, Object owner, VisitedObjects seen, Deque<Object> open, Deque<String> holders) {
+        for (Field field : fields) {
+            if (!field.getType().isPrimitive() && !field.isSynthetic()) {
+                reach(value(field, owner), seen, open);
+                if (open.size() > holders.size()) {
+                    String type = field.getDeclaringClass().getName();
+                    holders.add(type.substring(type.lastIndexOf('.') + 1).replace('$', '.') + "." + field.getName());
                 }
             }
         }
-        VisitedObjects seen = new VisitedObjects(true);
-        return count(roots.toArray(), seen) + seen.size();
     }
 
     private static long count(Object root) {
-        return count(root, new VisitedObjects(false));
-    }
-
-    private static long count(Object root, VisitedObjects seen) {
+        VisitedObjects seen = new VisitedObjects(false);
         Deque<Object> open = new ArrayDeque<>();
         open.add(root);
         seen.add(root);

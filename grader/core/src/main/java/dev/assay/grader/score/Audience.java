@@ -81,8 +81,12 @@ public enum Audience {
             case FAILED, SPENT -> true;
             case PASSED, SKIPPED, UNGRADED -> false;
         };
-        if (!test.isHidden() || !tellsOfItself) {
+        if (!test.isHidden()) {
             return test;
+        }
+        if (!tellsOfItself) {
+            // Student code controls the counts, so they could encode hidden input.
+            return test.withoutMeasurement();
         }
         // A test that the manifest does not know reveals nothing.
         Feedback level = lab.test(test.id()).map(LabManifest.Test::feedback).orElse(Feedback.SCORE);

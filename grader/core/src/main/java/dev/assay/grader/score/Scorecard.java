@@ -212,7 +212,7 @@ public record Scorecard(
      * @param startHere whether it is the failure that is closest to the cause; true of at most one test
      * @param notStarted whether it stopped at a stub of the skeleton, or failed in a step that is not started
      * @param stub the stub at which it stopped, or else one that it ran through before it failed
-     * @param measurement the counts with which an efficiency assertion has failed
+     * @param measurement the counts of the efficiency assertion that has failed, or of the last one in a test that has passed
      * @param output what the reported run has printed. It is not part of the grade, so score.json does not have it
      */
     public record TestScore(
@@ -266,6 +266,13 @@ public record Scorecard(
             return new TestScore(
                     id, part, title, isHidden, status, score, max, schedules, schedule, rule, message, file, line,
                     hint, Optional.empty(), needs, statement, startHere, notStarted, stub, measurement, output);
+        }
+
+        /** The same result without counts. */
+        TestScore withoutMeasurement() {
+            return new TestScore(
+                    id, part, title, isHidden, status, score, max, schedules, schedule, rule, message, file, line,
+                    hint, trace, needs, statement, startHere, notStarted, stub, Optional.empty(), output);
         }
 
         /** Copies the list. */

@@ -183,7 +183,7 @@ public final class Scorer {
                 startHere,
                 order.isNotStarted(outcome),
                 order.stubOf(outcome).map(UnwrittenCode::method),
-                outcome.observations().measurement().filter(_ -> !hasPassed),
+                outcome.observations().measurement(),
                 hasPassed && isHidden(test) ? TestOutput.NONE : outcome.observations().output());
     }
 

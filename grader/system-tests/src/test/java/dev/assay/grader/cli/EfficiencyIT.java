@@ -93,9 +93,33 @@ class EfficiencyIT {
     }
 
     @Test
-    void whatTheTestAllocatesIsNotBlamedOnTheSubmission() {
+    void retainedMemoryIsBlamedOnTheFieldThatHoldsIt() {
         String message = results.get("failsLoitering").message().orElseThrow();
-        assertTrue(message.contains("allocates the most is Pile.java:9,"), message);
+        assertTrue(message.contains("The field Pile.items keeps 16,385 of"), message);
+        message = results.get("failsStaticMemory").message().orElseThrow();
+        assertTrue(message.contains("The field Pile.log keeps"), message);
+    }
+
+    @Test
+    void bytesAreCountedAsInATextbook() {
+        assertEquals(
+                new Measurement.Point(129, 129 * 32),
+                results.get("passesWithExactBytes")
+                        .measurement()
+                        .orElseThrow()
+                        .points()
+                        .getLast());
+        String message = results.get("failsBytes").message().orElseThrow();
+        assertTrue(message.contains("at most 31n + 64 bytes, which is 2,079 for n = 65, but it is 2,080"), message);
+        assertTrue(message.contains("The field Pile.Link.next keeps"), message);
+    }
+
+    @Test
+    void studentsSeeTheCountsOfAPassingTestOnlyIfItIsPublic() {
+        assertEquals(
+                12,
+                results.get("passesMemory").measurement().orElseThrow().points().size());
+        assertEquals(Optional.empty(), results.get("passesInSecret").measurement());
     }
 
     @Test
@@ -160,7 +184,7 @@ class EfficiencyIT {
     }
 
     private static void assertVerdicts(Map<String, TestScore> tests) {
-        assertEquals(EXPECTED_RULES.size() + 10, tests.size());
+        assertEquals(EXPECTED_RULES.size() + 14, tests.size());
         assertAll(tests.values().stream()
                 .map(test -> () -> assertEquals(
                         EXPECTED_RULES.getOrDefault(

@@ -12,7 +12,9 @@ import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.junit.LineCosts;
 import dev.assay.simulator.fuel.junit.MeasuredCode;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -34,11 +36,22 @@ final class Experiment {
     /** From this size on, a slow set-up may end the experiment. */
     private static final int SUFFICIENT_SIZE = 2_048;
 
+    /** An operation is slow if this many repetitions cost at least that many times as much as it did. */
+    private static final int MAX_REPETITIONS = 16;
+
+    private static final int MIN_REPEATED_COST = 4;
+
     private final Quantity quantity;
     private final Bound bound;
     private final BiFunction<Integer, Consumer<Runnable>, Object> code;
     private final boolean isOfReference;
     private final List<Point> points = new ArrayList<>();
+
+    /** For work, the plain average of the operations at each size. */
+    private final List<Point> averages = new ArrayList<>();
+
+    /** For memory, what each field holds at each size. */
+    private final List<Map<String, Long>> holdings = new ArrayList<>();
 
     Experiment(
             Quantity quantity,
@@ -51,8 +64,12 @@ final class Experiment {
         this.isOfReference = isOfReference;
     }
 
+    private boolean isOfMemory() {
+        return quantity == Quantity.MEMORY || quantity == Quantity.BYTES;
+    }
+
     List<Integer> sizesUpTo(int maxSize) {
-        int limit = quantity == Quantity.MEMORY ? 1 << 16 : 1 << 20;
+        int limit = isOfMemory() ? 1 << 16 : 1 << 20;
         if (maxSize < MIN_MAX_SIZE || maxSize > limit) {
             throw new IllegalArgumentException(
                     "maxSize must be between %,d and %,d, but is %,d".formatted(MIN_MAX_SIZE, limit, maxSize));
@@ -62,8 +79,35 @@ final class Experiment {
                 .reversed();
     }
 
+    /** Returns only if the retained bytes are within the limit at each size, and at the next, where an array has just grown. */
+    Measurement runWithin(long bytesPerElement, long fixedBytes, List<Integer> sizes) {
+        for (int size : sizes.stream().flatMap(one -> Stream.of(one, one + 1)).toList()) {
+            measure(size, new Operations());
+            long limit = bytesPerElement * size + fixedBytes;
+            if (points.getLast().count() > limit) {
+                String message =
+                        "The retained memory must be at most %dn + %d bytes, which is %,d for n = %,d, but it is %,d.%s"
+                                .formatted(
+                                        bytesPerElement,
+                                        fixedBytes,
+                                        limit,
+                                        size,
+                                        points.getLast().count(),
+                                        aboutHolder(Map.of()));
+                String statement = "The retained memory is more than this test allows.";
+                throw Measurements.fail(new Measurements.Failure(
+                        Verdict.of(Verdict.Kind.FAILED, Measurement.RULE, message)
+                                .stating(statement, ""),
+                        points.size() < 2
+                                ? Optional.empty()
+                                : Optional.of(new Measurement(quantity, bound, points, false))));
+            }
+        }
+        return new Measurement(quantity, bound, points, false);
+    }
+
     /** Returns only if the bound holds. */
-    void run(List<Integer> sizes) {
+    Measurement run(List<Integer> sizes) {
         // Static initializers run on first use, which must not count as the cost of the smallest size.
         execute(sizes.getFirst(), new Operations());
         Operations operations = null;
@@ -83,8 +127,58 @@ final class Experiment {
             earlierSetUp = setUp;
         }
         if (curve().exceedsBound()) {
+            throw isOfMemory()
+                    ? fail(false, aboutHolder(holdings.getFirst()), "", 0)
+                    : failWithCostliestLine(operations);
+        }
+        if (quantity == Quantity.AMORTIZED_WORK
+                && new GrowthCurve(bound, averages).exceedsBound()
+                && staysExpensive(operations)) {
+            points.clear();
+            points.addAll(averages);
             throw failWithCostliestLine(operations);
         }
+        return new Measurement(quantity, bound, points, false);
+    }
+
+    /**
+     * Tells a slow operation from a resizing that the set-up has paid for, which is cheap the next time. It runs the last
+     * size again, repeats the most expensive operation, and abandons the rest, which the repetitions have invalidated.
+     */
+    private boolean staysExpensive(Operations counted) {
+        Operations earlier = new Operations();
+        Operations repeated = new Operations();
+        long significantSteps = MIN_REPEATED_COST * counted.highestSteps;
+        try {
+            execute(points.getLast().size(), operation -> {
+                earlier.accept(operation);
+                if (earlier.count > counted.highestIndex) {
+                    while (repeated.count < MAX_REPETITIONS && repeated.steps < significantSteps) {
+                        try {
+                            repeated.accept(operation);
+                        } catch (Exception | AssertionError _) {
+                            // The test expects other results of this operation. Only its cost matters here.
+                        }
+                    }
+                    throw new AssertionError("abandoned");
+                }
+            });
+        } catch (Exception | AssertionError _) {
+            // This size has already run to its end without a failure.
+        }
+        Fuel.check();
+        return repeated.steps >= significantSteps;
+    }
+
+    /** Names the field whose holding has increased the most since an earlier size. */
+    private String aboutHolder(Map<String, Long> earlier) {
+        Map<String, Long> last = holdings.getLast();
+        return last.keySet().stream()
+                .max(Comparator.comparingLong(field -> last.get(field) - earlier.getOrDefault(field, 0L)))
+                .filter(field -> !field.isEmpty())
+                .map(field -> "\nThe field %s keeps %,d of these %s reachable at the last size."
+                        .formatted(field, last.get(field), quantity.unit))
+                .orElse("");
     }
 
     private static boolean isExpensive(Work work) {
@@ -95,7 +189,7 @@ final class Experiment {
         return new GrowthCurve(bound, points);
     }
 
-    private Object execute(int size, Operations operations) {
+    private Object execute(int size, Consumer<Runnable> operations) {
         Object structure = code.apply(size, operations);
         Fuel.check();
         return structure;
@@ -110,21 +204,25 @@ final class Experiment {
             explainExhaustion(size, operations);
             throw thrown;
         }
-        if (quantity == Quantity.MEMORY ? structure == null : operations.count == 0) {
+        if (isOfMemory() ? structure == null : operations.count == 0) {
             throw Measurements.failUnmeasured(
-                    quantity == Quantity.MEMORY
+                    isOfMemory()
                             ? "The object whose memory the test measures is null."
                             : "The test measured no operation. Check the values that your code returns.");
         }
         if (MeasuredCode.linesRun() == linesBefore
-                || (isOfReference && quantity != Quantity.MEMORY && !operations.haveRunSubmission)) {
+                || (isOfReference && !isOfMemory() && !operations.haveRunSubmission)) {
             throw Measurements.failUnmeasured(
                     "Your code did not run in what the test measures, so nothing was counted.");
         }
-        long count = quantity == Quantity.MEMORY
-                ? Footprint.retained(structure, MeasuredCode.initializedClasses())
-                : cost(size, operations);
-        points.add(new Point(size, count));
+        if (isOfMemory()) {
+            holdings.add(Footprint.retainedByField(
+                    structure, MeasuredCode.initializedClasses(), quantity == Quantity.BYTES));
+            points.add(new Point(size, holdings.getLast().values().stream().reduce(0L, Long::sum)));
+        } else {
+            points.add(new Point(size, cost(size, operations)));
+            averages.add(new Point(size, Math.max(1, operations.steps / operations.count)));
+        }
     }
 
     private long cost(int size, Operations operations) {
@@ -133,6 +231,9 @@ final class Experiment {
 
     /** A test that has used up its budget fails anyway. If the counts show why, they are the better explanation. */
     private void explainExhaustion(int size, Operations operations) {
+        if (quantity == Quantity.BYTES) {
+            return;
+        }
         if (Fuel.cause() == Exhausted.Kind.DEPTH && !points.isEmpty() && curve().hasPolynomialExcess()) {
             throw failWhereStopped(false, "\nAt n = %,d, your code recursed too deeply".formatted(size) + "%s.");
         }
@@ -162,11 +263,9 @@ final class Experiment {
 
     /** Repeats the last size, this time with the cost of each line, which would slow down the tests that pass. */
     private AssertionError failWithCostliestLine(Operations counted) {
-        boolean isMemory = quantity == Quantity.MEMORY;
-        LineCosts costs = new LineCosts(isMemory ? Fuel::allocated : Fuel::spent);
+        LineCosts costs = new LineCosts(Fuel::spent);
         String ending = "";
         try {
-            MeasuredCode.record(isMemory ? costs : null);
             execute(
                     points.getLast().size(),
                     new Operations(index -> quantity != Quantity.WORK || index == counted.highestIndex ? costs : null));
@@ -181,9 +280,7 @@ final class Experiment {
             return fail(false, "", "", 0);
         }
         LineCosts.Line found = line.get();
-        String text = isMemory
-                ? "\nThe line that allocates the most is %s:%d, with %d%% of the bytes at the last size%s."
-                : "\nThe most expensive line is %s:%d, with %d%% of the instructions at the last size%s.";
+        String text = "\nThe most expensive line is %s:%d, with %d%% of the instructions at the last size%s.";
         return fail(
                 false, text.formatted(found.file(), found.line(), found.percent(), ending), found.file(), found.line());
     }

@@ -18,6 +18,7 @@ import java.util.function.Consumer;
 public final class Measurements {
     private static Mode mode = Mode.SKIP;
     private static Optional<Failure> failure = Optional.empty();
+    private static Optional<Measurement> passed = Optional.empty();
 
     /** What an assertion does in this process. */
     public enum Mode {
@@ -50,6 +51,24 @@ public final class Measurements {
         return taken;
     }
 
+    /** Returns and forgets the counts of the last assertion that has passed since the last call. */
+    public static Optional<Measurement> takePassed() {
+        Optional<Measurement> taken = passed;
+        passed = Optional.empty();
+        return taken;
+    }
+
+    /** As {@link #run}, for a limit of {@code bytesPerElement * n + fixedBytes} on the retained memory. */
+    public static boolean runWithin(
+            int bytesPerElement, int fixedBytes, int maxSize, BiFunction<Integer, Consumer<Runnable>, Object> code) {
+        return carryOut(
+                Quantity.BYTES,
+                bytesPerElement == 0 ? Bound.CONSTANT : Bound.LINEAR,
+                maxSize,
+                code,
+                (experiment, sizes) -> experiment.runWithin(bytesPerElement, fixedBytes, sizes));
+    }
+
     /**
      * Carries out an assertion. {@code Efficiency} calls this by name, also from the jars of earlier releases.
      *
@@ -61,11 +80,19 @@ public final class Measurements {
      */
     public static boolean run(
             String quantity, String bound, int maxSize, BiFunction<Integer, Consumer<Runnable>, Object> code) {
+        return carryOut(Quantity.valueOf(quantity), Bound.valueOf(bound), maxSize, code, Experiment::run);
+    }
+
+    private static boolean carryOut(
+            Quantity quantity,
+            Bound bound,
+            int maxSize,
+            BiFunction<Integer, Consumer<Runnable>, Object> code,
+            BiFunction<Experiment, List<Integer>, Measurement> assertion) {
         if (mode == Mode.SKIP) {
             return false;
         }
-        Experiment experiment =
-                new Experiment(Quantity.valueOf(quantity), Bound.valueOf(bound), code, mode == Mode.VALIDATE);
+        Experiment experiment = new Experiment(quantity, bound, code, mode == Mode.VALIDATE);
         List<Integer> sizes = experiment.sizesUpTo(maxSize);
         if (mode == Mode.TRY) {
             var _ = code.apply(sizes.getFirst(), Runnable::run);
@@ -82,7 +109,7 @@ public final class Measurements {
         }
         MeasuredCode.begin();
         try {
-            experiment.run(sizes);
+            passed = Optional.of(assertion.apply(experiment, sizes));
             return true;
         } finally {
             MeasuredCode.end();

@@ -3,7 +3,7 @@ package dev.assay.exam.protocol;
 import java.util.List;
 
 /**
- * The counts with which an efficiency assertion has failed.
+ * The counts of an efficiency assertion.
  *
  * @param points 2 to {@link #MAX_POINTS}, by increasing size
  * @param isStopped whether the test's budget ran out at the last size, whose count is therefore incomplete
@@ -36,7 +36,8 @@ public record Measurement(Quantity quantity, Bound bound, List<Point> points, bo
     public enum Quantity {
         WORK("work", "work of the most expensive operation", "instructions"),
         AMORTIZED_WORK("amortizedWork", "amortized work of an operation", "instructions"),
-        MEMORY("memory", "retained memory", "objects, fields and array elements");
+        MEMORY("memory", "retained memory", "objects, fields and array elements"),
+        BYTES("bytes", "retained memory", "bytes");
 
         /** As written in score.json. */
         public final String word;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.exam.protocol.Measurement.Bound;
 import dev.assay.exam.protocol.Measurement.Point;
+import java.util.SplittableRandom;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -73,6 +74,53 @@ class GrowthCurveTest {
         assertTrue(exceeds(Bound.CONSTANT, n -> 60 + 25 * n / 1_024.0));
     }
 
+    @Test
+    void retryingUntilALuckyDrawFailsWithAlmostEverySeed() {
+        for (Bound bound : new Bound[] {Bound.CONSTANT, Bound.LINEAR}) {
+            long misses = IntStream.range(0, 1_000)
+                    .mapToObj(SplittableRandom::new)
+                    .filter(random -> !exceeds(bound, n -> 20 + 30 * bound.at(n) * n * worstDraw(random)))
+                    .count();
+            assertTrue(misses <= 1, bound + " passes with " + misses + " seeds");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void irregularCountsWithinABoundPass(Bound bound) {
+        for (int seed = 0; seed < 200; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            int threshold = 8 << random.nextInt(11);
+            assertFalse(exceeds(bound, n -> bound.at(n) * random.nextDouble(10, 40)), "seed " + seed);
+            assertFalse(
+                    exceeds(bound, n -> bound.at(n) * (n > threshold ? 60 : 20) * random.nextDouble(0.8, 1.2)),
+                    "seed " + seed);
+        }
+    }
+
+    @Test
+    void oneLuckyCountDoesNotHideAFactorOfN() {
+        for (int power = 3; power <= 14; power++) {
+            int lucky = 1 << power;
+            assertTrue(exceeds(Bound.CONSTANT, n -> n == lucky ? 60 : 60 + 7 * n), "lucky at " + lucky);
+        }
+    }
+
+    @Test
+    void aCostMayGrowUpToTheSizeOfABlock() {
+        for (int block : new int[] {64, 500, 1_024, 4_096}) {
+            assertFalse(exceeds(Bound.CONSTANT, n -> 30 + 5 * Math.min(n, block)), "block " + block);
+        }
+    }
+
+    /** The tries of the worst draw from a deck, divided by its size. With k cards left, the mean is 1 / k. */
+    private static double worstDraw(SplittableRandom random) {
+        return IntStream.rangeClosed(1, 8)
+                .mapToDouble(left -> random.nextExponential() / left)
+                .max()
+                .orElseThrow();
+    }
+
     private static double capacity(int n, int initial, double factor) {
         double capacity = initial;
         while (capacity < n) {
@@ -84,7 +132,7 @@ class GrowthCurveTest {
     private static boolean exceeds(Bound bound, IntToDoubleFunction cost) {
         return new GrowthCurve(
                         bound,
-                        IntStream.rangeClosed(3, 14)
+                        IntStream.rangeClosed(3, bound == Bound.QUADRATIC ? 10 : 14)
                                 .mapToObj(power -> new Point(1 << power, Math.round(cost.applyAsDouble(1 << power))))
                                 .toList())
                 .exceedsBound();

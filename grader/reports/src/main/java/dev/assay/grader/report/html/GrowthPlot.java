@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
-/** Draws the counts of a failed efficiency assertion and its bound on logarithmic axes, and lists them in a table. */
+/** Draws the counts of an efficiency assertion and its bound on logarithmic axes, and lists them in a table. */
 final class GrowthPlot {
     private static final int LEFT = 84;
     private static final int RIGHT = 320;
@@ -37,7 +37,7 @@ final class GrowthPlot {
         Point first = points.getFirst();
         Point last = points.getLast();
         String bound = measurement.bound().notation;
-        String summary = "The %s grows from %,d for n = %,d to %,d for n = %,d, which is faster than %s."
+        String summary = "The %s is %,d for n = %,d and %,d for n = %,d. The bound is %s."
                 .formatted(
                         measurement.quantity().description,
                         first.count(),

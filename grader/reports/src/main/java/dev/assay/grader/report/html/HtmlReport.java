@@ -89,6 +89,7 @@ public final class HtmlReport {
             findings.refusals().ifPresent(main::add);
             findings.diagnostics().ifPresent(main::add);
             main.add(tests.all());
+            tests.passedCounts().ifPresent(main::add);
         }
         return Element.of("div", "page").add(masthead.title(remarks), main, colophon(card));
     }

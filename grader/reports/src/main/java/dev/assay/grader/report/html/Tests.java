@@ -93,6 +93,14 @@ final class Tests {
         return section("passed_tests", "Passed tests", cards);
     }
 
+    /** The counts of the efficiency tests that have passed. */
+    Optional<Element> passedCounts() {
+        return section("passed_counts", "Passed efficiency tests", card.tests().stream()
+                .filter(test -> test.status() == TestStatus.PASSED && test.measurement().isPresent())
+                .map(test -> article(test, Status.of(test), new GrowthPlot(test.measurement().orElseThrow()).figure()))
+                .toList());
+    }
+
     /** The first tests get the room that the page has. After that, each keeps the end of its output. */
     private void output(Element body, TestScore test) {
         if (test.output().isEmpty()) {

@@ -69,6 +69,7 @@ public final class JUnitListener implements TestExecutionListener {
     void refill() {
         RunningTest.takeObstacle();
         Measurements.takeFailure();
+        Measurements.takePassed();
         StubLog.open();
         refill.run();
         TimeLimits.restart(timeoutFactor, hasThreads, extraFuel);
@@ -172,6 +173,7 @@ public final class JUnitListener implements TestExecutionListener {
             verdict = Optional.of(JUnitVerdicts.inCase(inefficiency.get().verdict(), invocation));
         } else {
             verdict = Fuel.tripped() ? Optional.of(verdicts.stopped()) : failure.get();
+            measurement = verdict.isEmpty() ? Measurements.takePassed() : Optional.empty();
         }
         StubLog.close();
         // Whatever JUnit still runs can no longer change the verdict, so it may as well stop at once.

@@ -48,7 +48,8 @@ public final class RunningTest {
         Appends.restart();
     }
 
-    static boolean isSubmitted(Class<?> type) {
+    /** Whether a class is the submission's, and not a test's or a library's. */
+    public static boolean isSubmitted(Class<?> type) {
         return submitted.contains(type.getName());
     }
 
