@@ -4,6 +4,7 @@ import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.checkstyle.CheckstyleRun;
 import dev.assay.grader.examine.ToolSandbox;
 import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.io.Folders;
 import dev.assay.grader.junit.TestLibraries;
 import dev.assay.grader.lab.CodeRule;
@@ -31,6 +32,12 @@ record CheckstyleBuild(Installation program, Path project, CodeRule.Checkstyle r
     /** The pack's folder for the versions that its labs use. */
     static final String FOLDER = "checkstyle";
 
+    private static final SourceFile JAVA_25 = SourceFile.of("Modern.java", """
+        import module java.base;
+        class Box { Box(Object content) { var _ = content; super(); } }
+        void main() {}
+        """);
+
     /**
      * Writes both jars into the lab's folder.
      *
@@ -44,19 +51,31 @@ record CheckstyleBuild(Installation program, Path project, CodeRule.Checkstyle r
             download(tool, id);
         }
         try (ZipFile _ = new ZipFile(tool.toFile())) {
-            CheckstyleConfig config = new CheckstyleConfig(JUnitSources.labFolder(project, id), rule.config(), tool);
+            CheckstyleConfig config = new CheckstyleConfig(JUnitSources.labFolder(project, id), rule, tool);
             boolean isChanged = PackFiles.write(lab.checkstyleJar(), Files.readAllBytes(tool));
             isChanged |= PackFiles.write(lab.checkstyleConfigJar(), PackFiles.jar(config.entries()));
-            if ((isChanged || !wasTried)
-                    && new CheckstyleRun(ToolSandbox.around(List.of(lab.checkstyleJar())), AotCaches.none())
-                                    .on(lab, List.of(CheckstyleRun.SAMPLE))
-                            instanceof CheckstyleRun.Failed(String reason)) {
-                throw config.rejected("cannot be used with version %s. %s".formatted(rule.version(), reason));
+            if (isChanged || !wasTried) {
+                tryOut(lab, config);
             }
         } catch (ZipException e) {
             throw new InvalidLab(
                     List.of("%s: is not a jar (%s); delete it to download it again".formatted(tool, e.getMessage())));
         }
+    }
+
+    /** Students may use Java 25 in every lab, so the instructor is told now if the version cannot parse it. */
+    private void tryOut(Lab lab, CheckstyleConfig config) {
+        CheckstyleRun run = new CheckstyleRun(ToolSandbox.around(List.of(lab.checkstyleJar())), AotCaches.none());
+        if (run.on(lab, List.of(CheckstyleRun.SAMPLE, JAVA_25)) instanceof CheckstyleRun.Findings) {
+            return;
+        }
+        if (run.on(lab, List.of(CheckstyleRun.SAMPLE)) instanceof CheckstyleRun.Failed(String reason)) {
+            throw config.rejected("cannot be used with version %s. %s".formatted(rule.version(), reason));
+        }
+        String warning =
+                "warning: Checkstyle %s fails on Java 25 syntax, such as a statement before super(). Unless the rule"
+                        + " is advice, a submission with such code gets no grade. Change the version in labs/%s/lab.json: %s.";
+        announce.accept(warning.formatted(rule.version(), lab.manifest().id(), CheckstyleRun.WORKING_VERSION));
     }
 
     private void download(Path tool, String id) throws IOException {

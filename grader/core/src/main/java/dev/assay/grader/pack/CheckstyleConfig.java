@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.assay.grader.checkstyle.CheckstyleRun;
+import dev.assay.grader.lab.CodeRule;
 import dev.assay.grader.lab.InvalidLab;
 import java.io.ByteArrayInputStream;
 import java.io.File;
@@ -75,10 +76,11 @@ final class CheckstyleConfig {
      * Reads a configuration.
      *
      * @param lab the lab's folder in the pack
-     * @param path from that folder, or the name of a configuration in {@code tool}, such as google_checks.xml
+     * @param rule its {@code config} is a path from that folder, or the name of a configuration in {@code tool}, such as google_checks.xml
      * @throws InvalidLab if a file is missing or outside the lab's folder, or the XML is malformed
      */
-    CheckstyleConfig(Path lab, String path, Path tool) throws IOException {
+    CheckstyleConfig(Path lab, CodeRule.Checkstyle rule, Path tool) throws IOException {
+        String path = rule.config();
         this.lab = lab.toAbsolutePath().normalize();
         this.file = this.lab.resolve(path).normalize();
         this.place = "labs/%s/%s".formatted(lab.getFileName(), path);
@@ -94,8 +96,30 @@ final class CheckstyleConfig {
         Stream.of("config_loc", "samedir")
                 .forEach(name -> properties.setProperty(name, file.getParent().toString()));
         Stream.of("basedir", "project_loc").forEach(name -> properties.setProperty(name, this.lab.toString()));
-        write(parse(entries.get(entry(file))), false);
+        Element checker = parse(entries.get(entry(file)));
+        rule.suppressions().map(one -> named(one).toString()).ifPresent(suppressions -> {
+            // Maven's plugin also both defines this property and adds a filter.
+            properties.setProperty("checkstyle.suppressions.file", suppressions);
+            Map<String, String> attributes = new TreeMap<>(Map.of("name", "file", "value", suppressions));
+            List<Element> children = List.of(new Element("property", attributes, 0, List.of()));
+            checker.children().add(new Element("module", Map.of("name", "SuppressionFilter"), 0, children));
+        });
+        write(checker, false);
         entries.put(CheckstyleRun.CONFIGURATION, xml.toString().getBytes(UTF_8));
+        List<String> jars = new ArrayList<>();
+        for (String jar : rule.jars()) {
+            jars.add(keep(named(jar), 0));
+            entries.put(jars.getLast(), Files.readAllBytes(named(jar))); // with its line endings intact
+            entries.put(CheckstyleRun.JARS, String.join("\n", jars).getBytes(UTF_8));
+        }
+    }
+
+    /** A file that lab.json names. */
+    private Path named(String path) {
+        if (!Files.isRegularFile(lab.resolve(path))) {
+            throw invalid(0, "needs %s; copy it into the lab's folder, or correct lab.json".formatted(path));
+        }
+        return lab.resolve(path).normalize();
     }
 
     /** The entries of the lab's configuration jar. */

@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.checkstyle.CheckstyleRun;
+import dev.assay.grader.lab.CodeRule;
 import dev.assay.grader.lab.InvalidLab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,7 +42,10 @@ class CheckstyleConfigTest {
     }
 
     private CheckstyleConfig read(String path) throws IOException {
-        return new CheckstyleConfig(pack.resolve("labs/one"), path, pack.resolve("tool.jar"));
+        return new CheckstyleConfig(
+                pack.resolve("labs/one"),
+                new CodeRule.Checkstyle("9.3", path, 0, true, Optional.empty(), List.of()),
+                pack.resolve("tool.jar"));
     }
 
     private static String xml(CheckstyleConfig config) {

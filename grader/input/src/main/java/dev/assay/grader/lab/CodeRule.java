@@ -6,6 +6,7 @@ import dev.assay.grader.lab.LabManifest.Test;
 import dev.assay.grader.lab.LabManifest.Visibility;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * A rule about how a submission to a JUnit lab is written. Without points and without parts that require it, it is
@@ -58,6 +59,14 @@ public record CodeRule(
         }
     }
 
+    /** The code uses no classes and members of the JDK and of libraries but these, and those of {@code java.lang}. */
+    public record OnlyLibraries(List<CodeName> classes, List<CodeName> methods) implements Check {
+        @Override
+        public String kind() {
+            return "only-libraries";
+        }
+    }
+
     /** The checks without settings. */
     public enum Structure implements Check {
         PRIVATE_FIELDS,
@@ -75,9 +84,19 @@ public record CodeRule(
      * The course's own Checkstyle.
      *
      * @param config the path of the configuration from the lab's folder, with slashes
-     * @param maxFindings how many errors and warnings are tolerated, at least 0
+     * @param maxFindings how many of the findings that count are tolerated, at least 0
+     * @param countsWarnings whether warnings count, or only errors
+     * @param suppressions the path of a suppressions file that the configuration does not name
+     * @param jars the paths of jars with the course's own checks
      */
-    public record Checkstyle(String version, String config, int maxFindings) implements Check {
+    public record Checkstyle(
+            String version,
+            String config,
+            int maxFindings,
+            boolean countsWarnings,
+            Optional<String> suppressions,
+            List<String> jars)
+            implements Check {
         @Override
         public String kind() {
             return "checkstyle";

@@ -5,8 +5,10 @@ import dev.assay.grader.io.JsonValue;
 import dev.assay.grader.lab.CodeRule.Banned;
 import dev.assay.grader.lab.CodeRule.Check;
 import dev.assay.grader.lab.CodeRule.Checkstyle;
+import dev.assay.grader.lab.CodeRule.OnlyLibraries;
 import dev.assay.grader.lab.CodeRule.Structure;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -16,7 +18,10 @@ final class CodeRuleJson {
     private static final int MAX_TOLERATED_FINDINGS = 10_000;
 
     private static final Check[] KINDS = Stream.<Check>concat(
-                    Stream.of(new Banned(List.of(), List.of(), List.of()), new Checkstyle("", "", 0)),
+                    Stream.of(
+                            new Banned(List.of(), List.of(), List.of()),
+                            new OnlyLibraries(List.of(), List.of()),
+                            new Checkstyle("", "", 0, true, Optional.empty(), List.of())),
                     Stream.of(Structure.values()))
             .toArray(Check[]::new);
 
@@ -54,34 +59,52 @@ final class CodeRuleJson {
         return switch (kind) {
             case Banned _ -> {
                 only(rule, "in", "except", "classes", "methods", "allow");
-                String aClass = "a class or package, such as \"java.util.LinkedList\" or \"java.util.*\"";
-                Banned banned = new Banned(
-                        names(rule.get("classes"), CodeName.CLASS_OR_PACKAGE, aClass),
-                        names(rule.get("methods"), CodeName.MEMBER, "a method, such as \"java.util.Arrays#sort\""),
-                        names(rule.get("allow"), CodeName.CLASS_OR_PACKAGE, aClass));
+                Banned banned = new Banned(classes(rule.get("classes")), methods(rule), classes(rule.get("allow")));
                 if (banned.classes().isEmpty() && banned.methods().isEmpty()) {
                     rule.reject("bans nothing; add \"classes\" or \"methods\"");
                 }
                 yield banned;
             }
+            case OnlyLibraries _ -> {
+                only(rule, "in", "except", "classes", "methods");
+                yield new OnlyLibraries(classes(rule.get("classes")), methods(rule));
+            }
             case Checkstyle _ -> {
-                only(rule, "version", "config", "maxFindings");
+                only(rule, "version", "config", "maxFindings", "severity", "suppressions", "jars");
                 yield new Checkstyle(
-                        rule.get("version").string(VERSION, "a version of Checkstyle in quotes, such as \"10.21.0\""),
-                        rule.get("config")
-                                .string(
-                                        JUnitManifestJson.FOLDER,
-                                        "a file in the lab's folder, such as \"checkstyle.xml\""),
+                        rule.get("version").string(VERSION, "a version of Checkstyle in quotes, such as \"14.4.0\""),
+                        file(rule.get("config"), "checkstyle.xml"),
                         rule.get("maxFindings")
                                 .ifPresent()
                                 .map(number -> number.intValue(0, MAX_TOLERATED_FINDINGS))
-                                .orElse(0));
+                                .orElse(0),
+                        rule.get("severity")
+                                .ifPresent()
+                                .map(level -> level.oneOf("warning", "error").equals("warning"))
+                                .orElse(true),
+                        rule.get("suppressions").ifPresent().map(path -> file(path, "suppressions.xml")),
+                        ManifestReader.optionalList(rule.get("jars"), path -> file(path, "course-checks.jar")));
             }
             case Structure structure -> {
                 only(rule, "in", "except");
                 yield structure;
             }
         };
+    }
+
+    private static List<CodeName> classes(JsonValue list) {
+        return names(
+                list,
+                CodeName.CLASS_OR_PACKAGE,
+                "a class or package, such as \"java.util.LinkedList\" or \"java.util.*\"");
+    }
+
+    private static List<CodeName> methods(JsonValue rule) {
+        return names(rule.get("methods"), CodeName.MEMBER, "a method, such as \"java.util.Arrays#sort\"");
+    }
+
+    private static String file(JsonValue path, String example) {
+        return path.string(JUnitManifestJson.FOLDER, "a file in the lab's folder, such as \"%s\"".formatted(example));
     }
 
     private static void only(JsonValue rule, String... fields) {
@@ -111,12 +134,21 @@ final class CodeRuleJson {
                 add(json, "methods", banned.methods());
                 add(json, "allow", banned.allow());
             }
+            case OnlyLibraries allowed -> {
+                add(json, "classes", allowed.classes());
+                add(json, "methods", allowed.methods());
+            }
             case Checkstyle style -> {
                 json.addProperty("version", style.version());
                 json.addProperty("config", style.config());
                 if (style.maxFindings() > 0) {
                     json.addProperty("maxFindings", style.maxFindings());
                 }
+                if (!style.countsWarnings()) {
+                    json.addProperty("severity", "error");
+                }
+                style.suppressions().ifPresent(path -> json.addProperty("suppressions", path));
+                add(json, "jars", style.jars());
             }
             case Structure _ -> {}
         }

@@ -2,6 +2,7 @@ package dev.assay.grader.lab;
 
 import dev.assay.grader.lab.CodeRule.Banned;
 import dev.assay.grader.lab.CodeRule.Checkstyle;
+import dev.assay.grader.lab.CodeRule.OnlyLibraries;
 import dev.assay.grader.lab.CodeRule.Structure;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ public final class RuleText {
                                 .toString()
                                 .replace('#', '.')
                         + (classes.size() + methods.size() > 1 ? " and other banned code" : "");
+            case OnlyLibraries _ -> "Only the allowed libraries";
             case Structure.PRIVATE_FIELDS -> "Fields are private";
             case Structure.NO_NEW_PUBLIC_API -> "No additions to the public API";
             case Structure.RECURSIVE -> "Recursion where it is required";
@@ -84,6 +86,12 @@ public final class RuleText {
                                         .toList()),
                                 classes.isEmpty() ? "" : " Subtypes of a banned class are banned too.",
                                 sentence("You may use %s.", allow));
+            case OnlyLibraries(var classes, var methods) ->
+                "Of the JDK and other libraries, use only %s."
+                        .formatted(names(Stream.of(List.of(CodeName.of("java.lang.*")), classes, methods)
+                                .flatMap(List::stream)
+                                .distinct()
+                                .toList()));
             case Structure.PRIVATE_FIELDS ->
                 "Make every field private, except for `static final` fields, those that the assignment leaves open, and those of private classes.";
             case Structure.NO_NEW_PUBLIC_API ->
@@ -97,8 +105,11 @@ public final class RuleText {
                         .formatted(
                                 style.version(),
                                 style.maxFindings() == 0
-                                        ? "no error or warning"
-                                        : "at most %d errors and warnings".formatted(style.maxFindings()));
+                                        ? "no error" + (style.countsWarnings() ? " or warning" : "")
+                                        : "at most %d errors%s"
+                                                .formatted(
+                                                        style.maxFindings(),
+                                                        style.countsWarnings() ? " and warnings" : ""));
         };
         String scope = switch (rule.check()) {
             case Structure.RECURSIVE -> "";

@@ -169,11 +169,12 @@ final class Audit implements AutoCloseable {
         return currentFile.isPresent()
                 ? failed(
                         innermost,
-                        "This version of Checkstyle may not know the Java syntax there. Rewrite that code, or ask the"
-                                + " instructor for a newer version.")
+                        "The file compiles, so the lab's Checkstyle may not know the Java syntax there. Rewrite that code,"
+                                + " or ask the instructor for a newer version: %s."
+                                        .formatted(CheckstyleRun.WORKING_VERSION))
                 : failed(
                         outermost.contains(innermost) ? outermost : "%s (%s)".formatted(outermost, innermost),
-                        "Correct the configuration, or name the Checkstyle version that it was written for.");
+                        "Correct the configuration, name the version that it was written for, or list your own checks in \"jars\".");
     }
 
     /** Names the file that was being checked, if any. */

@@ -11,6 +11,8 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -93,7 +95,12 @@ final class CheckstyleMain {
                         options.getField("OMIT").get(null));
         Class<?> type = type("Checker");
         Class<?> listener = type("api.AuditListener");
-        ClassLoader loader = type.getClassLoader();
+        List<URL> jars = new ArrayList<>();
+        Path list = folder.resolve(CheckstyleRun.JARS);
+        for (String entry : Files.exists(list) ? Files.readAllLines(list) : List.<String>of()) {
+            jars.add(folder.resolve(entry).toUri().toURL());
+        }
+        ClassLoader loader = new URLClassLoader(jars.toArray(URL[]::new), type.getClassLoader());
         Object checker = type.getConstructor().newInstance();
         type.getMethod("setModuleClassLoader", ClassLoader.class).invoke(checker, loader);
         // Relative names keep a suppression's pattern from matching the folder's random name. Some filters open a file

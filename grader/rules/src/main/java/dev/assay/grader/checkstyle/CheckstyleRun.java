@@ -24,6 +24,12 @@ public final class CheckstyleRun {
     /** The entry with the values of the configuration's properties. */
     public static final String PROPERTIES = "configuration.properties";
 
+    /** The entry that lists the entries with the course's own checks, one on each line. It is absent without any. */
+    public static final String JARS = "jars.txt";
+
+    /** The remedy for a version that fails on newer syntax. */
+    public static final String WORKING_VERSION = "Checkstyle 14.4.0 parses Java 25";
+
     /** The folder in that jar with the course's files, under their paths in the lab's folder. */
     public static final String FILES = "files";
 

@@ -49,6 +49,14 @@ final class ClassIndex {
         return isInProgram(name) ? Optional.of(program.get(name)) : others.computeIfAbsent(name, this::read);
     }
 
+    /** Finds a class by its name in Java, such as {@code java.util.Map.Entry}. */
+    Optional<ClassModel> findQualified(String name) {
+        return Stream.iterate(name.replace('.', '/'), internal -> internal.replaceFirst("/([^/]*)$", "\\$$1"))
+                .limit(name.split("\\.", -1).length)
+                .flatMap(internal -> find(internal).stream())
+                .findFirst();
+    }
+
     private Optional<ClassModel> read(String name) {
         try (InputStream jdk = ClassLoader.getPlatformClassLoader().getResourceAsStream(name + ".class")) {
             return Optional.ofNullable(jdk == null ? libraries.apply(name) : jdk.readAllBytes())

@@ -97,8 +97,8 @@ final class CodeReview implements Review {
         return new CodeReview(
                 lab.manifest(),
                 verdicts.stream()
-                        .map(verdict -> verdict.rule().check() instanceof CodeRule.Checkstyle && !own.isEmpty()
-                                ? withStyle(verdict, style.apply(lab, own))
+                        .map(verdict -> verdict.rule().check() instanceof CodeRule.Checkstyle settings && !own.isEmpty()
+                                ? withStyle(verdict, settings, style.apply(lab, own))
                                 : verdict)
                         .toList());
     }
@@ -131,6 +131,7 @@ final class CodeReview implements Review {
         for (CodeRule rule : lab.manifest().rules()) {
             List<Diagnostic> findings = switch (rule.check()) {
                 case CodeRule.Banned ban -> new RuleCheck(rule, code, assignment, sources).findings(ban);
+                case CodeRule.OnlyLibraries allowed -> new RuleCheck(rule, code, assignment, sources).findings(allowed);
                 case CodeRule.Structure kind -> new RuleCheck(rule, code, assignment, sources).findings(kind);
                 case CodeRule.Checkstyle _ -> List.of();
             };
@@ -143,7 +144,7 @@ final class CodeReview implements Review {
         return verdicts;
     }
 
-    private static Verdict withStyle(Verdict verdict, CheckstyleRun.Result result) {
+    private static Verdict withStyle(Verdict verdict, CodeRule.Checkstyle settings, CheckstyleRun.Result result) {
         CodeRule rule = verdict.rule();
         return switch (result) {
             case CheckstyleRun.Failed(String reason)
@@ -156,9 +157,11 @@ final class CodeReview implements Review {
                                 .formatted(rule.id(), reason),
                         null);
             case CheckstyleRun.Findings(List<CheckstyleRun.Finding> all) -> {
-                Map<Boolean, List<Diagnostic>> byIsInfo = all.stream()
+                Map<Boolean, List<Diagnostic>> byIsNote = all.stream()
                         .collect(Collectors.partitioningBy(
-                                found -> found.severity() == CheckstyleRun.Severity.INFO,
+                                found -> found.severity() == CheckstyleRun.Severity.INFO
+                                        || (found.severity() == CheckstyleRun.Severity.WARNING
+                                                && !settings.countsWarnings()),
                                 Collectors.mapping(
                                         found -> new Diagnostic(
                                                 found.file(),
@@ -167,7 +170,7 @@ final class CodeReview implements Review {
                                                 Diagnostic.Severity.WARNING,
                                                 "%s [%s]".formatted(found.message(), found.check())),
                                         Collectors.toList())));
-                yield new Verdict(rule, byIsInfo.get(false), byIsInfo.get(true), verdict.unwritten());
+                yield new Verdict(rule, byIsNote.get(false), byIsNote.get(true), verdict.unwritten());
             }
         };
     }

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /** Recognizes loops and stubs in the instructions of a method. */
 final class MethodBodies {
-    private static final Set<Opcode.Kind> CHOICES =
+    static final Set<Opcode.Kind> CHOICES =
             EnumSet.of(Opcode.Kind.BRANCH, Opcode.Kind.TABLE_SWITCH, Opcode.Kind.LOOKUP_SWITCH);
 
     /** Enough for printing a reminder and returning an empty list. */

@@ -4,7 +4,9 @@ import dev.assay.grader.intake.Diagnostic;
 import dev.assay.grader.lab.CodeName;
 import dev.assay.grader.lab.CodeRule;
 import dev.assay.grader.lab.CodeRule.Banned;
+import dev.assay.grader.lab.CodeRule.OnlyLibraries;
 import dev.assay.grader.lab.CodeRule.Structure;
+import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.FieldModel;
 import java.lang.classfile.MethodModel;
@@ -17,10 +19,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the places in a submission's classes that break one rule. */
 final class RuleCheck {
+    /** Classes of all kinds have these supertypes, so the ban of a package does not extend to their subtypes. */
+    private static final Pattern GENERAL_TYPES =
+            Pattern.compile("java/(lang/\\w+|io/(Serializable|Externalizable|Closeable|Flushable)|util/RandomAccess)");
+
+    private static final CodeName JAVA_LANG = CodeName.of("java.lang.*");
+
     private final CodeRule rule;
     private final SubmittedCode code;
     private final ClassIndex index;
@@ -29,7 +38,7 @@ final class RuleCheck {
     private final RuleScope scope;
     private final List<Diagnostic> findings = new ArrayList<>();
 
-    /** {@code sources} parses the source with a path. It is asked only about files that seem to break the rule. */
+    /** {@code sources} parses the source with a path. */
     RuleCheck(CodeRule rule, SubmittedCode code, Assignment assignment, Function<String, SourceText> sources) {
         this.rule = rule;
         this.code = code;
@@ -40,27 +49,80 @@ final class RuleCheck {
     }
 
     List<Diagnostic> findings(Banned ban) {
+        List<FieldModel> constants = Stream.concat(ban.classes().stream(), ban.methods().stream())
+                .flatMap(name -> index.findQualified(name.type()).stream())
+                .flatMap(type -> type.fields().stream())
+                .filter(field -> field.findAttribute(Attributes.constantValue()).isPresent())
+                .toList();
+        return uses(use -> bannedClass(ban, use.owner()).or(() -> bannedMember(ban, use)), constants);
+    }
+
+    List<Diagnostic> findings(OnlyLibraries allowed) {
+        return uses(
+                use -> Optional.of(CodeName.dotted(use.owner())
+                                + use.member()
+                                        .filter(_ -> !use.isConstructor())
+                                        .map(member -> "." + member.name())
+                                        .orElse("")
+                                + ", which is not among the allowed libraries")
+                        .filter(_ -> !isAllowed(allowed, use)),
+                List.of());
+    }
+
+    /** Reports the covered uses for which there is a description of what is wrong. */
+    private List<Diagnostic> uses(Function<Use, Optional<String>> forbidden, List<FieldModel> constants) {
         for (MethodModel method : scope.methods()) {
-            Use.in(method).forEach(use -> check(ban, type(method), use, use::line, scope.reason(method)));
+            Stream.concat(
+                            Use.in(method).stream(),
+                            constants.stream()
+                                    .flatMap(one -> source(type(method)).uses(one, method)))
+                    .forEach(use -> check(forbidden, type(method), use, use::line, scope.reason(method)));
         }
         for (ClassModel type : code.classes) {
             Stream.concat(type.superclass().stream(), type.interfaces().stream())
                     .filter(_ -> scope.covers(type))
                     .flatMap(parent -> Use.constant(parent.asSymbol(), 0))
-                    .forEach(use -> check(ban, type, use, () -> source(type).line(type), ""));
+                    .forEach(use ->
+                            check(forbidden, type, use, () -> source(type).line(type), ""));
             for (FieldModel field : coveredFields(type)) {
                 Use.constant(field.fieldTypeSymbol(), 0)
-                        .forEach(use -> check(ban, type, use, () -> source(type).line(type, name(field)), ""));
+                        .forEach(use ->
+                                check(forbidden, type, use, () -> source(type).line(type, name(field)), ""));
+                constants.stream()
+                        .flatMap(one -> source(type).uses(one, field))
+                        .forEach(use -> check(forbidden, type, use, use::line, ""));
             }
         }
         return findings;
     }
 
-    private void check(Banned ban, ClassModel user, Use use, IntSupplier line, String reason) {
-        bannedClass(ban, use.owner())
-                .or(() -> bannedMember(ban, use))
+    private void check(
+            Function<Use, Optional<String>> forbidden, ClassModel user, Use use, IntSupplier line, String reason) {
+        forbidden
+                .apply(use)
                 .filter(_ -> source(user).mentions(use, line.getAsInt()))
                 .ifPresent(what -> add(user, line.getAsInt(), "uses " + what + reason));
+    }
+
+    /** An allowed object may be used through its supertypes, and {@code System.out} and {@code System.err} may print. */
+    private boolean isAllowed(OnlyLibraries allowed, Use use) {
+        String owner = use.owner();
+        boolean isOfInstance = use.member().map(Use.Member::isVirtual).orElse(true);
+        return index.isInProgram(owner)
+                || JAVA_LANG.isExactly(owner)
+                || includes(allowed.classes(), owner)
+                || includes(allowed.classes(), owner.replaceFirst("\\$.*", ""))
+                || allowed.methods().stream()
+                        .anyMatch(method -> method.isExactly(owner)
+                                && use.member()
+                                        .map(member -> method.isMember(member.name()))
+                                        .orElse(true))
+                || (isOfInstance
+                        && (owner.equals("java/io/PrintStream")
+                                || allowed.classes().stream()
+                                        .flatMap(name -> index.findQualified(name.type()).stream())
+                                        .anyMatch(type -> index.supertypes(ClassIndex.name(type))
+                                                .contains(owner))));
     }
 
     /** A class of the course or the student is banned only by its own name, whatever it extends. */
@@ -68,10 +130,16 @@ final class RuleCheck {
         return (index.isInProgram(name) ? List.of(name) : index.supertypes(name))
                 .stream()
                         .filter(type -> includes(ban.classes(), type) && !includes(ban.allow(), type))
+                        .filter(type -> type.equals(name) || extendsToSubtype(ban, type, name))
                         .filter(_ -> !includes(ban.allow(), name))
                         .findFirst()
                         .map(type -> CodeName.dotted(name)
                                 + (type.equals(name) ? "" : " (a subtype of %s)".formatted(CodeName.dotted(type))));
+    }
+
+    private static boolean extendsToSubtype(Banned ban, String type, String subtype) {
+        return ban.classes().contains(CodeName.of(CodeName.dotted(type)))
+                || !(GENERAL_TYPES.matcher(type).matches() || JAVA_LANG.isExactly(subtype));
     }
 
     private static boolean includes(List<CodeName> names, String className) {
@@ -212,6 +280,7 @@ final class RuleCheck {
             for (MethodModel method : overloads) {
                 if ((allArePrivate || !isPrivate(method))
                         && !MethodBodies.isStub(method)
+                        && !GuardedStub.is(method, code, assignment)
                         && !reachesCycle(method, known)) {
                     add(
                             type,

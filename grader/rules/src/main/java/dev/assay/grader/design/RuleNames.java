@@ -51,6 +51,9 @@ public final class RuleNames {
                 ban.classes().forEach(name -> names.checkQualified(place + "classes", name));
                 ban.methods().forEach(name -> names.checkQualified(place + "methods", name));
                 ban.allow().forEach(name -> names.checkQualified(place + "allow", name));
+            } else if (rule.check() instanceof CodeRule.OnlyLibraries allowed) {
+                allowed.classes().forEach(name -> names.checkQualified(place + "classes", name));
+                allowed.methods().forEach(name -> names.checkQualified(place + "methods", name));
             }
         }
         return names.problems;
@@ -76,11 +79,7 @@ public final class RuleNames {
     }
 
     private void checkQualified(String place, CodeName name) {
-        Optional<ClassModel> type = Stream.iterate(
-                        name.type().replace('.', '/'), internal -> internal.replaceFirst("/([^/]*)$", "\\$$1"))
-                .limit(name.type().split("\\.", -1).length)
-                .flatMap(internal -> index.find(internal).stream())
-                .findFirst();
+        Optional<ClassModel> type = index.findQualified(name.type());
         if (type.isPresent()) {
             checkMember(place, name, withSupertypes(List.of(type.get())));
         } else if (!name.type().endsWith(".*")) {

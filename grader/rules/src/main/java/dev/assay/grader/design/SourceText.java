@@ -12,15 +12,20 @@ import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreeScanner;
 import dev.assay.grader.compile.ParsedSource;
+import dev.assay.grader.lab.CodeName;
 import java.lang.classfile.ClassModel;
+import java.lang.classfile.FieldModel;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.instruction.LineNumber;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** What class files do not say about a source: the lines of declarations, and which names its author has written. */
@@ -30,6 +35,11 @@ final class SourceText {
     private final Map<String, List<Tree>> mentions = new HashMap<>();
 
     private final List<ClassTree> classes = new ArrayList<>();
+
+    /** Each name as it is written, such as {@code Math.PI}, with its innermost statement or declaration. */
+    private final List<Map.Entry<Tree, Tree>> names = new ArrayList<>();
+
+    private final Set<String> declared = new HashSet<>();
 
     /** Parses a source that is known to compile. */
     SourceText(String text) {
@@ -41,7 +51,12 @@ final class SourceText {
                 switch (tree) {
                     case MethodInvocationTree call -> add(name(call.getMethodSelect()) + "(", statement);
                     case MemberReferenceTree reference -> add(reference.getName() + "(", statement);
-                    case IdentifierTree _, MemberSelectTree _ -> add(name(tree), statement);
+                    case IdentifierTree _, MemberSelectTree _ -> {
+                        add(name(tree), statement);
+                        names.add(Map.entry(tree, statement));
+                    }
+                    case VariableTree variable ->
+                        declared.add(variable.getName().toString());
                     case ClassTree type -> classes.add(type);
                     case null, default -> {}
                 }
@@ -61,9 +76,44 @@ final class SourceText {
 
     /** Whether the author has written a use. The compiler adds others, such as the calls of a for-each loop. */
     boolean mentions(Use use, int line) {
-        return mentions.getOrDefault(use.word(), List.of()).stream()
-                .anyMatch(tree -> lineAt(parsed.positions().getStartPosition(parsed.unit(), tree)) <= line
-                        && lineAt(parsed.positions().getEndPosition(parsed.unit(), tree)) >= line);
+        return mentions.getOrDefault(use.word(), List.of()).stream().anyMatch(tree -> spans(tree, line));
+    }
+
+    /** Where a method uses a constant. Its class file has only the value. */
+    Stream<Use> uses(FieldModel constant, MethodModel method) {
+        return uses(constant, statement -> lines(method).anyMatch(line -> spans(statement, line)));
+    }
+
+    /** Where the initializer of a field uses a constant. */
+    Stream<Use> uses(FieldModel constant, FieldModel field) {
+        return uses(
+                constant,
+                statement -> statement instanceof VariableTree variable
+                        && field.fieldName().equalsString(variable.getName().toString())
+                        && members(field.parent().orElseThrow()).anyMatch(statement::equals));
+    }
+
+    private Stream<Use> uses(FieldModel constant, Predicate<Tree> isWantedStatement) {
+        String owner = ClassIndex.name(constant.parent().orElseThrow());
+        String name = constant.fieldName().stringValue();
+        String prefix = CodeName.dotted(owner) + ".";
+        boolean isImported = !declared.contains(name)
+                && parsed.unit().getImports().stream()
+                        .anyMatch(one -> List.of(prefix + name, prefix + "*")
+                                .contains(one.getQualifiedIdentifier().toString()));
+        Optional<Use.Member> member =
+                Optional.of(new Use.Member(name, constant.fieldType().stringValue(), false));
+        return names.stream()
+                .filter(one -> name(one.getKey()).equals(name) && isWantedStatement.test(one.getValue()))
+                .map(Map.Entry::getKey)
+                .filter(tree ->
+                        tree instanceof IdentifierTree ? isImported : ("." + prefix + name).endsWith("." + tree))
+                .map(tree -> new Use(owner, member, lineAt(parsed.positions().getEndPosition(parsed.unit(), tree))));
+    }
+
+    private boolean spans(Tree tree, int line) {
+        return lineAt(parsed.positions().getStartPosition(parsed.unit(), tree)) <= line
+                && lineAt(parsed.positions().getEndPosition(parsed.unit(), tree)) >= line;
     }
 
     private int lineAt(long position) {
@@ -133,9 +183,12 @@ final class SourceText {
     }
 
     private static Optional<Integer> firstLine(MethodModel method) {
+        return lines(method).findFirst();
+    }
+
+    private static Stream<Integer> lines(MethodModel method) {
         return method.code().stream()
                 .flatMap(code -> code.elementStream())
-                .flatMap(element -> element instanceof LineNumber number ? Stream.of(number.line()) : Stream.empty())
-                .findFirst();
+                .flatMap(element -> element instanceof LineNumber number ? Stream.of(number.line()) : Stream.empty());
     }
 }

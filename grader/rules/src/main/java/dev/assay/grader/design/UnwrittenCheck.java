@@ -30,7 +30,7 @@ record UnwrittenCheck(Assignment assignment, SubmittedCode code, List<SourceFile
                         assignment.toWrite().stream()
                                 .filter(method -> rule.in().stream()
                                         .anyMatch(name -> name.member().isPresent() && includes(name, method)))
-                                .filter(method -> !isWritten(method))
+                                .filter(method -> !isWritten(rule, method))
                                 .map(UnwrittenCheck::label))
                 .distinct()
                 .toList();
@@ -52,7 +52,7 @@ record UnwrittenCheck(Assignment assignment, SubmittedCode code, List<SourceFile
                 .filter(method -> rule.in().isEmpty() || rule.in().stream().anyMatch(name -> includes(name, method)))
                 .toList();
         List<String> unwritten = covered.stream()
-                .filter(method -> !isWritten(method))
+                .filter(method -> !isWritten(rule, method))
                 .map(UnwrittenCheck::label)
                 .toList();
         return covered.isEmpty() || 2 * unwritten.size() < covered.size()
@@ -71,7 +71,7 @@ record UnwrittenCheck(Assignment assignment, SubmittedCode code, List<SourceFile
     }
 
     /** The nearest class that declares the method decides, so an inherited implementation counts. */
-    private boolean isWritten(Method wanted) {
+    private boolean isWritten(CodeRule rule, Method wanted) {
         List<MethodModel> declared = code.index
                 .methods(wanted.owner(), wanted.name())
                 .filter(method -> method.code().isPresent() && !method.flags().has(AccessFlag.SYNTHETIC))
@@ -79,7 +79,9 @@ record UnwrittenCheck(Assignment assignment, SubmittedCode code, List<SourceFile
                 .toList();
         return declared.stream()
                 .filter(method -> ClassIndex.owner(method).equals(ClassIndex.owner(declared.getFirst())))
-                .anyMatch(method -> !assignment.isUnwritten(method));
+                .anyMatch(method -> !assignment.isUnwritten(method)
+                        // Under other rules, checking its arguments may be a method's whole job.
+                        && !(rule.check() == CodeRule.Structure.RECURSIVE && GuardedStub.is(method, code, assignment)));
     }
 
     private static String label(Method method) {

@@ -124,6 +124,102 @@ class CodeReviewTest {
     }
 
     @Test
+    void theBanOfAPackageDoesNotExtendThroughGeneralInterfaces() throws IOException {
+        assertMarked("'kind': 'banned', 'classes': ['java.io.*', 'java.lang.constant.*']", """
+                public class Bag {
+                    String a = new java.util.ArrayList<Integer>().toString().trim() + Integer.valueOf(1);
+                    Object b = new java.util.Scanner(new StringBuilder().toString());
+                    Object c = new java.io.File("c"); //!
+                    Object d = new java.util.zip.CheckedInputStream(null, null); //!
+                }
+                """);
+    }
+
+    @Test
+    void aBannedConstantIsFoundAlthoughItIsInlined() throws IOException {
+        assertMarked(
+                "'kind': 'banned', 'classes': ['java.util.Calendar'], 'except': ['Bag#toList'],"
+                        + " 'methods': ['java.lang.Math#PI', 'java.lang.Math#E', 'java.lang.Integer#MAX_VALUE']",
+                """
+                import static java.lang.Math.*;
+                import java.util.*;
+                public class Bag {
+                    static final double TURN = 2 * Math.PI; //!
+                    double a() { return PI; } //!
+                    double b(double E) { return E + StrictMath.PI + Long.MAX_VALUE + Integer.MIN_VALUE + 3.141592653589793; }
+                    int c(int n) {
+                        return n > 0
+                                ? java.lang.Integer.MAX_VALUE //!
+                                : 0;
+                    }
+                    int d() { return Calendar.MONTH; } //!
+                    public Object toList() { return Math.PI; }
+                }
+                """);
+    }
+
+    @Test
+    void onlyTheListedLibrariesAndJavaLangMayBeUsed() throws IOException {
+        String rule = "'kind': 'only-libraries', 'methods': ['java.util.Arrays#fill'],"
+                + " 'classes': ['java.util.ArrayList', 'java.util.Map', 'java.util.function.*']";
+        assertMarked(rule, """
+                import java.util.*;
+                public class Bag implements Shelf {
+                    List<String> a = new ArrayList<>();
+                    Object b = new LinkedList<String>(); //!
+                    Object c = List.of(); //!
+                    Random d; //!
+                    public int size() { return a.size() + Math.abs("".length()); }
+                    void e(int[] all, Map.Entry<String, String> entry) {
+                        for (String word : a) { System.out.println(word + entry.getKey() + new Shelf.Printer()); }
+                        Arrays.fill(all, 0);
+                        Arrays.sort(all); //!
+                        java.util.function.IntSupplier f = () -> switch (Side.LEFT) { case LEFT -> 1; };
+                        a.stream().count(); //!
+                    }
+                    enum Side { LEFT }
+                    record Pair(int left) {}
+                }
+                """);
+        LabManifest lab = manifest(rule);
+        assertEquals(lab, LabManifest.read(Files.writeString(folder.resolve("again.json"), lab.json())));
+    }
+
+    @Test
+    void aStubWithGuardClausesCostsNoPartAndEarnsNoPoints() throws IOException {
+        Lab lab = lab("'kind': 'recursive', 'in': ['Bag#sum'], 'requiredFor': ['A'], 'points': 1");
+        String guard = "if (n < 0) { throw new IllegalArgumentException(\"n is \" + n); } ";
+        for (String stub : List.of(
+                guard + "return 0;",
+                guard + "int total = 0; return total;",
+                "if (n <= 1) { return n; } throw new UnsupportedOperationException();",
+                "java.util.Objects.checkIndex(n, size()); return -1;",
+                "check(n); check(n); return 0; } private void check(int n) { " + guard)) {
+            assertEquals("PASSED SKIPPED", statuses(lab, withSum(stub)), stub);
+        }
+        for (String written : List.of(
+                guard + "return n * (n + 1) / 2;",
+                "int total = n * (n + 1) / 2; " + guard + "return total;",
+                "if (n >= 0) { return n * (n + 1) / 2; } throw new IllegalArgumentException();",
+                guard + "return n % 2 == 0 ? 1 : 0;",
+                guard + "open = n; return 0;",
+                guard + "new java.util.ArrayList<Integer>().add(n); return 0;",
+                guard + "while (n > size()) { n--; } return n;")) {
+            assertEquals("SKIPPED FAILED", statuses(lab, withSum(written)), written);
+        }
+        String baseCases = withSum("if (n == 0) { return 0; } if (n == 1) { return 1; } return -1;");
+        assertEquals(
+                "PASSED PASSED",
+                statuses(
+                        lab("'kind': 'recursive', 'in': ['Bag#sum'], 'requiredFor': ['A']", compiled(baseCases)),
+                        baseCases));
+    }
+
+    private static String withSum(String body) {
+        return SOLUTION.replace("return n == 0 ? 0 : n + sum(n - 1);", body);
+    }
+
+    @Test
     void aBanIsFoundHoweverItIsSpelled() throws IOException {
         assertMarked("'kind': 'banned', 'classes': ['java.util.ArrayList'], 'methods': ['java.util.List#sort']", """
                 public class Bag {
@@ -404,6 +500,10 @@ class CodeReviewTest {
                     tolerated == 2,
                     judged(CodeReview.of(lab, solution, findsThree)).getLast().hasPassed());
         }
+        Lab errorsOnly = lab(STYLE + ", 'points': 1, 'maxFindings': 1, 'severity': 'error'");
+        assertTrue(judged(CodeReview.of(errorsOnly, solution, findsThree))
+                .getLast()
+                .hasPassed());
     }
 
     @Test

@@ -26,6 +26,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -154,7 +156,51 @@ class CheckstyleIT {
         edit("labs/count/config/exempt.xml", "Table", "Tables");
 
         assertNotEquals(before, build().digest());
-        assertEquals(List.of(), announced);
+        assertEquals(1, announced.size(), announced::toString);
+        assertTrue(announced.getFirst().startsWith("warning: Checkstyle 9.3 fails on Java 25"), announced::toString);
+    }
+
+    @Test
+    void theRuleCanAddSuppressionsAndAJarOfChecks(@TempDir Path classes) throws IOException {
+        JUnitProject.write(classes, JUnitProject.files("""
+            //// NoTodoCheck.java
+            package course;
+            import com.puppycrawl.tools.checkstyle.api.*;
+            public class NoTodoCheck extends AbstractFileSetCheck {
+                protected void processFiltered(java.io.File file, FileText text) { log(1, "Own check."); }
+            }
+            //// checkstyle_packages.xml
+            <!DOCTYPE checkstyle-packages PUBLIC "-//Checkstyle//DTD Package Names Configuration 1.0//EN" "packages_1_0.dtd">
+            <checkstyle-packages><package name="course"/></checkstyle-packages>
+            """));
+        run("javac", "-proc:none", "-cp", build().checkstyleJar(), "-d", classes, classes.resolve("NoTodoCheck.java"));
+        run("jar", "cf", pack.resolve("labs/count/own.jar"), "-C", classes, ".");
+        Files.writeString(
+                pack.resolve("labs/count/more.xml"),
+                PACK.get("labs/count/config/exempt.xml").replace("[0-9]", "Quiet"));
+        edit(CONFIG, "FileTabCharacter", "NoTodo");
+        edit(
+                "labs/count/lab.json",
+                "\"points\": 5",
+                "\"jars\": [\"own.jar\"], \"suppressions\": \"more.xml\", \"points\": 5");
+
+        assertEquals(
+                new CheckstyleRun.Findings(List.of(new CheckstyleRun.Finding(
+                        "Loud.java", 1, 0, CheckstyleRun.Severity.ERROR, "NoTodo", "Own check."))),
+                check(
+                        SourceFile.of("Loud.java", "package c;\nclass Loud {}\n"),
+                        SourceFile.of("Quiet.java", "package c;\nclass Quiet {}\n")));
+    }
+
+    private static void run(String tool, Object... arguments) {
+        assertEquals(
+                0,
+                ToolProvider.findFirst(tool)
+                        .orElseThrow()
+                        .run(
+                                System.out,
+                                System.err,
+                                Stream.of(arguments).map(Object::toString).toArray(String[]::new)));
     }
 
     @Test
