@@ -40,7 +40,7 @@ final class BuildFiles {
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([\\w.-]+)}|\\$(\\w+)");
     private static final Pattern ASSIGNMENT = Pattern.compile("(?m)(\\w+) *= *['\"]?(\\d[\\w.-]*)['\"]? *$");
     private static final Pattern GRADLE_DEPENDENCY = Pattern.compile(
-            "(?im)^\\s*(?:test)?(?:implementation|api|compile|runtime)(?:Only)?[ (]+"
+            "(?im)^\\s*(test)?(?:implementation|api|compile|runtime)(?:Only)?[ (]+"
                     + "(?:group *[:=] *)?['\"]([\\w.-]+)(?::|['\"], *name *[:=] *['\"])([\\w.-]+)(?::|['\"], *version *[:=] *['\"])([\\w.${}-]+)['\"]");
     private static final Pattern GRADLE_RELEASE =
             Pattern.compile("(?:sourceCompatibility|JavaLanguageVersion\\.of)\\D{1,30}(?:1[._])?(\\d\\d?)");
@@ -65,6 +65,7 @@ final class BuildFiles {
      * A library. The version is empty if the build leaves it to a parent or a bill of materials.
      *
      * @param type like the classifier, empty for the default
+     * @param isForMain whether the main code is compiled against it, and not only the tests
      */
     record Coordinates(
             String group,
@@ -72,9 +73,14 @@ final class BuildFiles {
             String version,
             String type,
             String classifier,
-            List<Coordinates> exclusions) {
+            List<Coordinates> exclusions,
+            boolean isForMain) {
         Coordinates(String group, String artifact, String version) {
-            this(group, artifact, version, "", "", List.of());
+            this(group, artifact, version, "", "", new ArrayList<>(), false);
+        }
+
+        Coordinates with(String otherVersion, boolean forMain) {
+            return new Coordinates(group, artifact, otherVersion, type, classifier, exclusions, forMain);
         }
 
         @Override
@@ -100,8 +106,11 @@ final class BuildFiles {
 
     boolean usesCheckstyle;
 
-    /** Jars that the build names by path. */
-    final List<Path> jars = new ArrayList<>();
+    /** Jars, or folders of jars, that the build names by path, and whether the main code is compiled against each. */
+    final Map<Path, Boolean> jars = new LinkedHashMap<>();
+
+    /** The versions of dependencies that state none. */
+    final List<Coordinates> managed = new ArrayList<>();
 
     private final Map<String, String> variables = new HashMap<>();
 
@@ -110,6 +119,7 @@ final class BuildFiles {
         Stream.of("basedir", "project.basedir", "pom.basedir").forEach(name -> variables.put(name, project.toString()));
         if (Files.exists(project.resolve("pom.xml"))) {
             readPoms(project.resolve("pom.xml"));
+            dependencies.replaceAll(this::withManagedVersion);
             return;
         }
         boolean isModule = Stream.of("settings.gradle", "settings.gradle.kts")
@@ -134,16 +144,33 @@ final class BuildFiles {
                 INTELLIJ_LIBRARY
                         .matcher(text)
                         .results()
-                        .forEach(found ->
-                                dependencies.add(new Coordinates(found.group(1), found.group(2), found.group(3))));
+                        .forEach(found -> dependencies.add(new Coordinates(found.group(1), found.group(2), "")
+                                .with(found.group(3), !found.group().contains("TEST"))));
                 ECLIPSE_LIBRARY
                         .matcher(text)
                         .results()
                         .map(found -> new File(project.toFile(), found.group(1)))
                         .filter(File::isFile)
-                        .forEach(jar -> jars.add(jar.toPath().normalize()));
+                        .forEach(jar -> jars.put(jar.toPath().normalize(), true));
             }
         }
+    }
+
+    private Coordinates withManagedVersion(Coordinates stated) {
+        return managed.stream()
+                .filter(one -> one.toString().startsWith(stated.group() + ":" + stated.artifact() + ":")
+                        && one.classifier().equals(stated.classifier()))
+                .findFirst()
+                .map(one -> new Coordinates(
+                        stated.group(),
+                        stated.artifact(),
+                        stated.version().isEmpty() ? one.version() : stated.version(),
+                        stated.type(),
+                        stated.classifier(),
+                        stated.exclusions().isEmpty() ? one.exclusions() : stated.exclusions(),
+                        stated.isForMain()
+                                && (one.isForMain() || !stated.version().isEmpty())))
+                .orElse(stated);
     }
 
     /** The Java release that the build states, or 0. */
@@ -170,8 +197,8 @@ final class BuildFiles {
         GRADLE_DEPENDENCY
                 .matcher(script)
                 .results()
-                .forEach(found ->
-                        dependencies.add(new Coordinates(found.group(1), found.group(2), filled(found.group(3)))));
+                .forEach(found -> dependencies.add(new Coordinates(found.group(2), found.group(3), "")
+                        .with(filled(found.group(4)), found.group(1) == null)));
         GRADLE_RELEASE.matcher(script).results().forEach(found -> variables.put("java.version", found.group(1)));
         GRADLE_TEST_SETTING.matcher(script).results().forEach(found -> ignored.add(found.group()));
         usesCheckstyle |= GRADLE_CHECKSTYLE.matcher(script).find();
@@ -214,7 +241,6 @@ final class BuildFiles {
                 .flatMap(pom -> Stream.of("*/plugins/plugin", "profiles/profile/*/plugins/plugin")
                         .flatMap(path -> below(pom, path)))
                 .anyMatch(plugin -> text(plugin, "artifactId").equals("maven-checkstyle-plugin"));
-        List<Coordinates> managed = new ArrayList<>();
         poms.stream()
                 .flatMap(pom -> below(pom, "dependencyManagement/dependencies/dependency"))
                 .forEach(one -> (text(one, "scope").equals("import") ? platforms : managed).add(coordinates(one)));
@@ -222,23 +248,12 @@ final class BuildFiles {
                 .flatMap(pom -> below(pom, "dependencies/dependency"))
                 .toList()) {
             Coordinates stated = coordinates(dependency);
-            if (text(dependency, "systemPath").isEmpty()) {
-                dependencies.add(managed.stream()
-                        .filter(one -> one.toString().startsWith(stated.group() + ":" + stated.artifact() + ":")
-                                && one.classifier().equals(stated.classifier()))
-                        .findFirst()
-                        .map(one -> new Coordinates(
-                                stated.group(),
-                                stated.artifact(),
-                                stated.version().isEmpty() ? one.version() : stated.version(),
-                                stated.type(),
-                                stated.classifier(),
-                                stated.exclusions().isEmpty() ? one.exclusions() : stated.exclusions()))
-                        .orElse(stated));
-            } else {
+            if (!text(dependency, "systemPath").isEmpty()) {
                 Stream.of(first.resolveSibling(text(dependency, "systemPath")).normalize())
                         .filter(Files::isRegularFile)
-                        .forEach(jars::add);
+                        .forEach(jar -> jars.put(jar, true));
+            } else {
+                dependencies.add(stated);
             }
         }
     }
@@ -334,7 +349,8 @@ final class BuildFiles {
                 text(element, "version"),
                 text(element, "type"),
                 text(element, "classifier"),
-                below(element, "exclusions/exclusion").map(this::coordinates).toList());
+                below(element, "exclusions/exclusion").map(this::coordinates).toList(),
+                !text(element, "scope").matches("test|runtime"));
     }
 
     private static Stream<Element> below(List<Element> settings, String name) {

@@ -11,6 +11,7 @@ import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.pack.JUnitSources;
 import dev.assay.grader.pack.JUnitSources.Source;
+import dev.assay.grader.stub.Stripper;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -85,6 +86,25 @@ record CompilableSources(Installation program, Compiler compiler, List<String> n
                                 all.setup().supplied(),
                                 List.of())
                         .with(all.setup().project()));
+    }
+
+    /** The errors of the students' skeleton, each with its file and line. */
+    List<String> skeletonErrors(JUnitSources lab) {
+        List<Source> skeleton = new ArrayList<>(lab.starter());
+        if (skeleton.isEmpty()) {
+            lab.reference()
+                    .forEach(source -> Stripper.strip(source.place(), source.text())
+                            .ifPresent(text -> skeleton.add(new Source(source.path(), source.place(), text))));
+        }
+        return (skeleton.isEmpty()
+                        ? List.<Diagnostic>of()
+                        : errors(
+                                skeleton,
+                                lab.solutionClassPath(program),
+                                lab.setup().release()))
+                .stream()
+                        .map(error -> "%s:%d: %s".formatted(error.file(), error.line(), error.message()))
+                        .toList();
     }
 
     /** Removes sources until no optional one has an error, and returns their paths. */

@@ -38,7 +38,7 @@ final class JavaFile {
 
     /** A source that is at {@code place}, which ends with its file name. */
     JavaFile(String place, String text) {
-        outline = SourceOutline.of(text);
+        outline = SourceOutline.of(place, text);
         StringBuilder tokens = new StringBuilder(" ");
         SourceOutline.tokens(text, token -> {
             words.add(token);

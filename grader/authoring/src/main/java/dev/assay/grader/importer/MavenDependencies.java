@@ -5,13 +5,16 @@ import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.pack.JUnitSources;
 import dev.assay.grader.pack.MavenBuild;
-import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,13 +27,35 @@ record MavenDependencies(Installation program, Path scratch, Map<String, String>
                     + "|opentest4j|apiguardian-api|hamcrest(-core|-library|-all)?|assertj-core|truth|jqwik(-api|-engine)?"
                     + "|mockito-(core|inline|junit-jupiter)|byte-buddy(-agent)?|objenesis|assay-efficiency";
 
-    /** The jars. A library that cannot be resolved gets a note, because the project may also have it as a file. */
-    List<Path> resolve(List<Coordinates> stated, List<Coordinates> statedPlatforms) throws IOException {
-        String mockito = program.testLibraries().stream()
+    /** Whether the library comes with Assay. */
+    static boolean isBundled(Coordinates library) {
+        return library.artifact().matches(BUNDLED);
+    }
+
+    private static String version(List<Path> jars, String artifact) {
+        return jars.stream()
                 .map(jar -> jar.getFileName().toString())
-                .filter(name -> name.startsWith("mockito-core-"))
-                .map(name -> name.replaceAll("^mockito-core-|\\.jar$", ""))
+                .filter(name -> name.startsWith(artifact + "-"))
+                .map(name -> name.substring(artifact.length() + 1).replace(".jar", ""))
                 .collect(Collectors.joining());
+    }
+
+    /** Further parts of JUnit, such as suites, work only in the version of the parts that come with Assay. */
+    private Coordinates aligned(Coordinates library) {
+        return library.group().matches("org\\.junit\\.(platform|jupiter)")
+                        && library.version().matches("|6\\..*")
+                ? library.with(
+                        version(program.childJars(), library.group().replace("org.junit.", "junit-") + "-engine"),
+                        false)
+                : library;
+    }
+
+    /**
+     * The jars, and whether the main code is compiled against each. A library that cannot be resolved gets a note,
+     * because the project may also have it as a file.
+     */
+    Map<Path, Boolean> resolve(List<Coordinates> stated, List<Coordinates> statedPlatforms) throws IOException {
+        String mockito = version(program.testLibraries(), "mockito-core");
         stated.stream()
                 .filter(one -> one.group().equals("org.mockito")
                         && !one.version().isEmpty()
@@ -44,21 +69,18 @@ record MavenDependencies(Installation program, Path scratch, Map<String, String>
                                         ? " Replace what Mockito 4 has removed: Matchers with ArgumentMatchers, anyObject with any, and verifyZeroInteractions with verifyNoInteractions."
                                         : "")));
         List<Coordinates> wanted = new ArrayList<>(stated.stream()
-                .filter(one -> !one.artifact().matches(BUNDLED))
+                .filter(one -> !isBundled(one))
+                .map(this::aligned)
                 .distinct()
+                // Of two declarations of one library, Maven takes the last.
+                .sorted(Comparator.comparing(Coordinates::isForMain))
                 .toList());
         List<Coordinates> platforms = new ArrayList<>(statedPlatforms);
+        platforms.removeIf(MavenDependencies::isBundled);
         while (!wanted.isEmpty()) {
             Optional<String> error = run(wanted, platforms);
             if (error.isEmpty()) {
-                return Stream.ofNullable(scratch.resolve(JUnitSources.DEPENDENCIES)
-                                .toFile()
-                                .listFiles())
-                        .flatMap(Stream::of)
-                        .filter(jar -> jar.getName().matches("(?!(" + BUNDLED + ")-\\d).*\\.jar"))
-                        .map(File::toPath)
-                        .sorted()
-                        .toList();
+                return downloaded();
             }
             List<Coordinates> named = Stream.concat(wanted.stream(), platforms.stream())
                     .filter(one -> error.get().contains(one.group() + ":" + one.artifact() + ":"))
@@ -75,12 +97,27 @@ record MavenDependencies(Installation program, Path scratch, Map<String, String>
             wanted.removeAll(missing);
             platforms.removeAll(missing);
         }
-        return List.of();
+        return Map.of();
+    }
+
+    /** Moves the jars out of the folders of their scopes. */
+    private Map<Path, Boolean> downloaded() throws IOException {
+        Path folder = scratch.resolve(JUnitSources.DEPENDENCIES);
+        Map<Path, Boolean> jars = new TreeMap<>();
+        for (Path jar : ProjectFiles.jars(List.of(folder))) {
+            if (jar.getFileName().toString().matches("(?!(" + BUNDLED + ")-\\d).*\\.jar")) {
+                jars.put(
+                        Files.move(jar, folder.resolve(jar.getFileName()), StandardCopyOption.REPLACE_EXISTING),
+                        jar.getParent().endsWith("compile"));
+            }
+        }
+        return jars;
     }
 
     /** Returns Maven's errors, if it fails. */
     private Optional<String> run(List<Coordinates> wanted, List<Coordinates> platforms) throws IOException {
         return MavenBuild.copyDependencies(program, scratch, """
+            <properties><mdep.useSubDirectoryPerScope>true</mdep.useSubDirectoryPerScope></properties>
             <repositories>%s</repositories>
             <dependencyManagement><dependencies>%s</dependencies></dependencyManagement>
             <dependencies>%s</dependencies>
@@ -107,6 +144,7 @@ record MavenDependencies(Installation program, Path scratch, Map<String, String>
 
     private static String details(Coordinates library) {
         return element("type", library.type())
+                + element("scope", library.isForMain() ? "compile" : "test")
                 + element("classifier", library.classifier())
                 + "<exclusions>%s</exclusions>".formatted(xml(library.exclusions(), "exclusion", _ -> ""));
     }

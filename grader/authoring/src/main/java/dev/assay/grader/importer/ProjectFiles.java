@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -57,8 +58,8 @@ final class ProjectFiles {
                 ? List.of(named)
                 : files(named).stream()
                         .map(file -> relative(named, file))
-                        .filter(path -> path.contains("/" + TEST + "/"))
-                        .map(path -> named.resolve(path.substring(0, path.indexOf("/" + TEST + "/"))))
+                        .filter(path -> path.contains("/src/test/") && path.endsWith(".java"))
+                        .map(path -> named.resolve(path.substring(0, path.indexOf("/src/test/"))))
                         .distinct()
                         .toList();
         if (projects.size() > 1) {
@@ -139,7 +140,7 @@ final class ProjectFiles {
     List<JavaFile> sources(List<Path> excluded) throws IOException {
         List<Path> files = new ArrayList<>();
         for (Path folder : Files.isDirectory(root.resolve(MAIN))
-                ? List.of(root.resolve(MAIN), root.resolve(TEST))
+                ? List.of(root.resolve(MAIN), root.resolve(Files.isDirectory(root.resolve(TEST)) ? TEST : "src/test"))
                 : List.of(root)) {
             files.addAll(files(folder));
         }
@@ -223,10 +224,14 @@ final class ProjectFiles {
 
     /** The jars that the instructor has named, those in folders that the instructor has named, and the project's own. */
     List<Path> libraries(List<Path> places) throws IOException {
+        return jars(Stream.concat(places.stream(), Stream.of("lib", "libs").map(root::resolve))
+                .toList());
+    }
+
+    /** The jars among these places, and those in the folders among them. */
+    static List<Path> jars(Collection<Path> places) throws IOException {
         List<Path> jars = new ArrayList<>();
-        for (Path place : Stream.concat(
-                        places.stream(), Stream.of("lib", "libs").map(root::resolve))
-                .toList()) {
+        for (Path place : places) {
             if (Files.isRegularFile(place)) {
                 jars.add(place);
             } else {

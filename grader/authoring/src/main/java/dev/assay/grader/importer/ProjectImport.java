@@ -11,9 +11,9 @@ import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.JUnitSettings;
+import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.LabManifest.Test;
-import dev.assay.grader.lab.ProjectSettings;
 import dev.assay.grader.pack.JUnitBuild;
 import dev.assay.grader.pack.JUnitSources;
 import dev.assay.grader.pack.JUnitSources.Source;
@@ -44,6 +44,9 @@ public final class ProjectImport {
 
     /** Notes that may also explain why an import fails. */
     private final List<String> causes = new ArrayList<>();
+
+    /** Known limits of Assay that the project meets. They explain a failure better than the compiler does. */
+    private final List<String> limits = new ArrayList<>();
 
     /**
      * What has been imported.
@@ -92,9 +95,12 @@ public final class ProjectImport {
         try {
             return into(pack, start, scratch);
         } catch (InvalidLab e) {
-            throw new InvalidLab(
-                    Stream.concat(e.problems().stream(), causes.stream().map("\n"::concat))
-                            .toList());
+            throw new InvalidLab(Stream.of(
+                            limits.stream().map(limit -> limit + "\n"),
+                            e.problems().stream(),
+                            causes.stream().map("\n"::concat))
+                    .flatMap(lines -> lines)
+                    .toList());
         } finally {
             Folders.delete(scratch);
         }
@@ -121,12 +127,23 @@ public final class ProjectImport {
                     "The build runs Checkstyle, but this lab does not. To add it, copy the configuration to labs/%s and add a code rule of the kind \"checkstyle\" to lab.json (docs/reference/checkstyle.md)."
                             .formatted(start.id()));
         }
-        JUnitSources all = withBuild(found, buildFiles, scratch);
+        ProjectLibraries libraries = new ProjectLibraries(program, buildFiles, options.dependencies());
+        progress.accept("resolving the project's libraries");
+        JUnitSources all = libraries.addTo(found, scratch, causes);
+        List<String> ofCompiler = KnownLimits.ofCompiler(buildFiles);
+        limits.addAll(KnownLimits.annotationProcessors(found));
+        limits.addAll(ofCompiler);
         progress.accept("compiling the project");
         JUnitSources sources =
                 new CompilableSources(program, compiler, causes).of(all, buildFiles.release(), options.skipsFailing());
         requireSubmittable(sources.reference());
         JUnitBuild build = build(sources, buildFiles.release());
+        limits.removeAll(ofCompiler);
+        causes.addAll(ofCompiler);
+        sources = usable(
+                libraries.withMainLibraries(sources, build, notes),
+                build,
+                !start.tests().isEmpty());
         Optional<PlainResults> plain = Optional.empty();
         UsedFiles files;
         if (examiner.confinesStandardRuntime()) {
@@ -173,6 +190,7 @@ public final class ProjectImport {
                 .toList();
         LabManifest manifest = lab.tests.updated(weighted.with(measured.skipping(skipped)), measured.classes());
         requireHiddenTestsKept(start, manifest);
+        notes.addAll(limits);
         notes.addAll(causes);
         List<String> written = write(pack, manifest, lab.sources, lab.tests, project);
         String handout = "handouts/%s.md".formatted(manifest.id());
@@ -242,34 +260,53 @@ public final class ProjectImport {
         return unselected.isEmpty() ? sources : new UnselectedTests(unselected, selected).removeFrom(sources);
     }
 
-    /** Adds the libraries and the system properties that the project's build states. */
-    private JUnitSources withBuild(JUnitSources sources, BuildFiles build, Path scratch) throws IOException {
-        progress.accept("resolving the project's libraries");
-        if (!build.ignored.isEmpty()) {
-            causes.add("These settings of the project's build were ignored: " + Notes.list(List.copyOf(build.ignored)));
-        }
-        if (build.usesJUnit6()) {
-            causes.add(
-                    "The project uses JUnit 6, but Assay runs JUnit 5. Nested classes do not inherit @TestMethodOrder, CSV is parsed differently, and newer annotations are missing.");
-        }
-        options.dependencies().stream()
-                .map(text -> text.split(":", 3))
-                .forEach(parts -> build.dependencies.add(new BuildFiles.Coordinates(parts[0], parts[1], parts[2])));
-        List<Path> jars = Stream.of(
-                        sources.libraries(),
-                        build.jars,
-                        new MavenDependencies(program, scratch, build.repositories, causes)
-                                .resolve(build.dependencies, build.platforms))
-                .flatMap(List::stream)
-                .distinct()
+    /**
+     * Refuses a new lab that students could not start, or could pass by emptying a helper of the tests. An existing lab
+     * gets warnings from the verification that follows.
+     */
+    private JUnitSources usable(JUnitSources lab, JUnitBuild build, boolean exists) {
+        Set<String> asserting =
+                AssertingClasses.in(build.reference(), build.publicTests().with(build.hiddenTests()));
+        List<JavaFile> helpers = JavaFile.of(lab.reference()).stream()
+                .filter(file -> file.types().stream().anyMatch(asserting::contains))
+                .filter(file -> !lab.setup().supplied().contains(file.source().path()))
                 .toList();
-        boolean usesTestLibraries = sources.setup().project().usesTestLibraries();
-        List<String> solution = JavaFile.of(sources.reference()).stream()
-                .flatMap(file -> file.types().stream())
+        List<JavaFile> written = helpers.stream()
+                .filter(file -> !lab.given().contains(file.source()))
                 .toList();
-        return sources.with(
-                SolutionInJars.removeFrom(jars, solution, scratch, notes),
-                sources.setup().with(new ProjectSettings(build.properties, List.of(), usesTestLibraries)));
+        if (!exists && !written.isEmpty()) {
+            throw new InvalidLab(List.of(
+                    "The tests make their assertions through %s, which students would write, so an empty method there would pass them.\nIf the course provides this code, add %s. Otherwise move the assertions into the tests."
+                            .formatted(
+                                    Notes.places(written),
+                                    written.stream()
+                                            .map(file -> "--supplied "
+                                                    + file.source().path())
+                                            .collect(Collectors.joining(" ")))));
+        }
+        List<String> errors = exists ? List.of() : new CompilableSources(program, compiler, notes).skeletonErrors(lab);
+        if (!errors.isEmpty()) {
+            throw new InvalidLab(
+                    List.of(
+                            "The students' skeleton does not compile. The lines are those of the skeleton:",
+                            Notes.lines(errors),
+                            lab.starter().isEmpty()
+                                    ? "Move the // BEGIN SOLUTION and // END SOLUTION marks, or add what is missing between them in lines that start with // STUB:"
+                                    : "Put starter code that compiles into a folder, and name it with --starter. If that folder is the solution's, Assay removes the method bodies."));
+        }
+        List<JavaFile> given = JavaFile.without(helpers, written);
+        if (!given.isEmpty()) {
+            notes.add("The tests make their assertions through these files, so grading uses the course's copy: "
+                    + Notes.places(given));
+        }
+        JUnitSetup setup = lab.setup();
+        List<String> supplied = Stream.concat(
+                        setup.supplied().stream(),
+                        given.stream().map(file -> file.source().path()))
+                .toList();
+        return lab.with(
+                lab.libraries(),
+                new JUnitSetup(setup.runtime(), setup.release(), supplied, List.of()).with(setup.project()));
     }
 
     /** A renamed hidden test class would return as a new, public one. */

@@ -53,6 +53,9 @@ final class SourceRoles {
                 .toList();
         List<JavaFile> all = project.sources(apart);
         List<JavaFile> further = notDeclaredIn(all, project.otherSourceSets());
+        List<JavaFile> fixtures = JavaFile.usedBy(all, further);
+        all = concat(all, fixtures);
+        further = JavaFile.without(further, fixtures);
         if (!options.tests().isEmpty() || all.stream().noneMatch(JavaFile::declaresTests)) {
             all = concat(all, further);
         } else if (!further.isEmpty()) {
@@ -133,14 +136,6 @@ final class SourceRoles {
             notes.add("Students get these files whole, and grading uses the course's copy: " + Notes.places(supplied));
             skeleton.addAll(skeleton.isEmpty() ? List.of() : JavaFile.sources(supplied));
         }
-        List<JavaFile> asserting = JavaFile.without(solution, supplied).stream()
-                .filter(JavaFile::usesTestLibrary)
-                .toList();
-        if (!asserting.isEmpty() && solutionFolder.isEmpty() && tests.stream().noneMatch(project::isInTestFolder)) {
-            notes.add(
-                    "Warning: students have to write these files, although they use a test library. If one is a helper of"
-                            + " the tests, add --supplied with its name: " + Notes.places(asserting));
-        }
         List<JavaFile> selfTesting = solution.stream()
                 .filter(file -> file.usesTestLibrary() && file.declaresTests())
                 .toList();
@@ -163,7 +158,10 @@ final class SourceRoles {
                                         .toList(),
                                 List.of())
                         .with(new ProjectSettings(
-                                new TreeMap<>(), List.of(), solution.stream().anyMatch(JavaFile::usesTestLibrary))));
+                                new TreeMap<>(),
+                                List.of(),
+                                solution.stream().anyMatch(JavaFile::usesTestLibrary),
+                                List.of())));
     }
 
     private record Split(JUnitSources.Tests open, JUnitSources.Tests hidden) {}
@@ -267,7 +265,8 @@ final class SourceRoles {
             return List.of();
         }
         notes.add("The project has no starter code, so the skeleton is the solution without method bodies and private"
-                + " members. Its comments are kept; review them.");
+                + " members. Its comments are kept; review them. Students have to write all of these files. If the course"
+                + " provides one, repeat the import with --update --supplied NAME: " + Notes.places(solution));
         return Stubs.of(reference);
     }
 

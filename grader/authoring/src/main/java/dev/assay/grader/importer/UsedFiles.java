@@ -85,7 +85,11 @@ record UsedFiles(Map<String, Visibility> users, List<String> sourceFolders) {
                 new JUnitSources.Tests(lab.hiddenTests().sources(), secret),
                 lab.libraries(),
                 lab.setup()
-                        .with(new ProjectSettings(settings.properties(), sourceFolders, settings.usesTestLibraries())));
+                        .with(new ProjectSettings(
+                                settings.properties(),
+                                sourceFolders,
+                                settings.usesTestLibraries(),
+                                settings.mainLibraries())));
     }
 
     /** Whether a folder exists anyway because of another entry. */

@@ -1,12 +1,16 @@
 package dev.assay.grader.verify;
 
+import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.design.Review.Style;
 import dev.assay.grader.examine.DiscoveredTests;
 import dev.assay.grader.examine.DiscoveryFailed;
 import dev.assay.grader.examine.ExaminationRequest;
+import dev.assay.grader.importer.AssertingClasses;
 import dev.assay.grader.importer.ManifestUpdate;
 import dev.assay.grader.importer.TestList;
+import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
@@ -82,6 +86,22 @@ sealed interface KindChecks {
                         .reference()
                         .flatMap(sources -> EqualsCheck.advice(lab, sources, review.examiner()))
                         .ifPresent(review.findings().advice::add);
+                review.solutions().reference().ifPresent(sources -> warnOfAssertingClasses(sources, review));
+            }
+        }
+
+        private void warnOfAssertingClasses(SubmittedSources reference, Review review) {
+            if (review.examiner().compile(reference) instanceof Compiled.Classes classes) {
+                TestJar tests = TestJar.read(lab.publicJar()).with(TestJar.read(lab.hiddenJar()));
+                AssertingClasses.in(classes.bytes(), tests).stream()
+                        .map(classes.sources()::get)
+                        .filter(path -> !lab.manifest().setup().supplied().contains(path))
+                        .forEach(path -> review.findings()
+                                .warnings
+                                .add(
+                                        ("the tests make their assertions through %s, so a student who empties its methods passes"
+                                                        + " them; move it to the tests, or import again with --update --supplied %1$s")
+                                                .formatted(path)));
             }
         }
     }

@@ -206,8 +206,12 @@ public final class JUnitLinker {
         };
     }
 
-    /** Adds the system properties, and the submitted sources where the tests read them, each in its package's folder. */
+    /** Adds the names of the supplied classes, the system properties, and the submitted sources where the tests read them, each in its package's folder. */
     private void addProjectSettings(Compiled.Classes compiled, SortedMap<String, byte[]> entries) {
+        compiled.bytes().keySet().stream()
+                .filter(name -> compiled.isGiven(name)
+                        && setup.supplied().contains(compiled.sources().get(name)))
+                .forEach(name -> entries.put(ExaminationOrder.SUPPLIED_CLASS + name, new byte[0]));
         setup.project()
                 .properties()
                 .forEach((name, value) ->

@@ -25,13 +25,15 @@ record GivenSources(List<SourceFile> files, Set<String> unchanged, List<Diagnost
         List<Diagnostic> notes = new ArrayList<>();
         Map<String, List<String>> types = new HashMap<>();
         for (SourceFile original : given) {
-            List<String> declared = SourceOutline.of(original.text()).qualifiedTypes();
+            List<String> declared =
+                    SourceOutline.of(original.path(), original.text()).qualifiedTypes();
             List<SourceFile> copies = submitted.stream()
                     .filter(own -> own.path().equals(original.path())
                             || !Collections.disjoint(
                                     types.computeIfAbsent(
                                             own.path(),
-                                            _ -> SourceOutline.of(own.text()).qualifiedTypes()),
+                                            _ -> SourceOutline.of(own.path(), own.text())
+                                                    .qualifiedTypes()),
                                     declared))
                     .toList();
             List<SourceFile> changed = copies.stream()

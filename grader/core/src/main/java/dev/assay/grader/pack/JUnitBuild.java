@@ -152,7 +152,7 @@ public record JUnitBuild(
         return jars.keySet();
     }
 
-    /** The jars that the solution uses. The standard runtime adds published libraries, but none that only hidden tests use. */
+    /** The jars that the solution uses or may use. The standard runtime adds published libraries, but none that only hidden tests use. */
     private static Set<Path> wholeLibraries(
             JUnitSources sources, Map<String, byte[]> reference, TestJar forPublicTests, CourseLibraries libraries) {
         List<String> named = reference.values().stream()
@@ -166,6 +166,14 @@ public record JUnitBuild(
                 .filter(name -> !reference.containsKey(name))
                 .map(name -> name.replace('.', '/'))
                 .collect(Collectors.toSet())));
+        for (String name : sources.setup().project().mainLibraries()) {
+            whole.add(sources.libraries().stream()
+                    .filter(jar -> jar.getFileName().toString().equals(name))
+                    .findFirst()
+                    .orElseThrow(() -> new InvalidLab(
+                            List.of("lab.json: mainLibraries names %s, which is not in the lab's folder lib"
+                                    .formatted(name)))));
+        }
         if (sources.setup().has(Capability.UNMODIFIED_LIBRARIES)) {
             sources.libraries().stream().filter(JUnitSources::isDependency).forEach(whole::add);
             libraries.providing(forPublicTests.classes().keySet()).stream()

@@ -214,7 +214,7 @@ public record JUnitSources(
         List<Source> given = given();
         return reference.stream()
                 .filter(source -> !given.contains(source))
-                .flatMap(source -> SourceOutline.of(source.text()).qualifiedTypes().stream())
+                .flatMap(source -> SourceOutline.of(source.path(), source.text()).qualifiedTypes().stream())
                 .sorted()
                 .toList();
     }

@@ -22,8 +22,13 @@ public record SourceOutline(String packageName, Set<String> types, int placehold
     private static final Pattern STUB =
             Pattern.compile("throw new UnsupportedOperationException\\(\"\\w+\\.\\w+\"\\);");
 
-    /** Outlines a source. */
+    /** Outlines a source whose file name does not matter. */
     public static SourceOutline of(String text) {
+        return of("", text);
+    }
+
+    /** Outlines the source at a path with slashes. A compact source file declares one class, which has the file's name. */
+    public static SourceOutline of(String path, String text) {
         Declarations found = new Declarations();
         tokens(text, found);
         long placeholders = text.lines()
@@ -31,7 +36,10 @@ public record SourceOutline(String packageName, Set<String> types, int placehold
                 .filter(line -> !line.startsWith("//")
                         && (line.contains(" // TODO") || STUB.matcher(line).matches()))
                 .count();
-        return new SourceOutline(found.packageName.toString(), Set.copyOf(found.types), (int) placeholders);
+        Set<String> types = found.hasMain && found.packageName.isEmpty() && !path.isEmpty()
+                ? Set.of(path.replaceAll(".*/|\\.java$", ""))
+                : Set.copyOf(found.types);
+        return new SourceOutline(found.packageName.toString(), types, (int) placeholders);
     }
 
     /** The fully qualified names of its top-level types, sorted. */
@@ -82,6 +90,7 @@ public record SourceOutline(String packageName, Set<String> types, int placehold
         private final Set<String> types = new HashSet<>();
         private String previous = "";
         private boolean isInPackageName;
+        private boolean hasMain;
         private int depth;
 
         @Override
@@ -100,6 +109,7 @@ public record SourceOutline(String packageName, Set<String> types, int placehold
                     && types.size() < MAX_TYPES) {
                 types.add(token);
             }
+            hasMain |= depth == 0 && previous.equals("void") && token.equals("main");
             previous = token;
         }
     }

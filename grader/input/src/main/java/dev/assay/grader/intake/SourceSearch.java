@@ -174,7 +174,7 @@ final class SourceSearch implements AutoCloseable {
         }
         Optional<byte[]> bytes = peek(tree, source, limits);
         outlinedBytes += bytes.map(some -> some.length).orElse(limits.sourceBytes());
-        return bytes.map(some -> SourceOutline.of(new String(some, StandardCharsets.UTF_8)))
+        return bytes.map(some -> SourceOutline.of(source.path(), new String(some, StandardCharsets.UTF_8)))
                 .orElse(SourceOutline.UNKNOWN);
     }
 

@@ -47,6 +47,7 @@ final class JUnitManifestJson {
                 "supplied",
                 "libraryClasses",
                 "usesTestLibraries",
+                "mainLibraries",
                 "properties",
                 "sourceFolders",
                 "schedules",
@@ -131,7 +132,8 @@ final class JUnitManifestJson {
                 properties,
                 ManifestReader.optionalList(
                         lab.get("sourceFolders"), folder -> folder.string(FOLDER, "a folder such as src/main/java")),
-                lab.get("usesTestLibraries").ifPresent().map(JsonValue::bool).orElse(false));
+                lab.get("usesTestLibraries").ifPresent().map(JsonValue::bool).orElse(false),
+                strings(lab.get("mainLibraries")));
     }
 
     private static Part part(JsonValue part) {
@@ -204,6 +206,7 @@ final class JUnitManifestJson {
         }
         addUnlessEmpty(json, "supplied", setup.supplied());
         addUnlessEmpty(json, "libraryClasses", setup.libraryClasses());
+        addUnlessEmpty(json, "mainLibraries", setup.project().mainLibraries());
         if (setup.project().usesTestLibraries()) {
             json.addProperty("usesTestLibraries", true);
         }

@@ -11,15 +11,20 @@ import java.util.TreeMap;
  * @param properties the system properties of the tests
  * @param sourceFolders folders, from the tests' working folder, in which they find the submitted sources; "." for itself
  * @param usesTestLibraries whether submissions are compiled with JUnit and the other libraries that come with Assay
+ * @param mainLibraries file names of the lab's jars that submissions are compiled with even if the solution does not use them
  */
 public record ProjectSettings(
-        SortedMap<String, String> properties, List<String> sourceFolders, boolean usesTestLibraries) {
+        SortedMap<String, String> properties,
+        List<String> sourceFolders,
+        boolean usesTestLibraries,
+        List<String> mainLibraries) {
     /** The settings of a lab whose manifest states none. */
-    public static final ProjectSettings NONE = new ProjectSettings(new TreeMap<>(), List.of(), false);
+    public static final ProjectSettings NONE = new ProjectSettings(new TreeMap<>(), List.of(), false, List.of());
 
     /** Copies the collections. */
     public ProjectSettings {
         properties = Collections.unmodifiableSortedMap(new TreeMap<>(properties));
         sourceFolders = List.copyOf(sourceFolders);
+        mainLibraries = List.copyOf(mainLibraries);
     }
 }

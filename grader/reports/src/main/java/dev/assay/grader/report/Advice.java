@@ -10,6 +10,10 @@ import java.util.Optional;
 
 /** What to do after a grade or a check. */
 public final class Advice {
+    /** The summary of a run without tests, such as a check of a lab whose tests are all hidden. */
+    public static final String NO_TESTS =
+            "No tests were run, so your code has only been compiled. Hidden tests run when your submission is graded.";
+
     /** What reports say about the standard runtime. */
     public static final String STANDARD_RUNTIME = "Standard runtime: threads, time and randomness are real, so results can vary.";
 

@@ -75,7 +75,7 @@ final class Sentences {
         long passed = passedCount(card);
         int run = run(card).size();
         if (run == 0) {
-            return "There were no tests to run.";
+            return Advice.NO_TESTS;
         }
         return passed == run && run != 1
                 ? "All %d tests passed.".formatted(run)
@@ -86,7 +86,7 @@ final class Sentences {
         return passedCount(card) == run(card).size();
     }
 
-    private static long passedCount(Scorecard card) {
+    static long passedCount(Scorecard card) {
         return run(card).stream().filter(test -> test.status() == TestStatus.PASSED).count();
     }
 

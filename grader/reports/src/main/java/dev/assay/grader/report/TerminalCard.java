@@ -264,7 +264,7 @@ public final class TerminalCard {
 
     private void passed() {
         page.line("");
-        boolean all = Sentences.allPassed(card);
+        boolean all = Sentences.allPassed(card) && Sentences.passedCount(card) > 0;
         String mark = all && !style.isPlain() ? "✓ " : "";
         page.line(page.paint(all ? Colour.GREEN : Colour.DIM, mark + Sentences.passed(card)));
     }

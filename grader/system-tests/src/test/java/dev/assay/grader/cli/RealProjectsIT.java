@@ -108,6 +108,32 @@ class RealProjectsIT {
         assertPrints("new-lab words --from project --dir pack", "was not imported");
     }
 
+    @Test
+    void anImportIsRefusedUntilStudentsCouldUseTheLab() throws Exception {
+        JUnitProject.write(folder, JUnitProject.files("""
+                //// project/Sum.java
+                class Sum { static int of(int a, int b) { return a + b; } }
+                //// project/Same.java
+                class Same { static void check(int a, int b) { if (a != b) throw new AssertionError("not " + a); } }
+                //// project/SumTest.java
+                class SumTest { @org.junit.jupiter.api.Test void adds() { Same.check(3, Sum.of(1, 2)); } }
+                //// starter/Sum.java
+                class Sum { static int of(int a, int b) {} }
+                """));
+        String command = "new-lab sum --from project --dir pack";
+        assertPrints(command, "assertions through Same.java", "add --supplied Same.java", "nothing was written");
+        command += " --supplied Same.java";
+        assertPrints(
+                command + " --starter starter", "skeleton does not compile", "missing return", "nothing was written");
+        edit("starter/Sum.java", "{}", "{ return 0; }");
+        assertPrints(command + " --starter starter --hidden SumTest", "all checks passed");
+        assertPrints("check sum starter --labs pack", "No tests were run");
+        String graded = new Program(folder)
+                .run("grade sum starter --labs pack --audience instructor".split(" "))
+                .out();
+        assertTrue(graded.contains("not 3") && !graded.contains("Your code threw"), graded);
+    }
+
     private void edit(String path, String old, String replacement) throws IOException {
         Files.writeString(
                 folder.resolve(path), Files.readString(folder.resolve(path)).replace(old, replacement));

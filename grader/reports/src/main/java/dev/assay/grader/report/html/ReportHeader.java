@@ -62,7 +62,7 @@ final class ReportHeader {
                 .toList();
         long passed = run.stream().filter(test -> test.status() == TestStatus.PASSED).count();
         if (run.isEmpty()) {
-            return "There were no tests to run.";
+            return Advice.NO_TESTS;
         }
         if (passed == run.size() && passed != 1) {
             return "All %d tests passed.".formatted(run.size());

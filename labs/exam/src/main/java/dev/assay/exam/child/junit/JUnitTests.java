@@ -111,10 +111,11 @@ public final class JUnitTests {
         // Suspended threads keep their memory until the run is explained, so they must not be able to fill the heap.
         long ownBytes = test.threads().isPresent() ? 0 : BYTES_PER_INSTRUCTION * test.minFuel();
         long bytes = folder.isPresent() ? UNMETERED : Math.max(Fuel.DEFAULT_BYTES, ownBytes);
-        JUnitListener listener = new JUnitListener(test, new JUnitVerdicts(bytes), extraFuel / 2, () -> {
-            Fuel.refill(fuel, bytes);
-            Chance.restart(seed);
-        });
+        JUnitListener listener = new JUnitListener(
+                test, new JUnitVerdicts(bytes, order.submission().keySet()), extraFuel / 2, () -> {
+                    Fuel.refill(fuel, bytes);
+                    Chance.restart(seed);
+                });
         listener.onDecided = onDecided;
         // The other tests of its class may be hidden, so the listener lets only this test's method print.
         PrintLog.setPaused(test.runsWithClass());

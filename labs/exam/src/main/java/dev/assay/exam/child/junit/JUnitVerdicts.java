@@ -4,6 +4,7 @@ import dev.assay.exam.Verdict;
 import dev.assay.exam.child.loading.SolutionLoader;
 import dev.assay.exam.child.verdict.BudgetReport;
 import dev.assay.exam.child.verdict.FaultAttribution;
+import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.timeouts.TimeLimits;
 import dev.assay.simulator.Blame;
 import dev.assay.simulator.fuel.CallPath;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.regex.Pattern;
 import org.junit.platform.commons.JUnitException;
@@ -47,7 +49,11 @@ final class JUnitVerdicts {
 
     private final long byteBudget;
 
-    JUnitVerdicts(long byteBudget) {
+    /** The names of the submission's entries, which tell the classes that the course supplies. */
+    private final Set<String> entries;
+
+    JUnitVerdicts(long byteBudget, Set<String> entries) {
+        this.entries = entries;
         this.byteBudget = byteBudget;
     }
 
@@ -131,7 +137,7 @@ final class JUnitVerdicts {
         return causes;
     }
 
-    private static Verdict explain(List<Throwable> causes) {
+    private Verdict explain(List<Throwable> causes) {
         if (causes.stream().anyMatch(OutOfMemoryError.class::isInstance)) {
             return outOfMemory();
         }
@@ -189,12 +195,13 @@ final class JUnitVerdicts {
                 || thrown.getClass() == JUnitException.class;
     }
 
-    /** Whether the submission threw it, for example with an {@code assert} statement, and not a test. */
-    private static boolean startsInSubmission(Throwable thrown) {
+    /** Whether the submission threw it, for example with an {@code assert} statement, and not a test or a supplied class. */
+    private boolean startsInSubmission(Throwable thrown) {
         return Arrays.stream(thrown.getStackTrace())
                 .filter(frame -> SolutionLoader.SUBMISSION.equals(frame.getClassLoaderName()))
                 .findFirst()
                 .filter(CallPath::isSubmitted)
+                .filter(frame -> !entries.contains(ExaminationOrder.SUPPLIED_CLASS + frame.getClassName()))
                 .isPresent();
     }
 

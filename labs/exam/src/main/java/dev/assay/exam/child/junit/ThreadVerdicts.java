@@ -12,6 +12,7 @@ import dev.assay.simulator.races.Site;
 import dev.assay.simulator.threads.Scheduler;
 import dev.assay.simulator.threads.ThreadFailure;
 import java.util.Optional;
+import java.util.Set;
 
 /** Adds the scheduler's findings to JUnit's result. Statements have no names of threads or fields, which students choose. */
 final class ThreadVerdicts {
@@ -116,7 +117,7 @@ final class ThreadVerdicts {
     }
 
     private static Verdict explained(Throwable thrown) {
-        return new JUnitVerdicts(Fuel.DEFAULT_BYTES).of(thrown, "");
+        return new JUnitVerdicts(Fuel.DEFAULT_BYTES, Set.of()).of(thrown, "");
     }
 
     private static Verdict at(Site site, String rule, String message) {
