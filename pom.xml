@@ -87,6 +87,7 @@
     <commons-pool2.version>2.12.1</commons-pool2.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <fastexcel.version>0.20.2</fastexcel.version>
+    <tomlj.version>2.2.0</tomlj.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <xz.version>1.12</xz.version>
@@ -203,6 +204,11 @@
         <groupId>org.dhatim</groupId>
         <artifactId>fastexcel-reader</artifactId>
         <version>${fastexcel.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tomlj</groupId>
+        <artifactId>tomlj</artifactId>
+        <version>${tomlj.version}</version>
       </dependency>
       <dependency>
         <groupId>org.yaml</groupId>

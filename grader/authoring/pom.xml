@@ -19,6 +19,11 @@
       <groupId>dev.assay</groupId>
       <artifactId>assay-grader-reports</artifactId>
     </dependency>
+    <!-- Reads Gradle's version catalogs. -->
+    <dependency>
+      <groupId>org.tomlj</groupId>
+      <artifactId>tomlj</artifactId>
+    </dependency>
     <!-- Tests run what they have rewritten. -->
     <dependency>
       <groupId>dev.assay</groupId>

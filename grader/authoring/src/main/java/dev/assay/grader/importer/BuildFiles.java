@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,6 +29,8 @@ import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
+import org.tomlj.Toml;
+import org.tomlj.TomlParseResult;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 import org.xml.sax.InputSource;
@@ -42,6 +45,8 @@ final class BuildFiles {
     private static final Pattern GRADLE_DEPENDENCY = Pattern.compile(
             "(?im)^\\s*(test)?(?:implementation|api|compile|runtime)(?:Only)?[ (]+"
                     + "(?:group *[:=] *)?['\"]([\\w.-]+)(?::|['\"], *name *[:=] *['\"])([\\w.-]+)(?::|['\"], *version *[:=] *['\"])([\\w.${}-]+)['\"]");
+    private static final Pattern GRADLE_DECLARATION = Pattern.compile(
+            "(?im)^[ \\t]*(test)?(?:implementation|api|compile|runtime)(?:Only)?[ (]+(\\w*platform[ (]+)?['\"]?([\\w.:${}-]+).*");
     private static final Pattern GRADLE_RELEASE =
             Pattern.compile("(?:sourceCompatibility|JavaLanguageVersion\\.of)\\D{1,30}(?:1[._])?(\\d\\d?)");
 
@@ -112,6 +117,10 @@ final class BuildFiles {
     /** The versions of dependencies that state none. */
     final List<Coordinates> managed = new ArrayList<>();
 
+    /** The declarations that could not be understood. */
+    final Set<String> unread = new TreeSet<>();
+
+    private final Map<String, List<String>> catalog = new HashMap<>();
     private final Map<String, String> variables = new HashMap<>();
 
     /** Throws {@link InvalidLab} if a pom is not well-formed. */
@@ -125,6 +134,12 @@ final class BuildFiles {
         boolean isModule = Stream.of("settings.gradle", "settings.gradle.kts")
                 .map(project::resolveSibling)
                 .anyMatch(Files::exists);
+        Path toml = (isModule ? project.getParent() : project).resolve("gradle/libs.versions.toml");
+        if (Files.exists(toml)) {
+            TomlParseResult parsed = Toml.parse(toml);
+            parsed.errors().forEach(error -> unread.add("gradle/libs.versions.toml: " + error));
+            catalog.putAll(VersionCatalog.variables("libs", parsed));
+        }
         for (String name : List.of("gradle.properties", "build.gradle", "build.gradle.kts")) {
             for (Path file : isModule
                     ? List.of(project.resolveSibling(name), project.resolve(name))
@@ -199,11 +214,28 @@ final class BuildFiles {
                 .results()
                 .forEach(found -> dependencies.add(new Coordinates(found.group(2), found.group(3), "")
                         .with(filled(found.group(4)), found.group(1) == null)));
+        GRADLE_DECLARATION.matcher(script).results()
+                .filter(found -> !GRADLE_DEPENDENCY.matcher(found.group()).find())
+                .forEach(this::readDeclaration);
         GRADLE_RELEASE.matcher(script).results().forEach(found -> variables.put("java.version", found.group(1)));
         GRADLE_TEST_SETTING.matcher(script).results().forEach(found -> ignored.add(found.group()));
         usesCheckstyle |= GRADLE_CHECKSTYLE.matcher(script).find();
         if (script.contains("org.junit:junit-bom:6.")) {
             dependencies.add(new Coordinates("org.junit.jupiter", "junit-jupiter", "6.0"));
+        }
+    }
+
+    /** Reads a platform, a library without a version, or an entry of the version catalog. */
+    private void readDeclaration(MatchResult found) {
+        String entry = VersionCatalog.key("libs", found.group(3).replaceFirst("^libs\\.", ""));
+        for (String notation : catalog.getOrDefault(entry, List.of(filled(found.group(3))))) {
+            String[] parts = (notation + ":").split(":", -1);
+            if (notation.matches("[\\w.-]+:[\\w.-]+(:[^$]*)?")) {
+                (found.group(2) == null ? dependencies : platforms)
+                        .add(new Coordinates(parts[0], parts[1], "").with(parts[2], found.group(1) == null));
+            } else {
+                unread.add(found.group().strip());
+            }
         }
     }
 

@@ -37,6 +37,11 @@ final class KnownLimits {
             limits.add(
                     "The project uses JUnit 6, but Assay runs JUnit 5. Replace any API that is new in JUnit 6, because it does not compile. Nested classes do not inherit @TestMethodOrder, and CSV is parsed differently.");
         }
+        if (!build.unread.isEmpty()) {
+            limits.add(
+                    "Assay does not run the build, and could not read these parts of it. Add any library that is missing with --dependency or --lib, and sources with --shared:\n"
+                            + Notes.lines(List.copyOf(build.unread)));
+        }
         return limits;
     }
 }
