@@ -9,6 +9,7 @@ import dev.assay.grader.pack.JUnitSources;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -74,8 +75,8 @@ final class ProjectLibraries {
             List<String> classes = classes(jar);
             // An IDE declares every jar for all code, even one that only hidden tests may see.
             boolean isSecret = !JUnitSources.isDependency(jar)
-                    && classes.stream().anyMatch(built.hiddenTests().classes()::containsKey)
-                    && classes.stream().noneMatch(built.publicTests().classes()::containsKey);
+                    && !Collections.disjoint(built.hiddenTests().classes().keySet(), classes)
+                    && Collections.disjoint(built.publicTests().classes().keySet(), classes);
             if (classes.stream().anyMatch(TestLibraries.FRAMEWORK_CLASS.asMatchPredicate())) {
                 declaresTestLibrary = true;
             } else if (!isSecret
