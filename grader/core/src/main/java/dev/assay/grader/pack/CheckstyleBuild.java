@@ -72,10 +72,10 @@ record CheckstyleBuild(Installation program, Path project, CodeRule.Checkstyle r
         if (run.on(lab, List.of(CheckstyleRun.SAMPLE)) instanceof CheckstyleRun.Failed(String reason)) {
             throw config.rejected("cannot be used with version %s. %s".formatted(rule.version(), reason));
         }
-        String warning =
-                "warning: Checkstyle %s fails on Java 25 syntax, such as a statement before super(). Unless the rule"
-                        + " is advice, a submission with such code gets no grade. Change the version in labs/%s/lab.json: %s.";
-        announce.accept(warning.formatted(rule.version(), lab.manifest().id(), CheckstyleRun.WORKING_VERSION));
+        announce.accept("""
+            warning: Checkstyle %s fails on Java 25 syntax, such as a statement before super(). Unless the rule is \
+            advice, a submission with such code gets no grade. Change the version in labs/%s/lab.json: %s.\
+            """.formatted(rule.version(), lab.manifest().id(), CheckstyleRun.WORKING_VERSION));
     }
 
     private void download(Path tool, String id) throws IOException {

@@ -280,9 +280,9 @@ final class Experiment {
             return fail(false, "", "", 0);
         }
         LineCosts.Line found = line.get();
-        String text = "\nThe most expensive line is %s:%d, with %d%% of the instructions at the last size%s.";
-        return fail(
-                false, text.formatted(found.file(), found.line(), found.percent(), ending), found.file(), found.line());
+        String text = "\nThe most expensive line is %s:%d, with %d%% of the instructions at the last size%s."
+                .formatted(found.file(), found.line(), found.percent(), ending);
+        return fail(false, text, found.file(), found.line());
     }
 
     private AssertionError fail(boolean isStopped, String aboutLine, String file, int line) {
