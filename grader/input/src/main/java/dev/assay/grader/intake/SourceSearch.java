@@ -12,6 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Finds the Java sources of a lab in a submission, and in the archives that it contains. Files that systems and editors
@@ -22,6 +25,8 @@ final class SourceSearch implements AutoCloseable {
     private static final String TEST_ROOT = "src/test/";
     private static final int MOST_ARCHIVES = 20;
     private static final int MOST_ARCHIVES_DEEP = 4;
+    private static final Pattern MANIFEST = Pattern.compile("(|.*/)labs/[^/]+/lab\\.json");
+    private static final int MAX_PACKS = 20;
     private static final int MAX_NOTES = 20;
     private static final int MAX_OUTLINED_BYTES = 32 << 20;
 
@@ -105,7 +110,9 @@ final class SourceSearch implements AutoCloseable {
     private List<Project> search(FileTree tree, String archive, int depth) throws IOException, Rejected {
         List<FileTree.Entry> entries = new ArrayList<>(tree.entries());
         entries.sort(Comparator.comparing(FileTree.Entry::path));
+        List<String> ofPacks = packFolders(entries);
         List<FileTree.Entry> files = entries.stream()
+                .filter(entry -> ofPacks.stream().noneMatch(entry.path()::startsWith))
                 .filter(entry -> entry.kind() == FileTree.Kind.FILE && !SubmissionPaths.isIgnored(entry.path()))
                 .filter(entry -> !root(entry).isEmpty() || !("/" + entry.path()).contains("/" + TEST_ROOT))
                 .toList();
@@ -126,6 +133,26 @@ final class SourceSearch implements AutoCloseable {
             SourceChoice.refuseHidden(entries);
         }
         return projects;
+    }
+
+    /**
+     * The folders of lab packs that hold the instructor's code. A skeleton can be a student's work, because a clone of
+     * Assay is a pack too, but not if the pack is inside another project.
+     */
+    private static List<String> packFolders(List<FileTree.Entry> entries) {
+        return entries.stream()
+                .map(entry -> MANIFEST.matcher(entry.path()))
+                .filter(Matcher::matches)
+                .map(manifest -> manifest.group(1))
+                .distinct()
+                .limit(MAX_PACKS)
+                .flatMap(pack -> entries.stream()
+                                .anyMatch(entry -> SubmissionPaths.isSource(entry.path())
+                                        && !SubmissionPaths.isIgnored(entry.path())
+                                        && !entry.path().startsWith(pack))
+                        ? Stream.of(pack + "solutions/", pack + "labs/", pack + "skeletons/")
+                        : Stream.of(pack + "solutions/"))
+                .toList();
     }
 
     /** The source root that a file is under, with a slash at its end; empty if there is none. */

@@ -55,6 +55,17 @@ class LabSourcesTest {
     }
 
     @Test
+    void the_solutions_of_a_lab_pack_are_never_the_submission() throws Exception {
+        write("pack/labs/raft/lab.json", "{}");
+        write("pack/solutions/raft/reference/" + ROOT + "raft/Node.java", FINISHED + "// reference");
+        assertThrows(Rejected.class, () -> read(work));
+
+        write("pack/skeletons/raft/" + ROOT + "raft/Node.java", SKELETON);
+        write(ROOT + "raft/Node.java", FINISHED);
+        assertEquals("", notes());
+    }
+
+    @Test
     void links_and_generated_files_beside_the_sources_are_ignored() throws Exception {
         write(ROOT + "raft/Node.java", FINISHED);
         for (int i = 0; i < 2_100; i++) {
