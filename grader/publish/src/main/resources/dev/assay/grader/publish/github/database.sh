@@ -75,6 +75,16 @@ save() {
     git update-ref "$pulled" "$new"
 }
 
+# Whether a file has Assay's tables, and all the pages that its SQLite header counts.
+is_complete() {
+    [ "$(head -c 15 "$1")" = 'SQLite format 3' ] || return 1
+    cat "$1" "$1-wal" 2> /dev/null | LC_ALL=C grep -aq assay_store || return 1
+    od -An -v -tu1 -j16 -N16 "$1" | awk -v size="$(wc -c < "$1")" '{
+        page = $1 * 256 + $2
+        exit size < (page == 1 ? 65536 : page) * ((($13 * 256 + $14) * 256 + $15) * 256 + $16)
+    }'
+}
+
 mark() {
     [ -z "$started" ] || return 0
     empty=$(commit 'Grading has started' "$(git mktree < /dev/null)")
@@ -102,13 +112,19 @@ case ${1-}:$# in
         mark
         ;;
     restore:2)
-        [ "$(head -c 15 "$backup")" = 'SQLite format 3' ] || fail "$2 is not a grade database, so nothing was restored."
+        is_complete "$backup" || fail "$2 is not a grade database, or is incomplete, so nothing was restored."
         mkdir "$work/backup"
         cp "$backup" "$work/backup/class.db"
         if [ -s "$backup-wal" ]; then cp "$backup-wal" "$work/backup/class.db-wal"; fi
         look
         if [ -n "$saved" ]; then load; fi
         install "$work/backup"
+        if [ -f previous-class.db ]; then
+            kept=previous-class.db.$(date +%Y%m%d-%H%M%S)
+            mv previous-class.db "$kept"
+            if [ -f previous-class.db-wal ]; then mv previous-class.db-wal "$kept-wal"; fi
+            echo "The replaced database is in $kept."
+        fi
         save "$saved"
         mark
         echo "Restored the grade database from $2. The next run reads the newer pushes again."

@@ -18,6 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 class DatabaseScriptTest {
     private static final String LOSE = "git -C origin branch -D database";
 
+    /** A header that counts two pages of 512 bytes, and those pages. */
+    private static final String BACKUP =
+            "printf 'SQLite format 3\\0\\2\\0%10s\\0\\0\\0\\2%992s' '' 'assay_store backup' > backup";
+
     @TempDir
     Path folder;
 
@@ -49,13 +53,21 @@ class DatabaseScriptTest {
     void aBackupReplacesASavedOrMissingDatabase() throws Exception {
         shell(
                 0,
-                "echo 'SQLite format 3 backup' > backup; sh runner/database restore backup; grep first runner/previous-class.db");
+                BACKUP
+                        + "; sh runner/database restore backup; sh runner/database pull; grep first runner/previous-class.db.*");
         shell(0, "sh own/database pull; grep backup own/class.db");
         shell(
                 0,
                 LOSE
                         + "; cd own; sh database restore class.db; sh ../runner/database pull; grep backup ../runner/class.db");
         assertTrue(shell(1, "sh own/database restore database").contains("not a grade database"));
+    }
+
+    @Test
+    void anIncompleteBackupReplacesNothing() throws Exception {
+        assertTrue(shell(1, BACKUP + "; head -c 1020 backup > cut; sh own/database restore cut")
+                .contains("incomplete"));
+        shell(0, "sh runner/database pull; grep first runner/class.db");
     }
 
     @Test
