@@ -214,7 +214,9 @@ final class BuildFiles {
                 .results()
                 .forEach(found -> dependencies.add(new Coordinates(found.group(2), found.group(3), "")
                         .with(filled(found.group(4)), found.group(1) == null)));
-        GRADLE_DECLARATION.matcher(script).results()
+        GRADLE_DECLARATION
+                .matcher(script)
+                .results()
                 .filter(found -> !GRADLE_DEPENDENCY.matcher(found.group()).find())
                 .forEach(this::readDeclaration);
         GRADLE_RELEASE.matcher(script).results().forEach(found -> variables.put("java.version", found.group(1)));

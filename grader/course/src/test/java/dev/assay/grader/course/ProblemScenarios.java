@@ -88,9 +88,24 @@ record ProblemScenarios(FakeCourse course) {
                             .pushes()
                             .add(
                                     "kv",
-                                    List.of(repository(account, new Push.Branch("draft", "c0ffee", "other", false))),
+                                    List.of(repository(
+                                            account,
+                                            new Push.Branch(
+                                                    "draft", "c0ffee", "other", Optional.empty(), false, false))),
                                     List.of(),
                                     List.of());
+                };
+            case LATE_MERGE ->
+                () -> {
+                    update();
+                    String digest =
+                            course.book.ledger().counted("kv", "ada").getFirst().digest();
+                    Optional<Instant> onTime = Optional.of(LATE.minusSeconds(200_000));
+                    push(
+                            repository("bo", new Push.Branch("work", "beef", digest, onTime, true, false)),
+                            LATE,
+                            "",
+                            true);
                 };
             case STAFF_SUBMISSION, STAFF_PUSH, UNKNOWN_PUSHER ->
                 () -> {

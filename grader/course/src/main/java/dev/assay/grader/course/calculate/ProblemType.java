@@ -44,6 +44,11 @@ public enum ProblemType {
             Reach.ATTEMPTS,
             "the default branch earns no points, but there is work on a branch that is not graded; have the student"
                     + " merge it, and use `assay class retime` if that is late, or accept the problem"),
+    LATE_MERGE(
+            Kind.IMPLAUSIBLE,
+            Reach.ATTEMPTS,
+            "the work was pushed on time to another branch, but merged late; run `assay class retime` to count it as on"
+                    + " time, or accept the problem to count it as late"),
     STAFF_SUBMISSION(
             Kind.CONFLICTING,
             Reach.ATTEMPTS,

@@ -114,6 +114,9 @@ final class PushChecks {
         }
         for (Push.Branch branch : ledger.ungradedBranches(labId, repository)) {
             boolean hasNoPoints = mark.reached() == 0;
+            if (branch.isDeleted() && !hasNoPoints) {
+                continue;
+            }
             problems.add(
                     hasNoPoints ? ProblemType.ONLY_OTHER_BRANCH : ProblemType.OTHER_BRANCH,
                     labId,
@@ -133,7 +136,9 @@ final class PushChecks {
             problems.add(ProblemType.UNTOUCHED_TEMPLATE, labId, mark.student());
         } else if (last.kind() == Kind.STAFF && !isCounted) {
             // Staff may have uploaded or merged the student's own work.
-            boolean isDoubtful = hasNoAttempt || !isLate(mark, push);
+            boolean isDoubtful = hasNoAttempt
+                    || !isLate(mark, push)
+                    || onTimeBranch(mark, push).isPresent();
             addPusher(isDoubtful ? ProblemType.STAFF_SUBMISSION : ProblemType.STAFF_PUSH, mark, push);
         }
     }
@@ -150,6 +155,15 @@ final class PushChecks {
         if (isLate(mark, push) && !push.isRecorded() && (isCounted || couldCount)) {
             add.accept(ProblemType.UNRECORDED_PUSH);
         }
+        if (isLate(mark, push) && (isCounted || couldCount)) {
+            onTimeBranch(mark, push)
+                    .ifPresent(branch -> problems.add(
+                            ProblemType.LATE_MERGE,
+                            labId,
+                            mark.student(),
+                            "commit %s, from branch %s".formatted(commit, branch.name()),
+                            Evidence.of(push.commit())));
+        }
         if (isCounted && isLast && all.stream().anyMatch(other -> other.repository() != push.repository())) {
             add.accept(ProblemType.SEVERAL_REPOSITORIES);
         }
@@ -161,6 +175,17 @@ final class PushChecks {
                         .noneMatch(id -> id.value().equalsIgnoreCase(push.pusher()))) {
             addPusher(ProblemType.UNKNOWN_PUSHER, mark, push);
         }
+    }
+
+    /** Another branch that had the same sources before the deadline. */
+    private Optional<Push.Branch> onTimeBranch(Mark mark, Push push) {
+        return repositories.getOrDefault(mark.student().id(), List.of()).stream()
+                .flatMap(repository -> repository.branches().stream())
+                .filter(branch -> branch.submission().equals(push.submission())
+                        && branch.pushedAt()
+                                .filter(time -> Calculation.daysLate(policy, mark, time) == 0)
+                                .isPresent())
+                .findFirst();
     }
 
     private void addPusher(ProblemType type, Mark mark, Push push) {

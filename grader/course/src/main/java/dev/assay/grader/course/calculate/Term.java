@@ -216,6 +216,11 @@ public final class Term {
         return Calculation.daysLate(policy, mark, time);
     }
 
+    /** Whether the best attempt counts, and not the last. */
+    public boolean countsBestAttempt() {
+        return policy.attempts() == Policy.Attempts.BEST;
+    }
+
     /** Whether work that is this many days late does not count. */
     public boolean isTooLate(int daysLate) {
         return daysLate > policy.mostDays();

@@ -57,6 +57,7 @@ public record PushCollector(
     /** Other branches are only pointed out, so a few are enough. */
     private static final int MAX_BRANCHES = 10;
 
+    private static final String HEADS = "refs/heads/";
     private static final String TEMPLATE_VERSION = "github template version";
 
     /** How long after a push Assay keeps looking for GitHub's record of it. */
@@ -72,8 +73,11 @@ public record PushCollector(
         }
     }
 
-    /** The pushes to the default branch, oldest first, and the current commits of the other branches. */
-    private record History(List<Activity> pushes, Map<String, String> otherBranches) {}
+    /** The last commit of another branch, and when it was pushed there. */
+    private record Tip(String name, String commit, Optional<Instant> time, boolean isDeleted) {}
+
+    /** The pushes to the default branch, oldest first, and the other branches, by name. */
+    private record History(List<Activity> pushes, List<Tip> otherBranches) {}
 
     private record Changed(GitHub.Repository remote, Push.Repository stored) {}
 
@@ -235,7 +239,7 @@ public record PushCollector(
                 known.forEach(push -> digests.put(push.commit(), push.submission()));
                 List<String> fresh = Stream.concat(
                                 history.pushes().stream().map(Activity::commit),
-                                history.otherBranches().values().stream())
+                                history.otherBranches().stream().map(Tip::commit))
                         .filter(commit -> !digests.containsKey(commit))
                         .distinct()
                         .limit(MAX_NEW_PUSHES)
@@ -306,13 +310,15 @@ public record PushCollector(
     }
 
     private static List<Push.Branch> branches(
-            Push.Repository stored, Map<String, String> commits, Map<String, String> digests, List<String> unread) {
+            Push.Repository stored, List<Tip> tips, Map<String, String> digests, List<String> unread) {
         List<Push.Branch> branches = new ArrayList<>();
-        commits.forEach((name, commit) -> {
+        tips.forEach(tip -> {
+            String commit = tip.commit();
             if (digests.containsKey(commit)) {
                 boolean isPosted =
                         stored.branches().stream().anyMatch(old -> old.commit().equals(commit) && old.isPosted());
-                branches.add(new Push.Branch(name, commit, digests.get(commit), isPosted));
+                branches.add(new Push.Branch(
+                        tip.name(), commit, digests.get(commit), tip.time(), tip.isDeleted(), isPosted));
             } else {
                 unread.add("commit %s on another branch".formatted(Submission.abbreviate(commit)));
             }
@@ -332,7 +338,7 @@ public record PushCollector(
         Map<String, String> branches = github.branches(remote);
         Optional<String> head = Optional.ofNullable(branches.remove(remote.branch()));
         List<Activity> history = new ArrayList<>();
-        for (Move move : BranchHistory.of(moves, "refs/heads/" + remote.branch(), head)) {
+        for (Move move : BranchHistory.of(moves, HEADS + remote.branch(), head)) {
             if (BranchHistory.exists(move.before()) && !endsAt(history, move.before())) {
                 Instant time = storedTime(known, history, move.before())
                         .filter(move.time()::isAfter)
@@ -349,15 +355,30 @@ public record PushCollector(
             history.add(new Activity(
                     head.get(), time.orElseThrow(() -> new GitHubException("its push has no time")), false, ""));
         }
-        Map<String, Instant> lastMoves = new HashMap<>();
-        moves.forEach(move -> lastMoves.put(move.after(), move.time()));
-        Map<String, String> newest = new TreeMap<>();
-        branches.keySet().stream()
-                .sorted(Comparator.comparing((String name) -> lastMoves.getOrDefault(branches.get(name), Instant.MAX))
+        return new History(history, newestTips(moves, branches, remote.branch()));
+    }
+
+    /** A merged branch is often deleted, so those that only GitHub's records name are included. */
+    private static List<Tip> newestTips(List<Move> moves, Map<String, String> branches, String defaultBranch) {
+        Map<String, Tip> tips = new TreeMap<>();
+        moves.stream()
+                .filter(move -> move.ref().startsWith(HEADS) && BranchHistory.exists(move.after()))
+                .sorted(Comparator.comparing(Move::time))
+                .forEach(move -> {
+                    String name = move.ref().substring(HEADS.length());
+                    tips.put(name, new Tip(name, move.after(), Optional.of(move.time()), !branches.containsKey(name)));
+                });
+        tips.remove(defaultBranch);
+        branches.forEach((name, commit) -> tips.merge(
+                name,
+                new Tip(name, commit, Optional.empty(), false),
+                (recorded, current) -> recorded.commit().equals(commit) ? recorded : current));
+        return tips.values().stream()
+                .sorted(Comparator.comparing((Tip tip) -> tip.time().orElse(Instant.MAX))
                         .reversed())
                 .limit(MAX_BRANCHES)
-                .forEach(name -> newest.put(name, branches.get(name)));
-        return new History(history, newest);
+                .sorted(Comparator.comparing(Tip::name))
+                .toList();
     }
 
     private static boolean endsAt(List<Activity> history, String commit) {

@@ -35,8 +35,11 @@ final class PushStatus {
             return "This code is late for at least one team member.";
         }
         String days = Wording.count(late.getFirst(), "day");
-        return term.isTooLate(late.getFirst())
-                ? "This code is %s late and does not count.".formatted(days)
+        if (term.isTooLate(late.getFirst())) {
+            return "This code is %s late and does not count.".formatted(days);
+        }
+        return term.countsBestAttempt()
+                ? "This attempt is %s late. Your best attempt counts.".formatted(days)
                 : "This code is accepted as an attempt, %s late.".formatted(days);
     }
 

@@ -109,7 +109,7 @@ public final class ResultPoster {
         for (Push.Repository repository : ledger.repositories(lab.labId())) {
             GitHub.Repository remote = remotes.get(repository.id());
             ledger.ungradedBranches(lab.labId(), repository).stream()
-                    .filter(branch -> remote != null && !branch.isPosted())
+                    .filter(branch -> remote != null && !branch.isPosted() && !branch.isDeleted())
                     .forEach(branch -> queue.add(Priority.LATEST_STATUS, remote.name(), () -> warn(remote, branch)));
         }
     }

@@ -111,7 +111,9 @@ public final class StudentRepositories {
             String owner = group.map(name -> "group " + name).orElse("student " + person.id());
             String name = lab.prefix() + suffix;
             if (login(person).isEmpty()) {
-                withoutAccess.put(person.student().label(), "no valid GitHub account; add it to the column github");
+                withoutAccess.put(
+                        person.student().label(),
+                        "no valid GitHub account; write the login in the column github, without @ or a URL");
             } else if (!owners.computeIfAbsent(suffix, _ -> owner).equals(owner)
                     || !lab.isStudentName(name)
                     || !Names.letters(suffix).equals(Names.letters(group.orElse(suffix)))) {

@@ -30,12 +30,19 @@ public record Push(
     }
 
     /**
-     * The current commit of a branch other than the default branch.
+     * The last commit of a branch other than the default branch, even if that branch was deleted.
      *
      * @param submission the digest of its sources
+     * @param pushedAt by GitHub's clock; empty if GitHub has no record of the push
      * @param isPosted whether the commit has the status that says that it is not graded
      */
-    public record Branch(String name, String commit, String submission, boolean isPosted) {}
+    public record Branch(
+            String name,
+            String commit,
+            String submission,
+            Optional<Instant> pushedAt,
+            boolean isDeleted,
+            boolean isPosted) {}
 
     /**
      * A student's repository.

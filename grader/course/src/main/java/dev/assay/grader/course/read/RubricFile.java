@@ -394,7 +394,8 @@ public final class RubricFile {
             } else if (RubricItem.soundsLikeDeduction(lastItem)
                     && DelimitedTable.cell(row, item).isEmpty()
                     && points(row, columns.getFirst()).orElse(0) > 0) {
-                error = "it names no item, and may belong to \"%s\" above it; name the item in each row".formatted(lastItem);
+                error = "it names no item, and may belong to \"%s\" above it; name the item in each row"
+                        .formatted(lastItem);
             } else if (why.length() > MAX_REASON_CHARS) {
                 error = "the reason has more than %d characters".formatted(MAX_REASON_CHARS);
             } else if (IntStream.range(width, row.size())

@@ -27,9 +27,15 @@ public final class Pushes {
     public List<Push.Repository> repositories(String labId) {
         Map<Long, List<Push.Branch>> branches = new HashMap<>();
         database.forEach(
-                "select repository, name, commit_id, submission, is_posted from github_branch where lab = ? order by name",
+                "select repository, name, commit_id, submission, pushed_at, is_deleted, is_posted from github_branch where lab = ? order by name",
                 row -> branches.computeIfAbsent(row.getLong(1), _ -> new ArrayList<>())
-                        .add(new Push.Branch(row.getString(2), row.getString(3), row.getString(4), row.getInt(5) == 1)),
+                        .add(new Push.Branch(
+                                row.getString(2),
+                                row.getString(3),
+                                row.getString(4),
+                                StoreDatabase.time(row.getLong(5)),
+                                row.getInt(6) == 1,
+                                row.getInt(7) == 1)),
                 labId);
         return database.query(
                 "select id, account, read_version, failure from github_repository where lab = ? order by id",
@@ -101,13 +107,15 @@ public final class Pushes {
                     "delete from github_branch where lab = ? and repository = ?", labId, one.id()));
             one.branches()
                     .forEach(branch -> own.add(StoreDatabase.Batch.of(
-                            "insert into github_branch values (?, ?, ?, ?, ?, ?, ?)",
+                            "insert into github_branch values (?, ?, ?, ?, ?, ?, ?, ?, ?)",
                             labId,
                             one.id(),
                             one.account(),
                             branch.name(),
                             branch.commit(),
                             branch.submission(),
+                            StoreDatabase.millis(branch.pushedAt()),
+                            branch.isDeleted() ? 1 : 0,
                             branch.isPosted() ? 1 : 0)));
         }
         Set<Submission.Key> delivered = new HashSet<>(database.query(

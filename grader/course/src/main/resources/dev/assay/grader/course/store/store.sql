@@ -217,6 +217,8 @@ create table if not exists github_branch (
     name text not null,
     commit_id text not null,
     submission text not null,
+    pushed_at bigint not null,
+    is_deleted integer not null,
     is_posted integer not null,
     primary key (lab, repository, name));
 

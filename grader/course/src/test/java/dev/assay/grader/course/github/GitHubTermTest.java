@@ -105,6 +105,32 @@ class GitHubTermTest {
         assertEquals("100 of 100 points", ada.status(commit));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"ada", "teacher"})
+    void workThatWasOnTimeOnADeletedBranchIsNeitherPenalizedNorDroppedSilently(String merger) throws Exception {
+        push(-5, "work-50");
+        term.at(-4);
+        ada.push("ada", "work", "work-100");
+        term.at(12);
+        ada.push(merger, "main", "work-100");
+        ada.branches.remove("work");
+        term.run();
+        assertEquals("ada=withheld bo=-", term.grades());
+        term.acceptAll();
+        assertEquals(merger.equals("ada") ? "ada=90 bo=-" : "ada=50 bo=-", term.grades());
+    }
+
+    @Test
+    void workThatWasAlreadyLateOnItsBranchIsLate() throws Exception {
+        term.configure("best", "");
+        term.at(11);
+        String commit = ada.push("ada", "work", "work-100");
+        ada.move("ada", "main", commit);
+        term.run();
+        assertEquals("ada=90 bo=-", term.grades());
+        assertEquals("100 of 100 points. This attempt is 1 day late. Your best attempt counts.", ada.status(commit));
+    }
+
     @Test
     void aRepositoryThatIsNoLongerListedWithholdsTheGradeUntilThatIsAccepted() throws Exception {
         push(-5, "work-50");

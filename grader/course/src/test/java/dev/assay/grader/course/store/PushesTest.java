@@ -43,7 +43,11 @@ class PushesTest {
                 Pushes pushes = store.pushes();
                 Push push = new Push(ID, "github:ada", "c0ffee", TIME, true, 0, "digest", "ada", "");
                 Push.Repository read = new Push.Repository(
-                        ID, "github:ada", "main", "", List.of(new Push.Branch("draft", "beef", "other", false)));
+                        ID,
+                        "github:ada",
+                        "main",
+                        "",
+                        List.of(new Push.Branch("draft", "beef", "other", Optional.of(TIME), true, false)));
                 pushes.add(
                         "kv",
                         List.of(new Push.Repository(ID, "github:ada", "", "failed", List.of())),
