@@ -3,15 +3,15 @@ package dev.assay.grader.importer;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.pack.JUnitSources;
-import java.io.File;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,7 +21,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,34 +28,16 @@ import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
-import org.tomlj.Toml;
-import org.tomlj.TomlParseResult;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
-/** Reads dependencies, the Java release and the settings for tests from a project's build files, as data. No build is run. */
+/** Reads source folders, dependencies, the Java release and the settings for tests from a project's build files, as data. No build is run. */
 final class BuildFiles {
     private static final int MAX_DEPTH = 8;
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([\\w.-]+)}|\\$(\\w+)");
-    private static final Pattern ASSIGNMENT = Pattern.compile("(?m)(\\w+) *= *['\"]?(\\d[\\w.-]*)['\"]? *$");
-    private static final Pattern GRADLE_DEPENDENCY = Pattern.compile(
-            "(?im)^\\s*(test)?(?:implementation|api|compile|runtime)(?:Only)?[ (]+"
-                    + "(?:group *[:=] *)?['\"]([\\w.-]+)(?::|['\"], *name *[:=] *['\"])([\\w.-]+)(?::|['\"], *version *[:=] *['\"])([\\w.${}-]+)['\"]");
-    private static final Pattern GRADLE_DECLARATION = Pattern.compile(
-            "(?im)^[ \\t]*(test)?(?:implementation|api|compile|runtime)(?:Only)?[ (]+(\\w*platform[ (]+)?['\"]?([\\w.:${}-]+).*");
-    private static final Pattern GRADLE_RELEASE =
-            Pattern.compile("(?:sourceCompatibility|JavaLanguageVersion\\.of)\\D{1,30}(?:1[._])?(\\d\\d?)");
-
-    private static final Pattern GRADLE_TEST_SETTING = Pattern.compile(
-            "\\b(systemPropert(y|ies)|jvmArgs|environment|workingDir|(in|ex)clude(Tags|Categories|TestsMatching))\\b");
-    private static final Pattern GRADLE_CHECKSTYLE =
-            Pattern.compile("(?m)^\\s*checkstyle\\s*(\\{|$)|^[^/\\n]*\\b(id|plugin)[ (:=]+['\"]checkstyle['\"]");
-    private static final Pattern INTELLIJ_LIBRARY =
-            Pattern.compile("type=\"library\"[^>]* name=\"([\\w.-]+):([\\w.-]+):([\\w.-]+)\"");
-    private static final Pattern ECLIPSE_LIBRARY = Pattern.compile("kind=\"lib\"[^>]* path=\"([^\"]+\\.jar)\"");
     private static final Pattern DEFINITION = Pattern.compile("-D([^\\s=]+)(?:=(\"[^\"]*\"|\\S*))?");
 
     /** Properties that the JVM or JUnit read when they start, and those of Assay itself. */
@@ -111,63 +92,88 @@ final class BuildFiles {
 
     boolean usesCheckstyle;
 
+    boolean usesPreview;
+
     /** Jars, or folders of jars, that the build names by path, and whether the main code is compiled against each. */
     final Map<Path, Boolean> jars = new LinkedHashMap<>();
 
     /** The versions of dependencies that state none. */
     final List<Coordinates> managed = new ArrayList<>();
 
-    /** The declarations that could not be understood. */
-    final Set<String> unread = new TreeSet<>();
+    /** The folders of the build's other projects that this one depends on. */
+    final Set<Path> modules = new LinkedHashSet<>();
 
-    private final Map<String, List<String>> catalog = new HashMap<>();
-    private final Map<String, String> variables = new HashMap<>();
+    /** The source folders of those projects. */
+    final List<Path> moduleSources = new ArrayList<>();
+
+    /** The folders of the projects that a Gradle build includes. */
+    final Set<Path> subprojects = new HashSet<>();
+
+    final Set<String> processors = new TreeSet<>();
+
+    /** The declarations that could not be understood, each with its file. */
+    final Set<String> unread = new LinkedHashSet<>();
+
+    /** Folders by source set and kind, such as {@code test/java}. */
+    final Map<String, List<Path>> folders = new TreeMap<>();
+
+    final Map<String, String> variables = new HashMap<>();
 
     /** Throws {@link InvalidLab} if a pom is not well-formed. */
     BuildFiles(Path project) throws IOException {
-        Stream.of("basedir", "project.basedir", "pom.basedir").forEach(name -> variables.put(name, project.toString()));
-        if (Files.exists(project.resolve("pom.xml"))) {
-            readPoms(project.resolve("pom.xml"));
-            dependencies.replaceAll(this::withManagedVersion);
-            return;
-        }
-        boolean isModule = Stream.of("settings.gradle", "settings.gradle.kts")
-                .map(project::resolveSibling)
-                .anyMatch(Files::exists);
-        Path toml = (isModule ? project.getParent() : project).resolve("gradle/libs.versions.toml");
-        if (Files.exists(toml)) {
-            TomlParseResult parsed = Toml.parse(toml);
-            parsed.errors().forEach(error -> unread.add("gradle/libs.versions.toml: " + error));
-            catalog.putAll(VersionCatalog.variables("libs", parsed));
-        }
-        for (String name : List.of("gradle.properties", "build.gradle", "build.gradle.kts")) {
-            for (Path file : isModule
-                    ? List.of(project.resolveSibling(name), project.resolve(name))
-                    : List.of(project.resolve(name))) {
-                if (Files.exists(file)) {
-                    readGradle(JUnitSources.text(file, name));
-                }
-            }
-        }
-        readIdeFiles(project);
+        this(project, new HashSet<>(Set.of(project)));
     }
 
-    private void readIdeFiles(Path project) throws IOException {
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(project, "{*.iml,.classpath}")) {
-            for (Path file : files) {
-                String text = JUnitSources.text(file, file.toString());
-                INTELLIJ_LIBRARY
-                        .matcher(text)
-                        .results()
-                        .forEach(found -> dependencies.add(new Coordinates(found.group(1), found.group(2), "")
-                                .with(found.group(3), !found.group().contains("TEST"))));
-                ECLIPSE_LIBRARY
-                        .matcher(text)
-                        .results()
-                        .map(found -> new File(project.toFile(), found.group(1)))
-                        .filter(File::isFile)
-                        .forEach(jar -> jars.put(jar.toPath().normalize(), true));
+    private BuildFiles(Path project, Set<Path> seen) throws IOException {
+        Stream.of("basedir", "project.basedir", "pom.basedir").forEach(name -> variables.put(name, project.toString()));
+        Stream.of("main/java", "main/resources", "test/java", "test/resources")
+                .forEach(kind -> addFolders(kind, List.of(project.resolve("src/" + kind)), true));
+        if (Files.exists(project.resolve("pom.xml"))) {
+            readPoms(project.resolve("pom.xml"));
+        } else {
+            subprojects.addAll(new GradleBuild(project, this).projects.values());
+            // An IDE's files only mirror a build that declares libraries, and may be out of date.
+            if (dependencies.isEmpty()) {
+                new IdeFiles(project, this).read();
             }
+        }
+        dependencies.replaceAll(this::withManagedVersion);
+        for (Path module : modules) {
+            if (Files.isDirectory(module) && seen.add(module)) {
+                BuildFiles other = new BuildFiles(module, seen);
+                List<Path> own = other.existing("main/java");
+                moduleSources.addAll(own.isEmpty() ? List.of(module.resolve("src")) : own);
+                moduleSources.add(module.resolve("src/testFixtures/java"));
+                moduleSources.addAll(other.moduleSources);
+                other.dependencies.stream().filter(Coordinates::isForMain).forEach(dependencies::add);
+                other.jars.forEach(this::addJars);
+                other.repositories.forEach(repositories::putIfAbsent);
+                platforms.addAll(other.platforms);
+                processors.addAll(other.processors);
+                unread.addAll(other.unread);
+            }
+        }
+    }
+
+    void addFolders(String kind, List<Path> more, boolean replaces) {
+        folders.merge(
+                kind,
+                more,
+                (old, _) -> replaces
+                        ? more
+                        : Stream.concat(old.stream(), more.stream()).toList());
+    }
+
+    /** Those {@link #folders} of a kind that exist. */
+    List<Path> existing(String kind) {
+        return folders.get(kind).stream().filter(Files::isDirectory).distinct().toList();
+    }
+
+    void addJars(Path place, boolean isForMain) {
+        if (Files.exists(place)) {
+            jars.merge(place, isForMain, Boolean::logicalOr);
+        } else if (place.toString().matches("(?!.*(junit|hamcrest|opentest4j|apiguardian)[^/]*$).*\\.jar")) {
+            unread.add("%s, which does not exist".formatted(place));
         }
     }
 
@@ -206,41 +212,6 @@ final class BuildFiles {
                         one.group().startsWith("org.junit") && one.version().startsWith("6."));
     }
 
-    /** A script is a program, so only coordinates that are written out can be found. */
-    private void readGradle(String script) {
-        ASSIGNMENT.matcher(script).results().forEach(found -> variables.put(found.group(1), found.group(2)));
-        GRADLE_DEPENDENCY
-                .matcher(script)
-                .results()
-                .forEach(found -> dependencies.add(new Coordinates(found.group(2), found.group(3), "")
-                        .with(filled(found.group(4)), found.group(1) == null)));
-        GRADLE_DECLARATION
-                .matcher(script)
-                .results()
-                .filter(found -> !GRADLE_DEPENDENCY.matcher(found.group()).find())
-                .forEach(this::readDeclaration);
-        GRADLE_RELEASE.matcher(script).results().forEach(found -> variables.put("java.version", found.group(1)));
-        GRADLE_TEST_SETTING.matcher(script).results().forEach(found -> ignored.add(found.group()));
-        usesCheckstyle |= GRADLE_CHECKSTYLE.matcher(script).find();
-        if (script.contains("org.junit:junit-bom:6.")) {
-            dependencies.add(new Coordinates("org.junit.jupiter", "junit-jupiter", "6.0"));
-        }
-    }
-
-    /** Reads a platform, a library without a version, or an entry of the version catalog. */
-    private void readDeclaration(MatchResult found) {
-        String entry = VersionCatalog.key("libs", found.group(3).replaceFirst("^libs\\.", ""));
-        for (String notation : catalog.getOrDefault(entry, List.of(filled(found.group(3))))) {
-            String[] parts = (notation + ":").split(":", -1);
-            if (notation.matches("[\\w.-]+:[\\w.-]+(:[^$]*)?")) {
-                (found.group(2) == null ? dependencies : platforms)
-                        .add(new Coordinates(parts[0], parts[1], "").with(parts[2], found.group(1) == null));
-            } else {
-                unread.add(found.group().strip());
-            }
-        }
-    }
-
     private void readPoms(Path first) throws IOException {
         List<Element> poms = new ArrayList<>(List.of(parse(first)));
         for (Path file = first;
@@ -257,6 +228,10 @@ final class BuildFiles {
             poms.add(parse(file));
         }
         for (Element pom : poms) {
+            Stream.of("groupId", "version")
+                    .forEach(name -> below(pom, name)
+                            .forEach(one -> variables.putIfAbsent(
+                                    "project." + name, one.getTextContent().strip())));
             for (String name : List.of("release", "source")) {
                 below(pom, "build/plugins/plugin/configuration/" + name)
                         .map(setting -> setting.getTextContent().strip())
@@ -271,10 +246,18 @@ final class BuildFiles {
                 .flatMap(pom -> below(pom, "repositories/repository"))
                 .forEach(one -> repositories.putIfAbsent(text(one, "id"), text(one, "url")));
         readSurefire(poms);
+        usesPreview = poms.stream().anyMatch(pom -> pom.getTextContent().contains("--enable-preview"));
         usesCheckstyle = poms.stream()
                 .flatMap(pom -> Stream.of("*/plugins/plugin", "profiles/profile/*/plugins/plugin")
                         .flatMap(path -> below(pom, path)))
                 .anyMatch(plugin -> text(plugin, "artifactId").equals("maven-checkstyle-plugin"));
+        readFolders(poms, first.getParent());
+        Map<String, Path> siblings = new HashMap<>();
+        Path top = first;
+        while (Files.isRegularFile(top.getParent().resolveSibling("pom.xml")) && top.getNameCount() > 2) {
+            top = top.getParent().resolveSibling("pom.xml");
+        }
+        findModules(top, siblings);
         poms.stream()
                 .flatMap(pom -> below(pom, "dependencyManagement/dependencies/dependency"))
                 .forEach(one -> (text(one, "scope").equals("import") ? platforms : managed).add(coordinates(one)));
@@ -283,12 +266,51 @@ final class BuildFiles {
                 .toList()) {
             Coordinates stated = coordinates(dependency);
             if (!text(dependency, "systemPath").isEmpty()) {
-                Stream.of(first.resolveSibling(text(dependency, "systemPath")).normalize())
-                        .filter(Files::isRegularFile)
-                        .forEach(jar -> jars.put(jar, true));
+                addJars(first.resolveSibling(text(dependency, "systemPath")).normalize(), true);
+            } else if (siblings.containsKey(stated.artifact())) {
+                modules.add(siblings.get(stated.artifact()));
             } else {
                 dependencies.add(stated);
             }
+        }
+    }
+
+    /** Adds the folders of a pom's modules, and of theirs, by artifact. */
+    private void findModules(Path pom, Map<String, Path> found) throws IOException {
+        for (Element module : below(parse(pom), "modules/module").toList()) {
+            Path folder = pom.resolveSibling(module.getTextContent().strip()).normalize();
+            Path file = folder.resolve("pom.xml");
+            if (Files.isRegularFile(file) && found.putIfAbsent(text(parse(file), "artifactId"), folder) == null) {
+                findModules(file, found);
+            }
+        }
+    }
+
+    private void readFolders(List<Element> poms, Path project) {
+        for (Element pom : poms.reversed()) {
+            BiFunction<Element, String, List<Path>> paths = (element, path) -> below(element, path)
+                    .map(one -> project.resolve(filled(one.getTextContent().strip()))
+                            .normalize())
+                    .toList();
+            Map.of(
+                            "main/java", "sourceDirectory",
+                            "test/java", "testSourceDirectory",
+                            "main/resources", "resources/resource/directory",
+                            "test/resources", "testResources/testResource/directory")
+                    .forEach((kind, path) -> {
+                        List<Path> stated = paths.apply(pom, "build/" + path);
+                        addFolders(kind, stated, !stated.isEmpty());
+                    });
+            below(pom, "build/plugins/plugin/executions/execution")
+                    .filter(execution -> text(execution, "goals/goal").matches("add(-test)?-source"))
+                    .forEach(execution -> addFolders(
+                            text(execution, "goals/goal").contains("test") ? "test/java" : "main/java",
+                            paths.apply(execution, "configuration/sources/source"),
+                            false));
+            below(pom, "build/plugins/plugin/configuration/annotationProcessorPaths/*")
+                    .forEach(one -> processors.add(coordinates(one).toString()));
+            below(pom, "profiles/profile/dependencies/dependency")
+                    .forEach(one -> unread.add("pom.xml: the dependency %s of a profile".formatted(coordinates(one))));
         }
     }
 
@@ -408,7 +430,7 @@ final class BuildFiles {
         return text;
     }
 
-    private static Stream<Element> below(Element element, String path) {
+    static Stream<Element> below(Element element, String path) {
         String[] steps = path.split("/", 2);
         return Stream.iterate(element.getFirstChild(), Objects::nonNull, Node::getNextSibling)
                 .filter(node ->
@@ -417,7 +439,7 @@ final class BuildFiles {
                 .flatMap(child -> steps.length == 1 ? Stream.of(child) : below(child, steps[1]));
     }
 
-    private static Element parse(Path pom) throws IOException {
+    static Element parse(Path pom) throws IOException {
         try {
             DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
             factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);

@@ -4,6 +4,7 @@ import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.pack.JUnitSources;
 import dev.assay.grader.pack.PackFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,8 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -19,12 +22,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the files of a Maven, Gradle or plain project by their folders, without running its build. */
+/** Finds the files of a Maven, Gradle or plain project by their folders and its build files, without running its build. */
 final class ProjectFiles {
     private static final String MAIN = "src/main/java";
     private static final String TEST = "src/test/java";
@@ -45,6 +49,9 @@ final class ProjectFiles {
     private final Path named;
 
     private final Path root;
+    private final BuildFiles build;
+    private final List<Path> mainFolders;
+    private final List<Path> testFolders;
     private final NavigableMap<String, Path> contents = new TreeMap<>();
 
     /**
@@ -54,35 +61,71 @@ final class ProjectFiles {
      */
     ProjectFiles(Path folder) throws IOException {
         named = folder.toRealPath();
-        List<Path> projects = isStandard(named)
-                ? List.of(named)
-                : files(named).stream()
-                        .map(file -> relative(named, file))
-                        .filter(path -> path.contains("/src/test/") && path.endsWith(".java"))
-                        .map(path -> named.resolve(path.substring(0, path.indexOf("/src/test/"))))
-                        .distinct()
-                        .toList();
+        List<Path> projects = Files.isDirectory(named.resolve(TEST)) ? List.of(named) : projectsWithTests(named);
         if (projects.size() > 1) {
-            throw new InvalidLab(List.of("%s contains %d projects, such as %s; import one at a time"
-                    .formatted(
-                            folder,
-                            projects.size(),
-                            String.join(
-                                    ", ",
-                                    projects.stream()
-                                            .limit(MAX_SHOWN)
-                                            .map(project -> relative(named, project))
-                                            .toList()))));
+            throw new InvalidLab(List.of(
+                    "%s contains %d projects, such as %s; import one at a time, for example with --from %s"
+                            .formatted(
+                                    folder,
+                                    projects.size(),
+                                    String.join(
+                                            ", ",
+                                            projects.stream()
+                                                    .limit(MAX_SHOWN)
+                                                    .map(project -> relative(named, project))
+                                                    .toList()),
+                                    folder.resolve(relative(named, projects.getFirst())))));
         }
         root = projects.isEmpty() ? named : projects.getFirst();
+        build = new BuildFiles(root);
+        testFolders = build.existing("test/java").isEmpty()
+                ? Stream.of("src/test", "test", "tests")
+                        .map(root::resolve)
+                        .filter(Files::isDirectory)
+                        .toList()
+                : build.existing("test/java");
+        List<Path> own = build.existing("main/java");
+        // The tests may have a module of their own.
+        mainFolders = own.isEmpty()
+                ? build.moduleSources.stream().filter(Files::isDirectory).toList()
+                : own;
         list(root);
         // A build would have created these, and tests write into them.
         Map.of("pom.xml", "target/", "build.gradle", "build/", "build.gradle.kts", "build/")
-                .forEach((build, output) -> {
-                    if (contents.containsKey(build)) {
+                .forEach((file, output) -> {
+                    if (contents.containsKey(file)) {
                         contents.put(output, root.resolve(output));
                     }
                 });
+    }
+
+    /** A test belongs to the nearest folder that has a build file or the standard layout, or that the build includes. */
+    private static List<Path> projectsWithTests(Path top) throws IOException {
+        Set<Path> known =
+                new HashSet<>(Files.exists(top.resolve("pom.xml")) ? Set.of() : new BuildFiles(top).subprojects);
+        List<Path> files = files(top);
+        files.stream()
+                .filter(file -> file.getFileName().toString().matches("pom\\.xml|build\\.gradle(\\.kts)?|.*\\.iml"))
+                .forEach(file -> known.add(file.getParent()));
+        Set<Path> projects = new TreeSet<>();
+        for (Path file : files) {
+            if (file.toString().endsWith(".java")
+                    && (relative(top, file).contains("/" + TEST + "/")
+                            || new JavaFile("", Files.readString(file, StandardCharsets.ISO_8859_1)).isTestCode())) {
+                projects.add(Stream.iterate(file.getParent(), at -> !at.equals(top), Path::getParent)
+                        .filter(at -> known.contains(at) || file.startsWith(at.resolve(TEST)))
+                        .findFirst()
+                        .orElse(top));
+            }
+        }
+        if (projects.contains(top)) {
+            projects.removeIf(project -> isStandard(top) || !Files.isDirectory(project.resolve(TEST)));
+        }
+        return List.copyOf(projects);
+    }
+
+    BuildFiles build() {
+        return build;
     }
 
     private void list(Path folder) throws IOException {
@@ -116,7 +159,21 @@ final class ProjectFiles {
 
     /** Whether a path from the root is that of a source in a folder for tests. */
     boolean isTestSource(String path) {
-        return isSource(path) && TEST_FOLDER.matcher(path).matches();
+        return isSource(path) && isInTestFolder(root.resolve(path));
+    }
+
+    /** One source folder may be inside another. The inner one counts. */
+    private boolean isInTestFolder(Path file) {
+        return depth(testFolders, file) > depth(mainFolders, file)
+                || TEST_FOLDER.matcher(relative(root, file)).matches();
+    }
+
+    private static int depth(List<Path> folders, Path file) {
+        return folders.stream()
+                .filter(file::startsWith)
+                .mapToInt(Path::getNameCount)
+                .max()
+                .orElse(0);
     }
 
     String pathOf(Path file) {
@@ -125,7 +182,16 @@ final class ProjectFiles {
 
     /** Whether a path from the root is that of one of the {@link #sources}. */
     boolean isSource(String path) {
-        return path.endsWith(".java") && (!isStandard(root) || path.matches("src/[^/]+/java/.*"));
+        return path.endsWith(".java")
+                && (path.matches("src/[^/]+/java/.*") || depth(sourceFolders(), root.resolve(path)) > 0);
+    }
+
+    /** Without known folders for both the main code and the tests, sources may be anywhere. */
+    private List<Path> sourceFolders() {
+        boolean isKnown = !mainFolders.isEmpty() && (!testFolders.isEmpty() || isStandard(root));
+        return Stream.of(isKnown ? List.<Path>of() : List.of(root), mainFolders, testFolders)
+                .flatMap(List::stream)
+                .toList();
     }
 
     Path root() {
@@ -138,23 +204,23 @@ final class ProjectFiles {
 
     /** All sources of the project, except those in the given folders. */
     List<JavaFile> sources(List<Path> excluded) throws IOException {
-        List<Path> files = new ArrayList<>();
-        for (Path folder : Files.isDirectory(root.resolve(MAIN))
-                ? List.of(root.resolve(MAIN), root.resolve(Files.isDirectory(root.resolve(TEST)) ? TEST : "src/test"))
-                : List.of(root)) {
-            files.addAll(files(folder));
-        }
+        List<Path> files = files(sourceFolders());
         files.removeIf(file -> excluded.stream().anyMatch(file::startsWith));
         return read(files);
     }
 
     /** The sources in further source sets, such as {@code src/integration-test/java}. */
     List<JavaFile> otherSourceSets() throws IOException {
-        return read(files(root.resolve("src")).stream()
-                .filter(file -> Files.isDirectory(root.resolve(MAIN))
-                        && !file.startsWith(root.resolve(MAIN))
-                        && !file.startsWith(root.resolve(TEST)))
+        List<Path> files = files(build.folders.keySet().stream()
+                .filter(kind -> kind.endsWith("/java"))
+                .flatMap(kind -> build.existing(kind).stream())
+                .toList());
+        files(root.resolve("src")).stream()
                 .filter(file -> relative(root, file).matches("(?i)src/[^/]*test[^/]*/(?!resources/).*"))
+                .forEach(files::add);
+        return read(files.stream()
+                .filter(file -> depth(sourceFolders(), file) == 0)
+                .distinct()
                 .toList());
     }
 
@@ -172,8 +238,10 @@ final class ProjectFiles {
 
     /** Whether a source of the project is in a folder for tests. */
     boolean isInTestFolder(JavaFile file) {
-        String place = file.source().place();
-        return TEST_FOLDER.matcher(relative(root, named.resolve(place))).matches();
+        Path path = named.resolve(file.source().place());
+        return isInTestFolder(path)
+                || (depth(sourceFolders(), path) == 0
+                        && build.folders.values().stream().anyMatch(folders -> depth(folders, path) > 0));
     }
 
     /**
@@ -186,6 +254,16 @@ final class ProjectFiles {
         for (String folder : List.of(
                 "resources/", "src/main/resources/", "test/resources/", "tests/resources/", "src/test/resources/")) {
             resources.putAll(below(folder));
+        }
+        for (String kind : List.of("main/resources", "test/resources")) {
+            for (Path folder : build.existing(kind)) {
+                // A source folder may be a resource folder too.
+                below(relative(root, folder) + "/").forEach((path, file) -> {
+                    if (!path.endsWith(".java")) {
+                        resources.put(path, file);
+                    }
+                });
+            }
         }
         if (!isStandard(root)) {
             // An IDE copies the other files in a source folder to the class path.
@@ -206,20 +284,19 @@ final class ProjectFiles {
                 .collect(Collectors.toMap(path -> path.substring(folder.length()), contents::get));
     }
 
-    /** The sources of the named modules, and those of the root module if the project is part of a Gradle build. */
+    /** The sources of the named modules, of those that the build names, and of the root module of a Gradle build. */
     List<JavaFile> shared(List<Path> modules) throws IOException {
         List<Path> folders = new ArrayList<>(modules);
+        folders.addAll(build.moduleSources);
         if (Stream.of("settings.gradle", "settings.gradle.kts")
                 .map(root::resolveSibling)
                 .anyMatch(Files::exists)) {
             folders.add(root.resolveSibling("src"));
         }
-        List<Path> files = new ArrayList<>();
-        for (Path folder : folders) {
-            files.addAll(files(folder));
-        }
-        return read(
-                files.stream().filter(file -> !file.startsWith(root)).distinct().toList());
+        return read(files(folders).stream()
+                .filter(file ->
+                        !file.startsWith(root) || (depth(build.moduleSources, file) > 0 && !isSource(pathOf(file))))
+                .toList());
     }
 
     /** The jars that the instructor has named, those in folders that the instructor has named, and the project's own. */
@@ -276,6 +353,14 @@ final class ProjectFiles {
             }
         }
         return sources;
+    }
+
+    private static List<Path> files(List<Path> folders) throws IOException {
+        Set<Path> files = new LinkedHashSet<>();
+        for (Path folder : folders) {
+            files.addAll(files(folder));
+        }
+        return new ArrayList<>(files);
     }
 
     /** The files below a folder, sorted, without hidden ones and the output of builds. */

@@ -108,7 +108,7 @@ public final class ProjectImport {
 
     private Result into(Path pack, LabManifest start, Path scratch) throws IOException {
         ProjectFiles project = new ProjectFiles(options.project());
-        BuildFiles buildFiles = new BuildFiles(project.root());
+        BuildFiles buildFiles = project.build();
         Surefire surefire = options.tests().isEmpty() ? buildFiles.surefire : buildFiles.surefire.inAllClasses();
         EarlierImport earlier = EarlierImport.in(pack, start);
         JUnitSources found;
@@ -130,8 +130,8 @@ public final class ProjectImport {
         ProjectLibraries libraries = new ProjectLibraries(program, buildFiles, options.dependencies());
         progress.accept("resolving the project's libraries");
         JUnitSources all = libraries.addTo(found, scratch, causes);
-        List<String> ofCompiler = KnownLimits.ofCompiler(buildFiles);
-        limits.addAll(KnownLimits.annotationProcessors(found));
+        List<String> ofCompiler = KnownLimits.ofCompiler(project);
+        limits.addAll(KnownLimits.annotationProcessors(found, buildFiles));
         limits.addAll(ofCompiler);
         progress.accept("compiling the project");
         JUnitSources sources =

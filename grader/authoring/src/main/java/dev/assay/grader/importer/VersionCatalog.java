@@ -57,7 +57,7 @@ final class VersionCatalog {
         return entries;
     }
 
-    static String key(String catalog, Object alias) {
-        return (catalog + "." + alias).replaceAll("[-_]", ".");
+    private static String key(String catalog, Object alias) {
+        return GradleScript.key(catalog + "." + alias);
     }
 }

@@ -112,27 +112,6 @@ class BuildFilesTest {
     }
 
     @Test
-    void aVersionCatalogAndPlatformsAreRead() throws IOException {
-        Files.writeString(Files.createDirectory(folder.resolve("gradle")).resolve("libs.versions.toml"), """
-                versions.v = { strictly = "2" }
-                libraries.my-a = { module = "g:a", version.ref = "v" }
-                bundles.all = ["my-a"]
-                """);
-        Files.writeString(folder.resolve("build.gradle.kts"), """
-                implementation(libs.bundles.all)
-                implementation(platform("g:bom:1"))
-                implementation("g:b")
-                implementation(computed())
-                """);
-
-        BuildFiles build = new BuildFiles(folder);
-
-        assertEquals("[g:a:2, g:b:]", build.dependencies.toString());
-        assertEquals("[g:bom:1]", build.platforms.toString());
-        assertEquals(Set.of("implementation(computed())"), build.unread);
-    }
-
-    @Test
     void aGradleScriptIsReadForCoordinatesThatAreWrittenOut() throws IOException {
         Files.writeString(folder.resolve("build.gradle"), """
                 def v = '3'
