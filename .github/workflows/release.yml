@@ -68,7 +68,7 @@ jobs:
         run: .github/release-notes "$TAG" > "$RUNNER_TEMP/notes.md"
       - run: sudo apt-get update -qq && sudo apt-get install -y -qq redis-server nats-server shellcheck golang-go
       # This includes a search of the published files for hidden tests and solutions.
-      - run: .ci/run
+      - run: ALL_SOLUTIONS=yes .ci/run
       - run: ./assay publish students --out handed-out
       - run: ./assay publish program --out handed-out
       - run: ./assay publish program --no-labs --out handed-out
