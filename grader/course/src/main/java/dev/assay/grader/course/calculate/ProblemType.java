@@ -32,7 +32,7 @@ public enum ProblemType {
     UNREAD_PUSHES(
             Kind.INCOMPLETE,
             Reach.ATTEMPTS,
-            "a push has not been read; run `assay class update --github` again, or accept the problem if the commit or"
+            "a push has not been read; run `assay class update --github` again, undo a rename, or accept the problem if the commit or"
                     + " its repository was deleted or no longer belongs to the lab"),
     MISSING_REPOSITORY(
             Kind.STALE,
@@ -47,13 +47,14 @@ public enum ProblemType {
     LATE_MERGE(
             Kind.IMPLAUSIBLE,
             Reach.ATTEMPTS,
-            "the work was pushed on time to another branch, but merged late; run `assay class retime` to count it as on"
-                    + " time, or accept the problem to count it as late"),
+            "a late push may only merge work that was on time on another branch; if so, run `assay class retime` with"
+                    + " the branch's time, or else accept the problem to count it as late"),
     STAFF_SUBMISSION(
             Kind.CONFLICTING,
             Reach.ATTEMPTS,
-            "staff made the last change to the sources, and it does not count; if it is the student's work, have the"
-                    + " student push a change or set the grade in the course file, or else accept the problem"),
+            "staff made the last change to the sources, and it does not count; if it is the student's work, set the"
+                    + " grade in the course file, or have the student push a change and use `assay class retime` if"
+                    + " that is late; otherwise accept the problem"),
     RENAMED_REPOSITORY(
             Kind.CONFLICTING,
             Reach.ATTEMPTS,

@@ -114,7 +114,12 @@ final class PushChecks {
         }
         for (Push.Branch branch : ledger.ungradedBranches(labId, repository)) {
             boolean hasNoPoints = mark.reached() == 0;
-            if (branch.isDeleted() && !hasNoPoints) {
+            // A deleted branch has probably been merged if the default branch changed after it.
+            boolean isFollowed = pushes.getOrDefault(student.id(), List.of()).stream()
+                    .anyMatch(item -> branch.pushedAt()
+                            .filter(item.push().pushedAt()::isAfter)
+                            .isPresent());
+            if (branch.isDeleted() && isFollowed && !hasNoPoints) {
                 continue;
             }
             problems.add(
@@ -136,9 +141,8 @@ final class PushChecks {
             problems.add(ProblemType.UNTOUCHED_TEMPLATE, labId, mark.student());
         } else if (last.kind() == Kind.STAFF && !isCounted) {
             // Staff may have uploaded or merged the student's own work.
-            boolean isDoubtful = hasNoAttempt
-                    || !isLate(mark, push)
-                    || onTimeBranch(mark, push).isPresent();
+            boolean isDoubtful =
+                    hasNoAttempt || !isLate(mark, push) || onTimeBranch(mark).isPresent();
             addPusher(isDoubtful ? ProblemType.STAFF_SUBMISSION : ProblemType.STAFF_PUSH, mark, push);
         }
     }
@@ -156,12 +160,12 @@ final class PushChecks {
             add.accept(ProblemType.UNRECORDED_PUSH);
         }
         if (isLate(mark, push) && (isCounted || couldCount)) {
-            onTimeBranch(mark, push)
+            onTimeBranch(mark)
                     .ifPresent(branch -> problems.add(
                             ProblemType.LATE_MERGE,
                             labId,
                             mark.student(),
-                            "commit %s, from branch %s".formatted(commit, branch.name()),
+                            "commit %s; %s".formatted(commit, branch),
                             Evidence.of(push.commit())));
         }
         if (isCounted && isLast && all.stream().anyMatch(other -> other.repository() != push.repository())) {
@@ -177,19 +181,25 @@ final class PushChecks {
         }
     }
 
-    /** Another branch that had the same sources before the deadline. */
-    private Optional<Push.Branch> onTimeBranch(Mark mark, Push push) {
+    /** Names a branch whose work was finished on time, but did not reach the default branch on time. */
+    private Optional<String> onTimeBranch(Mark mark) {
+        List<Item> own = pushes.getOrDefault(mark.student().id(), List.of());
         return repositories.getOrDefault(mark.student().id(), List.of()).stream()
                 .flatMap(repository -> repository.branches().stream())
-                .filter(branch -> branch.submission().equals(push.submission())
-                        && branch.pushedAt()
-                                .filter(time -> Calculation.daysLate(policy, mark, time) == 0)
-                                .isPresent())
-                .findFirst();
+                .filter(branch -> branch.pushedAt()
+                        .filter(time -> Calculation.daysLate(policy, mark, time) == 0)
+                        .isPresent())
+                .filter(branch -> own.stream()
+                        .noneMatch(item -> item.push().submission().equals(branch.submission())
+                                && (item.kind() == Kind.TEMPLATE || !isLate(mark, item.push()))))
+                .max(Comparator.comparing(branch -> branch.pushedAt().orElseThrow()))
+                .map(branch -> "the branch %s was pushed on time, at %s"
+                        .formatted(branch.name(), branch.pushedAt().orElseThrow()));
     }
 
     private void addPusher(ProblemType type, Mark mark, Push push) {
-        String detail = "commit %s by %s".formatted(Submission.abbreviate(push.commit()), push.pusher());
+        String detail = "commit %s by %s".formatted(Submission.abbreviate(push.commit()), push.pusher())
+                + onTimeBranch(mark).map(branch -> "; " + branch).orElse("");
         problems.add(type, labId, mark.student(), detail, Evidence.of(push.commit()));
     }
 

@@ -57,6 +57,9 @@ public record PushCollector(
     /** Other branches are only pointed out, so a few are enough. */
     private static final int MAX_BRANCHES = 10;
 
+    /** A branch's last pushes may change only other files, such as a README. */
+    private static final int MAX_BRANCH_PUSHES = 4;
+
     private static final String HEADS = "refs/heads/";
     private static final String TEMPLATE_VERSION = "github template version";
 
@@ -73,8 +76,28 @@ public record PushCollector(
         }
     }
 
-    /** The last commit of another branch, and when it was pushed there. */
-    private record Tip(String name, String commit, Optional<Instant> time, boolean isDeleted) {}
+    /**
+     * The last commit of another branch.
+     *
+     * @param moves the last pushes to the branch, newest first; empty if GitHub has no record of that commit's push
+     */
+    private record Tip(String name, String commit, List<Move> moves, boolean isDeleted) {
+        Optional<Push.Branch> storedIn(Push.Repository repository) {
+            return repository.branches().stream()
+                    .filter(old -> old.name().equals(name) && old.commit().equals(commit))
+                    .findFirst();
+        }
+
+        /** The commits whose sources tell since when the branch has had its current sources. */
+        List<String> commitsToRead(Push.Repository repository) {
+            return moves.isEmpty()
+                            || storedIn(repository)
+                                    .flatMap(Push.Branch::pushedAt)
+                                    .isPresent()
+                    ? List.of(commit)
+                    : moves.stream().map(Move::after).toList();
+        }
+    }
 
     /** The pushes to the default branch, oldest first, and the other branches, by name. */
     private record History(List<Activity> pushes, List<Tip> otherBranches) {}
@@ -239,7 +262,7 @@ public record PushCollector(
                 known.forEach(push -> digests.put(push.commit(), push.submission()));
                 List<String> fresh = Stream.concat(
                                 history.pushes().stream().map(Activity::commit),
-                                history.otherBranches().stream().map(Tip::commit))
+                                history.otherBranches().stream().flatMap(tip -> tip.commitsToRead(stored).stream()))
                         .filter(commit -> !digests.containsKey(commit))
                         .distinct()
                         .limit(MAX_NEW_PUSHES)
@@ -312,17 +335,21 @@ public record PushCollector(
     private static List<Push.Branch> branches(
             Push.Repository stored, List<Tip> tips, Map<String, String> digests, List<String> unread) {
         List<Push.Branch> branches = new ArrayList<>();
-        tips.forEach(tip -> {
-            String commit = tip.commit();
-            if (digests.containsKey(commit)) {
-                boolean isPosted =
-                        stored.branches().stream().anyMatch(old -> old.commit().equals(commit) && old.isPosted());
-                branches.add(new Push.Branch(
-                        tip.name(), commit, digests.get(commit), tip.time(), tip.isDeleted(), isPosted));
-            } else {
-                unread.add("commit %s on another branch".formatted(Submission.abbreviate(commit)));
+        for (Tip tip : tips) {
+            if (!digests.keySet().containsAll(tip.commitsToRead(stored))) {
+                unread.add("commit %s on another branch".formatted(Submission.abbreviate(tip.commit())));
+                continue;
             }
-        });
+            String digest = digests.get(tip.commit());
+            Optional<Push.Branch> old = tip.storedIn(stored);
+            Optional<Instant> since = old.flatMap(Push.Branch::pushedAt)
+                    .or(() -> tip.moves().stream()
+                            .takeWhile(move -> digest.equals(digests.get(move.after())))
+                            .map(Move::time)
+                            .reduce((_, earlier) -> earlier));
+            boolean isPosted = old.filter(Push.Branch::isPosted).isPresent();
+            branches.add(new Push.Branch(tip.name(), tip.commit(), digest, since, tip.isDeleted(), isPosted));
+        }
         return branches;
     }
 
@@ -364,17 +391,21 @@ public record PushCollector(
         moves.stream()
                 .filter(move -> move.ref().startsWith(HEADS) && BranchHistory.exists(move.after()))
                 .sorted(Comparator.comparing(Move::time))
-                .forEach(move -> {
-                    String name = move.ref().substring(HEADS.length());
-                    tips.put(name, new Tip(name, move.after(), Optional.of(move.time()), !branches.containsKey(name)));
+                .collect(Collectors.groupingBy(move -> move.ref().substring(HEADS.length())))
+                .forEach((name, all) -> {
+                    List<Move> last =
+                            all.reversed().stream().limit(MAX_BRANCH_PUSHES).toList();
+                    tips.put(name, new Tip(name, all.getLast().after(), last, !branches.containsKey(name)));
                 });
         tips.remove(defaultBranch);
         branches.forEach((name, commit) -> tips.merge(
                 name,
-                new Tip(name, commit, Optional.empty(), false),
+                new Tip(name, commit, List.of(), false),
                 (recorded, current) -> recorded.commit().equals(commit) ? recorded : current));
         return tips.values().stream()
-                .sorted(Comparator.comparing((Tip tip) -> tip.time().orElse(Instant.MAX))
+                .sorted(Comparator.comparing((Tip tip) -> tip.moves().isEmpty()
+                                ? Instant.MAX
+                                : tip.moves().getFirst().time())
                         .reversed())
                 .limit(MAX_BRANCHES)
                 .sorted(Comparator.comparing(Tip::name))

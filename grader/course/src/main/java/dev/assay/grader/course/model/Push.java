@@ -33,7 +33,7 @@ public record Push(
      * The last commit of a branch other than the default branch, even if that branch was deleted.
      *
      * @param submission the digest of its sources
-     * @param pushedAt by GitHub's clock; empty if GitHub has no record of the push
+     * @param pushedAt when the branch got these sources, by GitHub's clock; empty if GitHub has no record of that
      * @param isPosted whether the commit has the status that says that it is not graded
      */
     public record Branch(

@@ -111,8 +111,10 @@ class GitHubTermTest {
         push(-5, "work-50");
         term.at(-4);
         ada.push("ada", "work", "work-100");
+        term.at(11);
+        ada.push("ada", "work", "work-100");
         term.at(12);
-        ada.push(merger, "main", "work-100");
+        ada.push(merger, "main", "combined-100");
         ada.branches.remove("work");
         term.run();
         assertEquals("ada=withheld bo=-", term.grades());
