@@ -1,0 +1,5 @@
+/**
+ * Runs the tests that a student wrote: on the student's program to measure coverage, and on the lab's correct and buggy
+ * solutions to find the bugs that they catch. Start with {@link dev.assay.grader.studenttests.StudentTestRuns}.
+ */
+package dev.assay.grader.studenttests;
