@@ -13,6 +13,9 @@ import java.util.List;
  * @param digest SHA-256 over paths and texts of the sources, 64 hexadecimal digits
  */
 public record SubmittedSources(List<SourceFile> files, List<String> ignored, List<Diagnostic> notes, String digest) {
+    /** What the paths of the student's tests start with. Only a lab with goals takes in tests. */
+    public static final String TEST_ROOT = "src/test/java/";
+
     /** Copies the lists. */
     public SubmittedSources {
         files = List.copyOf(files);
@@ -25,6 +28,17 @@ public record SubmittedSources(List<SourceFile> files, List<String> ignored, Lis
         List<SourceFile> sorted =
                 files.stream().sorted(Comparator.comparing(SourceFile::path)).toList();
         return new SubmittedSources(sorted, ignored.stream().sorted().toList(), List.of(), SourceDigests.of(sorted));
+    }
+
+    /** The submission without its tests; this object if it has none. It has no files if only tests were submitted. */
+    public SubmittedSources program() {
+        List<SourceFile> program = files.stream().filter(file -> !file.path().startsWith(TEST_ROOT)).toList();
+        return program.size() == files.size() ? this : of(program, ignored).noting(notes);
+    }
+
+    /** The student's tests and their helper classes, sorted by path. Each path starts with {@link #TEST_ROOT}. */
+    public List<SourceFile> tests() {
+        return files.stream().filter(file -> file.path().startsWith(TEST_ROOT)).toList();
     }
 
     /** The same submission, of which this is to be said. */

@@ -34,6 +34,10 @@ public enum Capability {
      * and only the manifest lists them.
      */
     LINKED_TESTS(false, DETERMINISTIC, THREADS, STANDARD),
+    /** Goals may measure the coverage of students' tests. */
+    COVERAGE_GOALS(false, DETERMINISTIC, STANDARD),
+    /** Goals may run students' tests against solutions, which the tests must not be able to read. */
+    BUG_GOALS(false, DETERMINISTIC),
     /** Public tests may have points. */
     PUBLIC_POINTS(false, DETERMINISTIC, THREADS, STANDARD),
     /** The starter code and the handout come from another project. The code need not compile, and may pass tests. */

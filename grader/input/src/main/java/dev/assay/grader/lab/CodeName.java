@@ -13,6 +13,7 @@ public record CodeName(String type, Optional<String> member) {
     private static final String WORD = "\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*";
     private static final String TYPE = WORD + "(\\." + WORD + ")*";
 
+    static final Pattern CLASS = Pattern.compile(TYPE);
     static final Pattern CLASS_OR_PACKAGE = Pattern.compile(TYPE + "(\\.\\*)?");
     static final Pattern MEMBER = Pattern.compile(TYPE + "#" + WORD);
     static final Pattern CLASS_OR_MEMBER = Pattern.compile(TYPE + "(#" + WORD + ")?|\\*#" + WORD);

@@ -57,6 +57,7 @@ final class JUnitManifestJson {
                 "closed",
                 "skipped",
                 "codeRules",
+                "studentTests",
                 "rules",
                 "steps",
                 "parts",
@@ -85,6 +86,7 @@ final class JUnitManifestJson {
                 lab.get("parts").list(JUnitManifestJson::part),
                 tests,
                 ManifestReader.optionalList(lab.get("codeRules"), CodeRuleJson::read),
+                ManifestReader.optionalList(lab.get("studentTests"), GoalJson::read),
                 strings(lab.get("closed")),
                 new JUnitSettings(
                         lab.get("classes").list(JsonValue::string),
@@ -225,6 +227,7 @@ final class JUnitManifestJson {
         addUnlessEmpty(json, "closed", lab.guidance().closed());
         addUnlessEmpty(json, "skipped", settings.skipped());
         addUnlessEmpty(json, "codeRules", lab.rules(), CodeRuleJson::write);
+        addUnlessEmpty(json, "studentTests", lab.goals(), GoalJson::write);
         addUnlessEmpty(json, "rules", lab.guidance().rules(), JUnitManifestJson::json);
         addUnlessEmpty(json, "steps", lab.guidance().steps(), JUnitManifestJson::json);
         JsonArray parts = new JsonArray();

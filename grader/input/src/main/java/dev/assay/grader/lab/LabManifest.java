@@ -33,6 +33,7 @@ import java.util.stream.Stream;
  * @param guidance hints by rule, closed parts, stress tests and steps
  * @param junit present in a JUnit lab, whose contract, studentPackage, entry and solution are empty
  * @param rules the code rules of a JUnit lab, in their order
+ * @param goals the goals for the tests that students write, in their order
  */
 public record LabManifest(
         String id,
@@ -49,7 +50,8 @@ public record LabManifest(
         List<DesignRule> design,
         Guidance guidance,
         Optional<JUnitSettings> junit,
-        List<CodeRule> rules) {
+        List<CodeRule> rules,
+        List<Goal> goals) {
 
     /** The {@code schema} of every lab.json that this grader reads. */
     public static final String SCHEMA = "assay/lab/v1";
@@ -63,29 +65,43 @@ public record LabManifest(
         tests = List.copyOf(tests);
         design = List.copyOf(design);
         rules = List.copyOf(rules);
+        goals = List.copyOf(goals);
+    }
+
+    /** A JUnit lab without goals, unchecked. */
+    public static LabManifest ofJUnit(
+            String id, String title, String version, long fuelPerTest, List<Part> parts, List<Test> tests,
+            List<CodeRule> rules, List<String> closed, JUnitSettings settings) {
+        return ofJUnit(id, title, version, fuelPerTest, parts, tests, rules, List.of(), closed, settings);
     }
 
     /**
      * A JUnit lab, unchecked.
      *
-     * @param parts their points are ignored and become the sums of their tests and rules
-     * @param tests their points and those of the rules are weights, which are scaled to {@link #MAX_POINTS}
+     * @param parts their points are ignored and become the sums of their tests, rules and goals
+     * @param tests their points and those of the rules and goals are weights, which are scaled to {@link #MAX_POINTS}
      * @param closed the ids of the closed parts
      */
     public static LabManifest ofJUnit(
             String id, String title, String version, long fuelPerTest, List<Part> parts, List<Test> tests,
-            List<CodeRule> rules, List<String> closed, JUnitSettings settings) {
-        List<Integer> weights =
-                Stream.concat(tests.stream().map(Test::points), rules.stream().map(CodeRule::points)).toList();
+            List<CodeRule> rules, List<Goal> goals, List<String> closed, JUnitSettings settings) {
+        List<Integer> weights = Stream.of(
+                        tests.stream().map(Test::points), rules.stream().map(CodeRule::points), goals.stream().map(Goal::points))
+                .flatMap(points -> points)
+                .toList();
         Iterator<Integer> shares = Overrides.share(MAX_POINTS, weights).iterator();
         List<Test> scaledTests = tests.stream().map(test -> test.withPoints(shares.next())).toList();
         List<CodeRule> scaledRules = rules.stream().map(rule -> rule.withPoints(shares.next())).toList();
+        List<Goal> scaledGoals = goals.stream().map(goal -> goal.withPoints(shares.next())).toList();
         LabManifest lab = new LabManifest(
                 id, title, version, "", "", "", "", 0, fuelPerTest, parts, scaledTests, List.of(),
-                new Guidance(List.of(), closed, List.of()), Optional.of(settings), scaledRules);
-        Part ofRules = CodeRule.DEFAULT_PART;
-        boolean lacksPart = !lab.testsOf(ofRules).isEmpty() && parts.stream().noneMatch(part -> part.id().equals(ofRules.id()));
-        return (lacksPart ? lab.withPart(ofRules) : lab).withSummedParts();
+                new Guidance(List.of(), closed, List.of()), Optional.of(settings), scaledRules, scaledGoals);
+        for (Part implied : List.of(CodeRule.DEFAULT_PART, Goal.DEFAULT_PART)) {
+            if (!lab.testsOf(implied).isEmpty() && parts.stream().noneMatch(part -> part.id().equals(implied.id()))) {
+                lab = lab.withPart(implied);
+            }
+        }
+        return lab.withSummedParts();
     }
 
     /** This lab with other contents, unchecked. */
@@ -94,7 +110,32 @@ public record LabManifest(
             List<CodeRule> rules) {
         return new LabManifest(
                 id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts, tests, design,
-                guidance, junit, rules);
+                guidance, junit, rules, goals);
+    }
+
+    /** This manifest with other goals, unchecked. */
+    public LabManifest withGoals(List<Goal> others) {
+        return new LabManifest(
+                id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts, tests, design,
+                guidance, junit, rules, others);
+    }
+
+    /** The goal of this id, if there is one. */
+    public Optional<Goal> goal(String goalId) {
+        return goals.stream().filter(goal -> goal.id().equals(goalId)).findFirst();
+    }
+
+    /** The names of the buggy solutions that goals list, in their order and each once. */
+    public List<String> bugs() {
+        return goals.stream()
+                .flatMap(goal -> goal.target() instanceof Goal.Bugs bugs ? bugs.names().stream() : Stream.empty())
+                .distinct()
+                .toList();
+    }
+
+    /** Whether a goal measures the coverage of students' tests. */
+    public boolean measuresCoverage() {
+        return goals.stream().anyMatch(goal -> goal.target() instanceof Goal.Coverage);
     }
 
     LabManifest withSummedParts() {
@@ -103,9 +144,14 @@ public record LabManifest(
                 .toList());
     }
 
-    /** What a score lists: the tests, and then the code rules that are more than advice. */
+    /** What a score lists: the tests, the code rules that are more than advice, and the goals. */
     public List<Test> entries() {
-        return Stream.concat(tests.stream(), rules.stream().filter(rule -> !rule.isAdvice()).map(CodeRule::entry)).toList();
+        return Stream.of(
+                        tests.stream(),
+                        rules.stream().filter(rule -> !rule.isAdvice()).map(CodeRule::entry),
+                        goals.stream().map(Goal::entry))
+                .flatMap(entries -> entries)
+                .toList();
     }
 
     /** Whether failing an entry lowers the score: it has points, or is a rule that a part requires. */
@@ -163,7 +209,7 @@ public record LabManifest(
             List<DesignRule> design, Guidance guidance) {
         this(
                 id, title, version, contract, studentPackage, entry, solution, skeletonFloor, fuelPerTest, parts, tests, design,
-                guidance, Optional.empty(), List.of());
+                guidance, Optional.empty(), List.of(), List.of());
     }
 
     /**
@@ -418,10 +464,11 @@ public record LabManifest(
         return Stream.concat(tests.stream(), guidance.stress().stream()).distinct().toList();
     }
 
-    /** The test, stress test or {@linkplain #entries entry} of a rule of this id, if there is one. */
+    /** The test, stress test or {@linkplain #entries entry} of a rule or goal of this id, if there is one. */
     public Optional<Test> test(String testId) {
         return Stream.concat(tests.stream(), guidance.stress().stream()).filter(test -> test.id().equals(testId)).findFirst()
-                .or(() -> rule(testId).filter(rule -> !rule.isAdvice()).map(CodeRule::entry));
+                .or(() -> rule(testId).filter(rule -> !rule.isAdvice()).map(CodeRule::entry))
+                .or(() -> goal(testId).map(Goal::entry));
     }
 
     /**

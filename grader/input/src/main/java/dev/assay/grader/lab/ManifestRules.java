@@ -35,6 +35,7 @@ final class ManifestRules {
         tests();
         design();
         codeRules();
+        goals();
         points();
         needs();
         StepRules.problems(lab).forEach(problem -> say("%s", problem));
@@ -65,7 +66,8 @@ final class ManifestRules {
             }
         }
         int sum = lab.parts().stream().mapToInt(LabManifest.Part::points).sum();
-        if (lab.has(Capability.PUBLIC_POINTS) && lab.tests().stream().allMatch(test -> test.points() == 0)) {
+        if (lab.has(Capability.PUBLIC_POINTS) && lab.tests().stream().allMatch(test -> test.points() == 0)
+                && lab.goals().stream().allMatch(goal -> goal.points() == 0)) {
             say("no test has points; give points to at least one");
         } else if (sum != LabManifest.MAX_POINTS) {
             say("the parts add up to %s points; they must add up to %s", whole(sum), whole(LabManifest.MAX_POINTS));
@@ -152,6 +154,27 @@ final class ManifestRules {
         }
         if (lab.rules().stream().filter(rule -> rule.check() instanceof CodeRule.Checkstyle).count() > 1) {
             say("there are several code rules of the kind \"checkstyle\"; merge their configurations");
+        }
+    }
+
+    private void goals() {
+        Set<String> ids = new HashSet<>(lab.tests().stream().map(LabManifest.Test::id).toList());
+        lab.rules().forEach(rule -> ids.add(rule.id()));
+        for (Goal goal : lab.goals()) {
+            form(SHORT_ID, goal.id(), "the id of a goal in \"studentTests\"", "letters and digits, like \"T1\"");
+            if (!ids.add(goal.id())) {
+                say("goal \"%s\" has the id of a test, a code rule or another goal; rename it", goal.id());
+            }
+            if (lab.parts().stream().noneMatch(part -> part.id().equals(goal.part()))) {
+                say("goal \"%s\" names the part \"%s\"; the parts are %s", goal.id(), goal.part(),
+                        lab.parts().stream().map(one -> "%s (%s)".formatted(one.id(), one.title())).toList());
+            }
+            boolean isOfBugs = goal.target() instanceof Goal.Bugs;
+            if (!lab.has(isOfBugs ? Capability.BUG_GOALS : Capability.COVERAGE_GOALS)) {
+                say("goal \"%s\" of the kind \"%s\" needs the %s runtime, but this lab has \"runtime\": \"%s\";"
+                        + " remove the goal, or import the lab with another --runtime", goal.id(), goal.target().kind(),
+                        isOfBugs ? "deterministic" : "deterministic or the standard", lab.setup().runtime().word());
+            }
         }
     }
 

@@ -110,6 +110,10 @@ public record Overrides(LabManifest stated, SortedMap<String, Integer> parts, So
                 stated.entry(), stated.solution(), stated.skeletonFloor(), stated.fuelPerTest(), theirParts, tests,
                 design, stated.guidance().withoutTests(off), stated.junit(), stated.rules().stream()
                         .map(rule -> off.contains(rule.id()) || rule.isAdvice() ? rule.asAdvice() : rule.withPoints(worth.get(rule.id())))
+                        .toList(),
+                stated.goals().stream()
+                        .filter(goal -> !off.contains(goal.id()))
+                        .map(goal -> goal.withPoints(worth.get(goal.id())))
                         .toList());
     }
 

@@ -15,7 +15,10 @@ final class StudentManifests {
                         .filter(need -> !isHidden(lab, need))
                         .toList()))
                 .toList();
-        LabManifest theirs = lab.copy(lab.parts(), open, design(lab), lab.guidance(), lab.junit(), lab.rules());
+        LabManifest theirs = lab.copy(lab.parts(), open, design(lab), lab.guidance(), lab.junit(), lab.rules())
+                .withGoals(lab.goals().stream()
+                        .filter(goal -> !goal.entry().isHidden())
+                        .toList());
         return theirs.withParts(lab.parts().stream()
                         .filter(part -> !theirs.testsOf(part).isEmpty())
                         .toList())
@@ -31,6 +34,7 @@ final class StudentManifests {
         var junit =
                 lab.junit().map(settings -> settings.with(lab.setup().threads().forStress()));
         return lab.copy(open.parts(), open.tests(), List.of(), guidance, junit, List.of())
+                .withGoals(List.of())
                 .withSummedParts();
     }
 
@@ -40,7 +44,8 @@ final class StudentManifests {
                 .map(test -> test.isHidden() ? test.placeholder(nowhere) : test)
                 .toList();
         var junit = lab.junit().map(JUnitSettings::forStudents);
-        return lab.copy(lab.parts(), told, design(lab), lab.guidance(), junit, lab.rules());
+        return lab.copy(lab.parts(), told, design(lab), lab.guidance(), junit, lab.rules())
+                .withGoals(lab.goals().stream().map(Goal::forStudents).toList());
     }
 
     private static boolean isHidden(LabManifest lab, String testId) {
