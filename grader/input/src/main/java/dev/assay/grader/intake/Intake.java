@@ -16,6 +16,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +37,7 @@ public final class Intake {
     private final IntakeLimits limits;
     private final String studentPackage;
     private final Set<String> classes;
+    private final boolean takesTests;
 
     /** An intake with the standard limits. */
     public Intake() {
@@ -44,10 +46,11 @@ public final class Intake {
 
     /** An intake with limits of one's own. */
     public Intake(IntakeLimits limits) {
-        this(limits, "", Set.of());
+        this(limits, "", Set.of(), false);
     }
 
-    private Intake(IntakeLimits limits, String studentPackage, Set<String> classes) {
+    private Intake(IntakeLimits limits, String studentPackage, Set<String> classes, boolean takesTests) {
+        this.takesTests = takesTests;
         this.classes = classes;
         this.limits = limits;
         this.studentPackage = studentPackage;
@@ -60,15 +63,19 @@ public final class Intake {
      * @param name the lab's student package, such as {@code raft}
      */
     public Intake forPackage(String name) {
-        return new Intake(limits, name, Set.of());
+        return new Intake(limits, name, Set.of(), false);
     }
 
-    /** An intake for one lab. A JUnit lab has no package of its own, so its project is the one with its classes. */
+    /**
+     * An intake for one lab. A JUnit lab has no package of its own, so its project is the one with its classes. In a lab
+     * with goals, it also takes the student's tests.
+     */
     public Intake forLab(LabManifest lab) {
         return new Intake(
                 limits,
                 lab.studentPackage(),
-                Set.copyOf(lab.junit().map(JUnitSettings::classes).orElse(List.of())));
+                Set.copyOf(lab.junit().map(JUnitSettings::classes).orElse(List.of())),
+                !lab.goals().isEmpty());
     }
 
     /**
@@ -103,7 +110,7 @@ public final class Intake {
 
     private HistoryWalk.Version version(GitRepository repository, String tree) throws IOException {
         UnpackBudget budget = new UnpackBudget(limits);
-        try (SourceSearch search = new SourceSearch(limits, budget, studentPackage, classes)) {
+        try (SourceSearch search = new SourceSearch(limits, budget, studentPackage, classes, takesTests)) {
             HistoryWalk.Version version;
             try {
                 String digest = read(new GitTree(repository, tree, limits, budget), search).digest();
@@ -126,7 +133,8 @@ public final class Intake {
         try {
             return searching(path, (tree, search) -> {
                 try {
-                    return !search.in(tree).sources().isEmpty();
+                    search.in(tree);
+                    return true;
                 } catch (Rejected e) {
                     return search.hasSources();
                 }
@@ -182,7 +190,7 @@ public final class Intake {
     private <T> T searching(String path, Search<T> work) throws Rejected {
         return contained(path, () -> {
             UnpackBudget budget = new UnpackBudget(limits);
-            try (SourceSearch search = new SourceSearch(limits, budget, studentPackage, classes)) {
+            try (SourceSearch search = new SourceSearch(limits, budget, studentPackage, classes, takesTests)) {
                 if (!path.startsWith(GitLocation.PREFIX)) {
                     try (FileTree tree = tree(path, budget)) {
                         return work.in(tree, search);
@@ -241,7 +249,7 @@ public final class Intake {
     }
 
     SubmittedSources read(FileTree tree) throws IOException, Rejected {
-        try (SourceSearch search = new SourceSearch(limits, new UnpackBudget(limits), studentPackage, classes)) {
+        try (SourceSearch search = new SourceSearch(limits, new UnpackBudget(limits), studentPackage, classes, takesTests)) {
             return read(tree, search);
         }
     }
@@ -252,17 +260,54 @@ public final class Intake {
             throw Rejected.ungradable("the submission has %d Java source files; the limit is %d"
                     .formatted(found.sources().size(), limits.sources()));
         }
-        return SubmittedSources.of(texts(found.tree(), paths(found.root(), found.sources())), found.ignored())
-                .noting(found.notes());
+        List<Map.Entry<String, FileTree.Entry>> program = found.sources().stream()
+                .map(source -> Map.entry(source.path().substring(found.root().length()), source))
+                .toList();
+        List<SourceFile> files = new ArrayList<>(texts(found.tree(), paths(program)));
+        List<Diagnostic> notes = new ArrayList<>(found.notes());
+        files.addAll(tests(found, files, notes));
+        if (files.isEmpty()) {
+            Rejected.ifAny(notes.stream().map(note -> Diagnostic.error(note.file(), note.message())).toList());
+        }
+        return SubmittedSources.of(files, found.ignored()).noting(notes);
+    }
+
+    /** Tests have limits of their own, and one that cannot be read is left out, so that they never cost other points. */
+    private List<SourceFile> tests(SourceSearch.Found found, List<SourceFile> program, List<Diagnostic> notes)
+            throws IOException {
+        List<SourceFile> tests = new ArrayList<>();
+        Set<String> taken = new HashSet<>();
+        program.forEach(file -> taken.add(SubmissionPaths.folded(file.path())));
+        int tried = 0;
+        long chars = 0;
+        for (Map.Entry<String, FileTree.Entry> test : found.tests().entrySet()) {
+            String path = SubmittedSources.TEST_ROOT + test.getKey();
+            String shown = SubmissionPaths.shown(path);
+            if (++tried > limits.sources() || chars > limits.totalBytes()) {
+                notes.add(Diagnostic.warning(shown, "was ignored along with the tests after it: tests may have %d files and %d KB"
+                        .formatted(limits.sources(), limits.totalBytes() >> 10)));
+                break;
+            }
+            try {
+                if (!taken.add(SubmissionPaths.folded(path))) {
+                    throw Rejected.ungradable("has the same name as another file on some file systems; rename it");
+                }
+                tests.addAll(texts(found.tree(), paths(List.of(Map.entry(path, test.getValue())))));
+                chars += tests.getLast().text().length();
+            } catch (Rejected unreadable) {
+                notes.add(Diagnostic.warning(shown, "was ignored: it " + unreadable.diagnostics().getFirst().message()));
+            }
+        }
+        return tests;
     }
 
     /** Gives each source its clean path, if it can have one. */
-    private Map<String, FileTree.Entry> paths(String root, List<FileTree.Entry> sources) throws Rejected {
+    private Map<String, FileTree.Entry> paths(List<Map.Entry<String, FileTree.Entry>> sources) throws Rejected {
         Map<String, FileTree.Entry> byPath = new TreeMap<>();
         Map<String, String> byFolded = new HashMap<>();
         List<Diagnostic> flaws = new ArrayList<>();
-        for (FileTree.Entry source : sources) {
-            String raw = source.path().substring(root.length());
+        for (Map.Entry<String, FileTree.Entry> source : sources) {
+            String raw = source.getKey();
             String shown = SubmissionPaths.shown(raw);
             if (raw.length() > limits.pathChars()) {
                 flaws.add(Diagnostic.error(shown, "has a path of more than %d characters; shorten it"
@@ -287,7 +332,7 @@ public final class Intake {
                         .formatted(SubmissionPaths.shown(twin))));
                 continue;
             }
-            byPath.put(path, source);
+            byPath.put(path, source.getValue());
         }
         Rejected.ifAny(flaws);
         return byPath;

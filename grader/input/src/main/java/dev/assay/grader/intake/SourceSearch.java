@@ -6,10 +6,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -38,6 +40,8 @@ final class SourceSearch implements AutoCloseable {
     private final String studentPackage;
     private final String packageFolder;
     private final Set<String> classes;
+    private final boolean takesTests;
+    private final Map<FileTree, TestSources> tests = new LinkedHashMap<>();
     private final List<Diagnostic> unreadable = new ArrayList<>();
     private final List<FileTree> opened = new ArrayList<>();
     private final TreeSet<String> seen = new TreeSet<>();
@@ -50,8 +54,10 @@ final class SourceSearch implements AutoCloseable {
     /**
      * @param studentPackage the lab's package; empty if every source counts as the lab's
      * @param classes for a JUnit lab, its classes; a project that has one of them is the lab's, with all its sources
+     * @param takesTests whether the student's tests are part of the submission
      */
-    SourceSearch(IntakeLimits limits, UnpackBudget budget, String studentPackage, Set<String> classes) {
+    SourceSearch(IntakeLimits limits, UnpackBudget budget, String studentPackage, Set<String> classes, boolean takesTests) {
+        this.takesTests = takesTests;
         this.classes = classes;
         this.limits = limits;
         this.budget = budget;
@@ -64,12 +70,14 @@ final class SourceSearch implements AutoCloseable {
      *
      * @param tree what they can be read from
      * @param root the source root in it, with a slash at its end; empty if they lie about freely
-     * @param sources the sources, at least one, sorted by path
+     * @param sources the sources of the program, sorted by path; at least one unless there are tests
+     * @param tests the sources of the tests, by their paths below {@code src/test/java}
      * @param ignored paths of everything else in the tree
      * @param notes what was found and not taken, though somebody may have meant it
      */
     record Found(
-            FileTree tree, String root, List<FileTree.Entry> sources, List<String> ignored, List<Diagnostic> notes) {}
+            FileTree tree, String root, List<FileTree.Entry> sources, SortedMap<String, FileTree.Entry> tests,
+            List<String> ignored, List<Diagnostic> notes) {}
 
     /**
      * Searches.
@@ -79,6 +87,11 @@ final class SourceSearch implements AutoCloseable {
     Found in(FileTree tree) throws IOException, Rejected {
         List<Project> projects = search(tree, "", 0);
         if (projects.isEmpty()) {
+            for (Map.Entry<FileTree, TestSources> alone : tests.entrySet()) {
+                if (!alone.getValue().isEmpty()) {
+                    return new Found(alone.getKey(), "", List.of(), alone.getValue().of(""), List.of(), List.of());
+                }
+            }
             Rejected.ifAny(unreadable);
             throw Rejected.ungradable(noSources());
         }
@@ -89,12 +102,14 @@ final class SourceSearch implements AutoCloseable {
                 .toList();
         unreadable.forEach(one -> notes.add(Diagnostic.warning(one.file(), "was ignored: " + one.message())));
         Set<FileTree.Entry> graded = new HashSet<>(sources);
+        SortedMap<String, FileTree.Entry> own = tests.get(project.tree()).of(project.root());
+        graded.addAll(own.values());
         List<String> ignored = project.entries().stream()
                 .filter(entry -> !graded.contains(entry))
                 .map(FileTree.Entry::path)
                 .toList();
         return new Found(
-                project.tree(), project.root(), sources, ignored, notes.subList(0, Math.min(notes.size(), MAX_NOTES)));
+                project.tree(), project.root(), sources, own, ignored, notes.subList(0, Math.min(notes.size(), MAX_NOTES)));
     }
 
     /** Whether the search has come upon Java sources, in whatever state; to be asked after it. */
@@ -111,25 +126,27 @@ final class SourceSearch implements AutoCloseable {
         List<FileTree.Entry> entries = new ArrayList<>(tree.entries());
         entries.sort(Comparator.comparing(FileTree.Entry::path));
         List<String> ofPacks = packFolders(entries);
+        TestSources found = tests.computeIfAbsent(tree, _ -> new TestSources());
         List<FileTree.Entry> files = entries.stream()
                 .filter(entry -> ofPacks.stream().noneMatch(entry.path()::startsWith))
                 .filter(entry -> entry.kind() == FileTree.Kind.FILE && !SubmissionPaths.isIgnored(entry.path()))
+                .filter(entry -> !(takesTests && found.take(tree, entry, classes, limits)))
                 .filter(entry -> !root(entry).isEmpty() || !("/" + entry.path()).contains("/" + TEST_ROOT))
                 .toList();
         files.forEach(file -> seen.add(file.path()));
         List<Project> projects = projects(tree, archive, files, entries);
         boolean hasLab = projects.stream().anyMatch(Project::isOfLab);
-        hasSources |= !projects.isEmpty();
-        hasLabSources |= hasLab;
+        hasSources |= !projects.isEmpty() || !found.isEmpty();
+        hasLabSources |= hasLab || (projects.isEmpty() && !found.isEmpty());
         if (projects.stream().noneMatch(project -> project.isOfLab() && project.placeholders() == 0)) {
-            boolean opensLibraries = projects.isEmpty();
+            boolean opensLibraries = projects.isEmpty() && found.isEmpty();
             for (FileTree.Entry file : files) {
                 if (Archives.isNamedLikeOne(file.path()) && (opensLibraries || !file.path().endsWith(".jar"))) {
                     projects.addAll(inArchive(tree, file, archive, depth + 1, hasLab));
                 }
             }
         }
-        if (projects.isEmpty()) {
+        if (projects.isEmpty() && found.isEmpty()) {
             SourceChoice.refuseHidden(entries);
         }
         return projects;

@@ -120,7 +120,7 @@ public record Lab(
      * Whether its manifest names hidden tests that are not here, as in a student's installation: it gives no grades.
      */
     public boolean lacksHiddenTests() {
-        return !Files.exists(hiddenJar()) && manifest.tests().stream().anyMatch(test -> test.isHidden() || test.isOpen());
+        return !Files.exists(hiddenJar()) && manifest.entries().stream().anyMatch(test -> test.isHidden() || test.isOpen());
     }
 
     /** The lab as students have it at home: its public tests and no others. What it gives is no grade. */

@@ -36,8 +36,12 @@ public final class RuleText {
         };
     }
 
-    /** A handout in Markdown, followed by a section on the lab's code rules if it has any. */
+    /** A handout in Markdown, followed by sections on the lab's code rules and goals if it has any. */
     public static String addedTo(String handout, LabManifest lab) {
+        return GoalText.addedTo(withRules(handout, lab), lab);
+    }
+
+    private static String withRules(String handout, LabManifest lab) {
         if (lab.rules().isEmpty()) {
             return handout;
         }
@@ -123,13 +127,13 @@ public final class RuleText {
         return names.isEmpty() ? "" : " " + format.replace("%s", names(names));
     }
 
-    private static String names(List<CodeName> names) {
+    static String names(List<CodeName> names) {
         return names.stream()
                 .map(name -> "`%s`".formatted(name.toString().replace("*#", "").replace('#', '.')))
                 .collect(Collectors.joining(", "));
     }
 
-    private static String escaped(String text) {
+    static String escaped(String text) {
         return text.strip().replaceAll("\\s+", " ").replaceAll("[\\\\`*_\\[\\]<>&|~]", "\\\\$0");
     }
 }
