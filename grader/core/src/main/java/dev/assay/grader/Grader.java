@@ -32,6 +32,7 @@ import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorer;
 import dev.assay.grader.score.UnwrittenCode;
 import dev.assay.grader.stub.StubMarks;
+import dev.assay.grader.studenttests.StudentTestRuns;
 import dev.assay.grader.trace.TraceFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,6 +61,7 @@ public final class Grader implements AutoCloseable {
     private final Examiner examiner;
     private final SubmissionBuilder builder;
     private final CheckstyleRun checkstyle;
+    private final StudentTestRuns studentTests;
     private final Map<String, SortedMap<String, byte[]>> references = new ConcurrentHashMap<>();
     private final List<Thread> preparations = new ArrayList<>();
     private final Object versionLock = new Object();
@@ -87,6 +89,7 @@ public final class Grader implements AutoCloseable {
         this.examiner = examiner;
         this.builder = new SubmissionBuilder(installation, compiler);
         this.checkstyle = new CheckstyleRun(examiner.tools(), caches);
+        this.studentTests = new StudentTestRuns(installation, compiler, examiner);
     }
 
     /** A grader that uses existing start-up caches, but does not delay a verdict to build missing ones. */
@@ -183,6 +186,8 @@ public final class Grader implements AutoCloseable {
             throws Rejected {
         Walk walk = new Walk(lab.withPublicTests(), watcher);
         walk.choice = choice;
+        // Bug goals are not checked, but the forbidden calls in the student's tests are.
+        walk.stated = lab.manifest();
         walk.isOwnCode = true;
         walk.keptProcess = repeatedChecks;
         return grade(walk, path, earlier);
@@ -277,6 +282,7 @@ public final class Grader implements AutoCloseable {
         private final Watcher watcher;
         private final List<RunReport.Step> steps = new ArrayList<>();
         private EarlierSolution.Built earlier = EarlierSolution.Built.NOTHING;
+        private LabManifest stated;
         private boolean isOwnCode;
         private TestChoice choice = TestChoice.ALL;
         private Optional<RepeatedChecks> keptProcess = Optional.empty();
@@ -284,6 +290,7 @@ public final class Grader implements AutoCloseable {
         Walk(Lab lab, Watcher watcher) {
             this.lab = lab;
             this.manifest = lab.manifest();
+            this.stated = manifest;
             this.watcher = watcher;
             getReady(lab);
         }
@@ -304,7 +311,7 @@ public final class Grader implements AutoCloseable {
         SubmittedSources intake(String path) throws Rejected {
             watcher.enters("intake");
             long start = System.nanoTime();
-            SubmittedSources submission = new Intake().forLab(manifest).read(path);
+            SubmittedSources submission = new Intake().forLab(stated).read(path);
             left("intake", start);
             return submission;
         }
@@ -350,7 +357,7 @@ public final class Grader implements AutoCloseable {
             return switch (build) {
                 case SubmissionBuild.Failed failed -> ungradable(failed.sources(), failed.diagnostics(), failed.refusals());
                 case SubmissionBuild.Ready(_, Compiled.Classes classes, Admission.Admitted admitted) -> {
-                    UnwrittenCode unwritten = UnwrittenCode.in(lab, classes, submission.files());
+                    UnwrittenCode unwritten = UnwrittenCode.in(lab, classes, submission.program().files());
                     yield examine(
                             submission,
                             classes,
@@ -369,7 +376,7 @@ public final class Grader implements AutoCloseable {
             // While the child is at work, we are not.
             Thread.ofPlatform().daemon().name("grader's version").start(Grader.this::version);
             TestChoice.Chosen chosen = choice.apply(request, classes, compiler, installation);
-            Lab reviewed = manifest.rules().isEmpty() ? lab : chosen.request().lab();
+            Lab reviewed = manifest.rules().isEmpty() && manifest.goals().isEmpty() ? lab : chosen.request().lab();
             FutureTask<Review> review = new FutureTask<>(() -> Review.of(reviewed, classes, contract(lab), checkstyle::on));
             Thread.ofPlatform().daemon().name("review").start(review);
             ExaminationResult examined = in("examine", () -> keptProcess
@@ -386,7 +393,14 @@ public final class Grader implements AutoCloseable {
                     } catch (ExecutionException e) {
                         yield new Graded.Trouble(e.getCause().getMessage(), run, e.getCause() instanceof Review.Failure);
                     }
+                    GoalGrading goals;
+                    try {
+                        goals = goals(chosen.request().lab(), submission, classes, design);
+                    } catch (StudentTestRuns.Trouble trouble) {
+                        yield new Graded.Trouble(trouble.getMessage(), run);
+                    }
                     List<Diagnostic> warnings = new ArrayList<>(classes.warnings());
+                    warnings.addAll(goals.warnings());
                     warnings.addAll(design.advice());
                     warnings.addAll(chosen.warnings());
                     if (isUnconfined()) {
@@ -396,13 +410,25 @@ public final class Grader implements AutoCloseable {
                     yield new Graded.Verdict(
                             scorer.graded(
                                     submission, warnings, trapped, unwritten,
-                                    design.judged(outcomes)),
+                                    goals.addedTo(design.judged(outcomes)), goals.results()),
                             submission.files(),
                             scorer.traces(outcomes),
-                            run);
+                            run(Optional.of(submission), Optional.of(examined)));
                 }
                 case ExaminationResult.Trouble trouble -> new Graded.Trouble(trouble.message(), run);
             };
+        }
+
+        private GoalGrading goals(Lab chosen, SubmittedSources submission, Compiled.Classes classes, Review review)
+                throws StudentTestRuns.Trouble {
+            if (stated.goals().isEmpty() || (!choice.only().isEmpty() && chosen.manifest().goals().isEmpty())) {
+                return GoalGrading.NONE;
+            }
+            long start = System.nanoTime();
+            GoalGrading goals = GoalGrading.of(studentTests, chosen, submission.tests(), classes, review);
+            RunReport.Step tests = steps.removeLast();
+            steps.add(new RunReport.Step(tests.name(), tests.wallMillis() + (System.nanoTime() - start) / 1_000_000));
+            return goals;
         }
 
         private static Review of(FutureTask<Review> review) throws ExecutionException {

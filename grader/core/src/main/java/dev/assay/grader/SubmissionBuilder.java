@@ -53,7 +53,8 @@ public final class SubmissionBuilder {
     }
 
     SubmissionBuild build(Lab lab, SubmittedSources sources, Steps steps) {
-        return switch (steps.in("compile", () -> compiler.compile(sources, Compiler.Contract.of(lab, installation)))) {
+        return switch (steps.in(
+                "compile", () -> compiler.compile(sources.program(), Compiler.Contract.of(lab, installation)))) {
             case Compiled.Diagnostics errors ->
                 new SubmissionBuild.Failed(Optional.of(sources), errors.diagnostics(), List.of());
             case Compiled.Classes classes ->

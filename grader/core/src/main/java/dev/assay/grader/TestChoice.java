@@ -101,7 +101,10 @@ public record TestChoice(OwnTests own, List<String> only, boolean showsPassed) {
         }
         LabManifest manifest = lab.manifest();
         if (!only.isEmpty()) {
-            manifest = manifest.withRulesOf(only);
+            manifest = manifest.withRulesOf(only)
+                    .withGoals(manifest.goals().stream()
+                            .filter(goal -> only.contains(goal.id()))
+                            .toList());
             tests.removeIf(test -> !only.contains(test.id()));
             tests.replaceAll(LabManifest.Test::withoutNeeds);
         }

@@ -6,11 +6,13 @@ import dev.assay.grader.design.Assignment;
 import dev.assay.grader.design.RuleNames;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.junit.TestJar;
+import dev.assay.grader.lab.Goal;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.stub.Stripper;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -21,17 +23,26 @@ final class CodeRuleBuild {
     private CodeRuleBuild() {}
 
     /**
-     * Adds the {@link Assignment} to the jars of a lab with code rules. The jars of other labs stay as they are.
+     * Adds the {@link Assignment} to the jars of a lab with code rules or coverage goals. Other labs stay as they are.
      *
-     * @throws InvalidLab if a rule names a class or member that does not exist
+     * @throws InvalidLab if a rule or a goal names a class or member that does not exist
      */
     static JUnitBuild addedTo(
             JUnitBuild build, LabManifest lab, JUnitSources sources, Installation program, Compiler compiler) {
-        if (lab.rules().isEmpty()) {
+        if (lab.rules().isEmpty() && !lab.measuresCoverage()) {
             return build;
         }
-        List<String> problems =
-                RuleNames.problems(lab.rules(), build.reference().values(), build.libraries(), sources.testedClasses());
+        List<String> problems = new ArrayList<>(RuleNames.problems(
+                lab.rules(), build.reference().values(), build.libraries(), sources.testedClasses()));
+        for (Goal goal : lab.goals()) {
+            if (goal.target() instanceof Goal.Coverage coverage) {
+                coverage.in().stream()
+                        .filter(name -> build.reference().keySet().stream().noneMatch(name::isOf))
+                        .forEach(name -> problems.add(
+                                "studentTests[\"%s\"].in lists \"%s\", but the reference solution has no such class"
+                                        .formatted(goal.id(), name)));
+            }
+        }
         if (!problems.isEmpty()) {
             throw new InvalidLab(problems.stream()
                     .map(problem -> "labs/%s/lab.json: %s".formatted(lab.id(), problem))

@@ -209,9 +209,14 @@ public record JUnitSources(
                 .toList();
     }
 
-    /** The fully qualified names of the top-level classes that students write, sorted. */
+    /** Whether the course supplies the whole program, so that students write only tests. */
+    public boolean isAllSupplied() {
+        return reference.stream().map(Source::path).allMatch(setup.supplied()::contains);
+    }
+
+    /** The fully qualified names of the top-level classes that students write, or else that they only test, sorted. */
     public List<String> testedClasses() {
-        List<Source> given = given();
+        List<Source> given = isAllSupplied() ? List.of() : given();
         return reference.stream()
                 .filter(source -> !given.contains(source))
                 .flatMap(source -> SourceOutline.of(source.path(), source.text()).qualifiedTypes().stream())

@@ -53,7 +53,7 @@ public record RunReport(
      * @param lab the lab's manifest, which says what is hidden
      */
     public RunReport of(Audience audience, LabManifest lab) {
-        Set<String> hidden = lab.tests().stream()
+        Set<String> hidden = lab.entries().stream()
                 .filter(test -> test.visibility() == LabManifest.Visibility.HIDDEN)
                 .map(LabManifest.Test::id)
                 .collect(Collectors.toSet());

@@ -79,7 +79,8 @@ public enum Audience {
     private TestScore forStudent(TestScore test, LabManifest lab) {
         boolean tellsOfItself = switch (test.status()) {
             case FAILED, SPENT -> true;
-            case PASSED, SKIPPED, UNGRADED -> false;
+            case PASSED -> test.isGoal();
+            case SKIPPED, UNGRADED -> false;
         };
         if (!test.isHidden()) {
             return test;

@@ -27,6 +27,7 @@ import java.util.OptionalInt;
  * @param unwritten the methods that still throw the skeleton's exception, in the handout's order; empty unless a test
  *     has stopped at one
  * @param steps the progress in each step that has a test here, in the order of work; empty for a lab without steps
+ * @param missedLines the lines that coverage goals measure and the student's tests miss, sorted by place
  */
 public record Scorecard(
         LabName lab,
@@ -40,7 +41,11 @@ public record Scorecard(
         List<Diagnostic> diagnostics,
         List<Refusal> refusals,
         List<UnwrittenMethod> unwritten,
-        List<StepProgress> steps) {
+        List<StepProgress> steps,
+        List<MissedLine> missedLines) {
+
+    /** The rule of the entries that are goals for the student's tests. */
+    public static final String GOAL = "student-tests";
 
     /** The rule of the tests that the CPU-time backstop stopped or kept from running. */
     public static final String CPU_TIME = Outcome.CPU_TIME;
@@ -53,6 +58,15 @@ public record Scorecard(
         refusals = List.copyOf(refusals);
         unwritten = List.copyOf(unwritten);
         steps = List.copyOf(steps);
+        missedLines = List.copyOf(missedLines);
+    }
+
+    /** A scorecard without missed lines. */
+    public Scorecard(
+            LabName lab, Grader grader, SubmissionName submission, Status status, int score, int max,
+            List<PartScore> parts, List<TestScore> tests, List<Diagnostic> diagnostics, List<Refusal> refusals,
+            List<UnwrittenMethod> unwritten, List<StepProgress> steps) {
+        this(lab, grader, submission, status, score, max, parts, tests, diagnostics, refusals, unwritten, steps, List.of());
     }
 
     /** A scorecard without unwritten methods and steps. */
@@ -66,7 +80,7 @@ public record Scorecard(
     public Scorecard withTests(List<TestScore> others) {
         return new Scorecard(
                 lab, grader, submission, status, score, max, parts, others, diagnostics, refusals,
-                others.stream().anyMatch(TestScore::notStarted) ? unwritten : List.of(), steps);
+                others.stream().anyMatch(TestScore::notStarted) ? unwritten : List.of(), steps, missedLines);
     }
 
     /** The step that a test belongs to, if any. */
@@ -86,6 +100,14 @@ public record Scorecard(
      * @param line the stub's line in the file, counted from 1
      */
     public record UnwrittenMethod(String name, String file, int line) {}
+
+    /**
+     * A line of the program that the student's tests do not cover in full.
+     *
+     * @param line counted from 1
+     * @param wasRun whether a test ran it, so that only some of its branches are missed
+     */
+    public record MissedLine(String file, int line, boolean wasRun, int coveredBranches, int branches) {}
 
     /**
      * Whether the CPU-time backstop ended the grading. Such a grade is not a pure function of its inputs: it must not be
@@ -197,7 +219,7 @@ public record Scorecard(
      * @param title what it shows
      * @param isHidden whether students do not have its source
      * @param status how it has ended
-     * @param score all of {@code max} or nothing
+     * @param score all of {@code max} or nothing, except for a proportional goal
      * @param max what it is worth
      * @param schedules how many simulated runs it consists of
      * @param schedule which of them failed, counted from 0
@@ -283,6 +305,11 @@ public record Scorecard(
         /** Whether the CPU-time backstop stopped this test or kept it from running. */
         public boolean dependsOnMachine() {
             return status == TestStatus.SPENT && rule.equals(Optional.of(CPU_TIME));
+        }
+
+        /** Whether it is a goal for the student's tests, which has a message even if it has passed. */
+        public boolean isGoal() {
+            return rule.equals(Optional.of(GOAL));
         }
 
         /** Whether it was run, and has not passed. */

@@ -13,6 +13,7 @@ import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
 import dev.assay.grader.trace.TraceFile;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -62,12 +63,23 @@ public final class Scorer {
     public Scorecard graded(
             SubmittedSources submission, List<Diagnostic> warnings, List<Refusal> trapped, UnwrittenCode unwritten,
             ExaminationResult.Outcomes outcomes) {
+        return graded(submission, warnings, trapped, unwritten, outcomes, List.of());
+    }
+
+    /**
+     * The same in a lab with goals.
+     *
+     * @param outcomes includes those of the goals
+     */
+    public Scorecard graded(
+            SubmittedSources submission, List<Diagnostic> warnings, List<Refusal> trapped, UnwrittenCode unwritten,
+            ExaminationResult.Outcomes outcomes, List<GoalResult> goals) {
         WorkOrder order = new WorkOrder(lab, unwritten);
         List<StepProgress> steps = order.steps(outcomes.outcomes());
         Optional<String> start = order.firstFailure(outcomes, steps);
         List<TestScore> tests = lab.entries().stream()
                 .map(test -> outcomes.of(test.id())
-                        .map(outcome -> tested(test, outcome, start.equals(Optional.of(test.id())), order))
+                        .map(outcome -> tested(test, outcome, points(test, outcome, goals), start.equals(Optional.of(test.id())), order))
                         .orElseGet(() -> ungraded(test)))
                 .toList();
         Stream<Diagnostic> races = outcomes.outcomes().stream()
@@ -77,7 +89,20 @@ public final class Scorer {
         boolean isUnfinished = tests.stream().anyMatch(test -> test.notStarted() && !test.isStretchGoal());
         return scorecard(
                 Optional.of(submission), Scorecard.Status.GRADED, tests, Stream.concat(warnings.stream(), races).toList(), trapped,
-                isUnfinished ? order.methodsLeft(outcomes) : List.of(), steps);
+                isUnfinished ? order.methodsLeft(outcomes) : List.of(), steps,
+                goals.stream()
+                        .flatMap(goal -> goal.missed().stream())
+                        .distinct()
+                        .sorted(Comparator.comparing(Scorecard.MissedLine::file).thenComparingInt(Scorecard.MissedLine::line))
+                        .toList());
+    }
+
+    private static int points(LabManifest.Test test, Outcome outcome, List<GoalResult> goals) {
+        return goals.stream()
+                .filter(goal -> goal.outcome().testId().equals(test.id()))
+                .map(GoalResult::points)
+                .findFirst()
+                .orElse(outcome.hasPassed() ? test.points() : 0);
     }
 
     /** The recordings of the failures, by the ids of their tests. */
@@ -105,7 +130,7 @@ public final class Scorer {
     public Scorecard ungradable(
             Optional<SubmittedSources> submission, List<Diagnostic> diagnostics, List<Refusal> refusals) {
         List<TestScore> tests = lab.entries().stream().map(this::ungraded).toList();
-        return scorecard(submission, Scorecard.Status.UNGRADABLE, tests, diagnostics, refusals, List.of(), List.of());
+        return scorecard(submission, Scorecard.Status.UNGRADABLE, tests, diagnostics, refusals, List.of(), List.of(), List.of());
     }
 
     private Scorecard scorecard(
@@ -115,7 +140,8 @@ public final class Scorer {
             List<Diagnostic> diagnostics,
             List<Refusal> refusals,
             List<Scorecard.UnwrittenMethod> unwritten,
-            List<StepProgress> steps) {
+            List<StepProgress> steps,
+            List<Scorecard.MissedLine> missedLines) {
         List<PartScore> parts = lab.parts().stream()
                 .map(part -> new PartScore(part.id(), part.title(), sum(part, tests), part.points()))
                 .toList();
@@ -139,7 +165,8 @@ public final class Scorer {
                                 one.file(), one.line(), one.rule().id(), one.message(), one.instead()))
                         .toList(),
                 unwritten,
-                steps);
+                steps,
+                missedLines);
     }
 
     private static int sum(LabManifest.Part part, List<TestScore> tests) {
@@ -158,7 +185,7 @@ public final class Scorer {
                         .toList());
     }
 
-    private TestScore tested(LabManifest.Test test, Outcome outcome, boolean startHere, WorkOrder order) {
+    private TestScore tested(LabManifest.Test test, Outcome outcome, int points, boolean startHere, WorkOrder order) {
         boolean hasPassed = outcome.hasPassed();
         return new TestScore(
                 test.id(),
@@ -166,7 +193,7 @@ public final class Scorer {
                 test.title(),
                 isHidden(test),
                 statusOf(outcome.status()),
-                hasPassed ? test.points() : 0,
+                points,
                 test.points(),
                 (lab.has(Capability.SIMULATED_THREADS) && lab.rule(test.id()).isEmpty() ? lab.setup().threads().schedules() : test.schedules()) * seedFactor,
                 outcome.schedule() < 0 ? OptionalInt.empty() : OptionalInt.of(outcome.schedule()),
@@ -179,7 +206,7 @@ public final class Scorer {
                 hint(test, outcome),
                 outcome.trace().map(run -> TRACES + test.id() + ".json"),
                 Stream.concat(test.needs().stream(), present(outcome.unmetNeed()).stream()).distinct().toList(),
-                isHidden(test) && !hasPassed ? present(outcome.statement()) : Optional.empty(),
+                isHidden(test) && (!hasPassed || lab.goal(test.id()).isPresent()) ? present(outcome.statement()) : Optional.empty(),
                 startHere,
                 order.isNotStarted(outcome),
                 order.stubOf(outcome).map(UnwrittenCode::method),
@@ -189,6 +216,9 @@ public final class Scorer {
 
     /** The most specific advice: the violation's own, then the test's if it is for the broken rule, then the rule's. */
     private Optional<String> hint(LabManifest.Test test, Outcome outcome) {
+        if (lab.goal(test.id()).isPresent()) {
+            return present(test.hint()).filter(_ -> outcome.status() == Outcome.Status.FAILED);
+        }
         // A test's hint is about its rule, which says nothing about code that ran out of fuel.
         return outcome.status() == Outcome.Status.FAILED
                 ? present(outcome.hint())

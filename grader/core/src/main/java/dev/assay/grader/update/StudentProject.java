@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.assay.grader.io.Sha256;
 import dev.assay.grader.lab.CodeRule;
+import dev.assay.grader.lab.Goal;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
@@ -87,11 +88,19 @@ public final class StudentProject {
                             .equals(current.rules().stream()
                                     .map(CodeRule::asAdvice)
                                     .toList())
+                    || !withoutPoints(own).equals(withoutPoints(current))
                     || current.tests().stream().anyMatch(test -> !test.isHidden() && !ids.contains(test.id()));
         } catch (InvalidLab damaged) {
             // An update replaces the damaged file too.
             return true;
         }
+    }
+
+    /** The goals that decide what {@code check} measures. */
+    private static List<Goal> withoutPoints(LabManifest lab) {
+        return lab.withPublicTests().goals().stream()
+                .map(goal -> goal.withPoints(0))
+                .toList();
     }
 
     /** The id of a project's lab. A project that was published with {@code --allow-own} contains a second lab. */

@@ -107,13 +107,13 @@ public final class Questioner implements AutoCloseable {
      * @throws NothingToAsk if the submission does not compile, fails the allow-list check, or has too little code
      */
     public QuestionSheet ask(SubmittedSources submission, String student, String key, int count) throws NothingToAsk {
-        return ask(submission, student, key, count, MAX_TESTS);
+        return ask(submission.program(), student, key, count, MAX_TESTS);
     }
 
     /** Like {@link #ask}, but records all public tests, however many the lab has. */
     public QuestionSheet askAfterAllTests(SubmittedSources submission, String student, String key, int count)
             throws NothingToAsk {
-        return ask(submission, student, key, count, Integer.MAX_VALUE);
+        return ask(submission.program(), student, key, count, Integer.MAX_VALUE);
     }
 
     private QuestionSheet ask(SubmittedSources submission, String student, String key, int count, int maxTests)

@@ -62,6 +62,11 @@ public final class Advice {
 
     /** How to find the cause of a failure that a student cannot run. */
     static String forHidden(Scorecard card, TestScore test) {
+        if (test.isGoal()) {
+            return ("`./assay check` does not run %s, because it needs the course's solutions. Compare your tests with the"
+                            + " handout: they must accept all that it allows, and check all that it requires.")
+                    .formatted(id(test));
+        }
         return ("%s is a hidden test, so `./assay check` does not run it. To reproduce the failure,"
                         + (card.lab().has(Capability.SIMULATED_SERVERS) ? " run `./assay stress` if your project has it, or" : "")
                         + " write a test for this situation"

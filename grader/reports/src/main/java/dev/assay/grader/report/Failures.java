@@ -63,6 +63,15 @@ public final class Failures {
                 .toList();
     }
 
+    /** The goals for the student's tests that have passed, and have a message with their figures. */
+    public static List<TestScore> reachedGoals(Scorecard card) {
+        return card.tests().stream()
+                .filter(test -> test.isGoal()
+                        && test.status() == TestStatus.PASSED
+                        && test.message().isPresent())
+                .toList();
+    }
+
     /** The heading of the list of {@link #skipped} tests. */
     public static String skippedTitle(Scorecard card) {
         return skipped(card).stream().anyMatch(TestScore::isNotCounted) ? "Not counted" : "Not run";
@@ -104,7 +113,10 @@ public final class Failures {
         Optional<Place> place = place(card, test).filter(known -> known.line() > 0);
         boolean hasSpecificMessages =
                 !card.steps().isEmpty() && card.lab().runtime().isEmpty();
-        if (test.message().isEmpty() || test.measurement().isPresent() || (place.isEmpty() && !hasSpecificMessages)) {
+        if (test.isGoal()
+                || test.message().isEmpty()
+                || test.measurement().isPresent()
+                || (place.isEmpty() && !hasSpecificMessages)) {
             return Optional.empty();
         }
         boolean ignoresValues = place.isPresent() && !card.steps().isEmpty();

@@ -1,6 +1,7 @@
 package dev.assay.grader.report;
 
 import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.score.Audience;
 import dev.assay.grader.score.Scorecard;
@@ -59,6 +60,11 @@ public record ReportContent(
 
     /** The path of a source in its repository, on one line. */
     String placeOf(String file) {
-        return Sentences.line(sourceRoot + file);
+        return Sentences.line(pathOf(file));
+    }
+
+    /** The path of a source in its repository. That of a student's test already starts with its source root. */
+    String pathOf(String file) {
+        return (file.startsWith(SubmittedSources.TEST_ROOT) ? sourceRoot.replaceFirst("src/main/java/$", "") : sourceRoot) + file;
     }
 }

@@ -87,7 +87,7 @@ public final class Sarif {
             region.put("startColumn", finding.column());
         }
         Json place = new Json()
-                .put("artifactLocation", new Json().put("uri", uri(content.sourceRoot() + file)))
+                .put("artifactLocation", new Json().put("uri", uri(content.pathOf(file))))
                 .put("region", region);
         return new Json()
                 .put("ruleId", finding.rule())

@@ -61,6 +61,14 @@ public final class ScoreJson {
                     .putTexts("tests", step.tests())
                     .put("unwritten", step.unwritten(), ScoreJson::method));
         }
+        if (!card.missedLines().isEmpty()) {
+            json.put("missedLines", card.missedLines(), line -> new Json()
+                    .put("file", bounded(line.file()))
+                    .put("line", line.line())
+                    .put("wasRun", line.wasRun())
+                    .put("coveredBranches", line.coveredBranches())
+                    .put("branches", line.branches()));
+        }
         return (card.dependsOnMachine() ? json.put("dependsOnMachine", true) : json).bytes();
     }
 

@@ -53,7 +53,14 @@ final class ScoreReader {
                         text(one, "file"), number(one, "line"), text(one, "rule"), text(one, "message"),
                         text(one, "instead"))),
                 json.get("unwritten").ifPresent().map(all -> all.list(ScoreReader::method)).orElse(List.of()),
-                json.get("steps").ifPresent().map(all -> all.list(ScoreReader::step)).orElse(List.of()));
+                json.get("steps").ifPresent().map(all -> all.list(ScoreReader::step)).orElse(List.of()),
+                json.get("missedLines").ifPresent().map(all -> all.list(ScoreReader::missedLine)).orElse(List.of()));
+    }
+
+    private static Scorecard.MissedLine missedLine(JsonValue line) {
+        return new Scorecard.MissedLine(
+                text(line, "file"), number(line, "line"), line.get("wasRun").bool(), number(line, "coveredBranches"),
+                number(line, "branches"));
     }
 
     private static StepProgress step(JsonValue step) {

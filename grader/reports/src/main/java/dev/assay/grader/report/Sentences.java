@@ -99,7 +99,9 @@ final class Sentences {
     /** Why a test has failed, or why it has not been run. */
     static String verdict(TestScore test) {
         return switch (test.status()) {
-            case PASSED -> test.schedules() == 1 ? "Passed." : "Passed, %d schedules.".formatted(test.schedules());
+            case PASSED -> test.schedules() == 1
+                    ? "Passed." + test.message().filter(_ -> test.isGoal()).map(figures -> " " + lines(figures)).orElse("")
+                    : "Passed, %d schedules.".formatted(test.schedules());
             case FAILED, SPENT -> {
                 if (test.notStarted()) {
                     yield "Not started: this test needs %s, which is not written yet."

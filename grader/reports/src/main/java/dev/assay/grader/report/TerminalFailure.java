@@ -109,6 +109,10 @@ final class TerminalFailure {
 
     /** Shows what {@code check --test} asks for although there is no failure to explain. */
     void withoutFailure() {
+        for (TestScore goal : Failures.reachedGoals(card)) {
+            heading(goal);
+            page.indented("", goal.message().orElseThrow(), Colour.DIM);
+        }
         for (TestScore test : card.tests()) {
             boolean hasStopped = test.notStarted() && test.stub().isPresent();
             if (test.isShownPass()

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * students get it, so it has names but no code.
  */
 public final class Assignment {
-    /** The resource of the contract jar that has the {@link #text}. Only a lab with code rules has it. */
+    /** The resource of the contract jar that has the {@link #text}. Only code rules and coverage goals need it. */
     public static final String RESOURCE = "assignment.txt";
 
     private enum Fact {

@@ -10,6 +10,7 @@ import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.lab.CodeRule;
+import dev.assay.grader.lab.Goal;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.RuleText;
@@ -39,6 +40,7 @@ final class CodeReview implements Review {
 
     private final LabManifest lab;
     private final List<Verdict> verdicts;
+    private final Map<Goal, String> unwrittenGoals;
 
     /**
      * The result of one rule.
@@ -64,14 +66,15 @@ final class CodeReview implements Review {
         }
     }
 
-    private CodeReview(LabManifest lab, List<Verdict> verdicts) {
+    private CodeReview(LabManifest lab, List<Verdict> verdicts, Map<Goal, String> unwrittenGoals) {
+        this.unwrittenGoals = unwrittenGoals;
         this.lab = lab;
         this.verdicts = verdicts;
     }
 
     static CodeReview of(Lab lab, Compiled.Classes classes, Style style) {
-        if (lab.manifest().rules().isEmpty()) {
-            return new CodeReview(lab.manifest(), List.of());
+        if (lab.manifest().rules().isEmpty() && !lab.manifest().measuresCoverage()) {
+            return new CodeReview(lab.manifest(), List.of(), Map.of());
         }
         // A file without classes is empty, or was ignored because it does not compile and no test needs it.
         Set<String> compiled = Set.copyOf(classes.sources().values());
@@ -80,9 +83,9 @@ final class CodeReview implements Review {
                 .filter(file -> !classes.given().contains(file.path()))
                 .toList();
         Assignment assignment = assignment(lab);
-        List<Verdict> verdicts;
+        CodeReview review;
         try {
-            verdicts = WorkLimit.STANDARD.run("code rules", () -> check(lab, assignment, classes, own));
+            review = WorkLimit.STANDARD.run("code rules", () -> check(lab, assignment, classes, own));
         } catch (WorkLimit.Exceeded e) {
             throw new Failure(
                     "checking the code rules takes too much %s; use fewer and simpler classes"
@@ -96,18 +99,19 @@ final class CodeReview implements Review {
         }
         return new CodeReview(
                 lab.manifest(),
-                verdicts.stream()
+                review.verdicts.stream()
                         .map(verdict -> verdict.rule().check() instanceof CodeRule.Checkstyle settings && !own.isEmpty()
                                 ? withStyle(verdict, settings, style.apply(lab, own))
                                 : verdict)
-                        .toList());
+                        .toList(),
+                review.unwrittenGoals);
     }
 
     private static Assignment assignment(Lab lab) {
         byte[] text = TestJar.read(lab.contractJar()).resources().get(Assignment.RESOURCE);
         if (text == null) {
             throw new Failure(
-                    "%s was built without its code rules; add them to lab.json in the pack's sources, and build or publish it again"
+                    "%s was built without its code rules or goals; add them to lab.json in the pack's sources, and build or publish it again"
                             .formatted(lab.manifest().id()),
                     null);
         }
@@ -115,7 +119,7 @@ final class CodeReview implements Review {
     }
 
     /** Checks everything but what Checkstyle finds. */
-    private static List<Verdict> check(Lab lab, Assignment assignment, Compiled.Classes classes, List<SourceFile> own) {
+    private static CodeReview check(Lab lab, Assignment assignment, Compiled.Classes classes, List<SourceFile> own) {
         Map<String, byte[]> libraries = TestJar.read(lab.librariesJar()).classes();
         SubmittedCode code = new SubmittedCode(
                 classes,
@@ -141,7 +145,13 @@ final class CodeReview implements Review {
                     List.of(),
                     rule.points() > 0 ? unwritten.reason(rule) : Optional.empty()));
         }
-        return verdicts;
+        Map<Goal, String> unwrittenGoals = new HashMap<>();
+        for (Goal goal : lab.manifest().goals()) {
+            if (goal.target() instanceof Goal.Coverage coverage) {
+                unwritten.reason(coverage).ifPresent(reason -> unwrittenGoals.put(goal, reason));
+            }
+        }
+        return new CodeReview(lab.manifest(), verdicts, unwrittenGoals);
     }
 
     private static Verdict withStyle(Verdict verdict, CodeRule.Checkstyle settings, CheckstyleRun.Result result) {
@@ -247,15 +257,25 @@ final class CodeReview implements Review {
                 "");
     }
 
+    @Override
+    public Optional<String> brokenRuleFor(String partId) {
+        return verdicts.stream()
+                .filter(verdict ->
+                        verdict.isBroken() && verdict.rule().requiredFor().contains(partId))
+                .map(verdict -> verdict.rule().id())
+                .findFirst();
+    }
+
+    @Override
+    public Optional<String> unwritten(Goal goal) {
+        return Optional.ofNullable(unwrittenGoals.get(goal));
+    }
+
     /** A test that failed keeps its failure, so that the student can fix both at once. */
     private Outcome withConditions(Outcome outcome) {
         return lab.test(outcome.testId())
                 .filter(test -> outcome.hasPassed() && test.points() > 0)
-                .flatMap(test -> verdicts.stream()
-                        .filter(verdict -> verdict.isBroken()
-                                && verdict.rule().requiredFor().contains(test.part()))
-                        .map(verdict -> verdict.rule().id())
-                        .findFirst())
+                .flatMap(test -> brokenRuleFor(test.part()))
                 .map(rule -> notCounted(
                         outcome.testId(),
                         "It passed, but its points need %s, which did not pass.".formatted(rule),

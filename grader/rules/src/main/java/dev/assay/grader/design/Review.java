@@ -6,9 +6,11 @@ import dev.assay.grader.examine.ExaminationResult.Outcomes;
 import dev.assay.grader.intake.Diagnostic;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.lab.Capability;
+import dev.assay.grader.lab.Goal;
 import dev.assay.grader.lab.Lab;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 
 /** What a lab's rules find in a submission: the design rules of a lab with a contract, or the code rules of a JUnit lab. */
@@ -43,6 +45,16 @@ public sealed interface Review permits DesignReview, CodeReview {
 
     /** The findings that are shown as warnings, beside those of the compiler. */
     List<Diagnostic> advice();
+
+    /** The id of a broken rule that withholds the points of a part, if there is one. */
+    default Optional<String> brokenRuleFor(String partId) {
+        return Optional.empty();
+    }
+
+    /** Why a goal cannot earn points yet, because it measures code that is not written; empty if it can. */
+    default Optional<String> unwritten(Goal goal) {
+        return Optional.empty();
+    }
 
     /** The outcomes of the tests, with the effects of the rules. */
     Outcomes judged(Outcomes outcomes);

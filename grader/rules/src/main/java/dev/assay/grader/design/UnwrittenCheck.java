@@ -4,10 +4,12 @@ import dev.assay.grader.design.Assignment.Method;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.lab.CodeName;
 import dev.assay.grader.lab.CodeRule;
+import dev.assay.grader.lab.Goal;
 import java.lang.classfile.MethodModel;
 import java.lang.reflect.AccessFlag;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,18 +49,28 @@ record UnwrittenCheck(Assignment assignment, SubmittedCode code, List<SourceFile
                         .filter(_ -> isUnchanged));
     }
 
+    /** Why a coverage goal cannot earn its points yet; empty if it can. One call would cover all of a stub. */
+    Optional<String> reason(Goal.Coverage goal) {
+        return lackingMajority("goal", goal.in(), assignment.toWrite(), method -> isWritten(method, false));
+    }
+
     private Optional<String> lackingMajority(CodeRule rule, List<Method> methods) {
+        return lackingMajority("rule", rule.in(), methods, method -> isWritten(rule, method));
+    }
+
+    private static Optional<String> lackingMajority(
+            String subject, List<CodeName> scope, List<Method> methods, Predicate<Method> isWritten) {
         List<Method> covered = methods.stream()
-                .filter(method -> rule.in().isEmpty() || rule.in().stream().anyMatch(name -> includes(name, method)))
+                .filter(method -> scope.isEmpty() || scope.stream().anyMatch(name -> includes(name, method)))
                 .toList();
         List<String> unwritten = covered.stream()
-                .filter(method -> !isWritten(rule, method))
+                .filter(isWritten.negate())
                 .map(UnwrittenCheck::label)
                 .toList();
         return covered.isEmpty() || 2 * unwritten.size() < covered.size()
                 ? Optional.empty()
-                : Optional.of("This rule earns its points after you have written most of the methods. Not written: %s."
-                        .formatted(list(unwritten)));
+                : Optional.of("This %s earns its points after you have written most of the methods. Not written: %s."
+                        .formatted(subject, list(unwritten)));
     }
 
     private static boolean includes(CodeName name, Method method) {
@@ -70,8 +82,12 @@ record UnwrittenCheck(Assignment assignment, SubmittedCode code, List<SourceFile
                 .anyMatch(type -> name.isOf(ClassIndex.name(type)) && RuleNames.declares(type, name));
     }
 
-    /** The nearest class that declares the method decides, so an inherited implementation counts. */
     private boolean isWritten(CodeRule rule, Method wanted) {
+        return isWritten(wanted, rule.check() == CodeRule.Structure.RECURSIVE);
+    }
+
+    /** The nearest class that declares the method decides, so an inherited implementation counts. */
+    private boolean isWritten(Method wanted, boolean mustRecurse) {
         List<MethodModel> declared = code.index
                 .methods(wanted.owner(), wanted.name())
                 .filter(method -> method.code().isPresent() && !method.flags().has(AccessFlag.SYNTHETIC))
@@ -81,7 +97,7 @@ record UnwrittenCheck(Assignment assignment, SubmittedCode code, List<SourceFile
                 .filter(method -> ClassIndex.owner(method).equals(ClassIndex.owner(declared.getFirst())))
                 .anyMatch(method -> !assignment.isUnwritten(method)
                         // Under other rules, checking its arguments may be a method's whole job.
-                        && !(rule.check() == CodeRule.Structure.RECURSIVE && GuardedStub.is(method, code, assignment)));
+                        && !(mustRecurse && GuardedStub.is(method, code, assignment)));
     }
 
     private static String label(Method method) {

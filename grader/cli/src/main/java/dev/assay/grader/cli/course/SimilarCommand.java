@@ -62,12 +62,12 @@ public final class SimilarCommand extends LabCommand {
     @Override
     public Integer call() throws IOException {
         Installation program = program();
-        program.labFolders().lab(labId);
+        boolean hasTests = !program.labFolders().lab(labId).manifest().goals().isEmpty();
         if (!Files.isRegularFile(jar)) {
             throw usage("%s does not exist; download JPlag from https://github.com/jplag/JPlag/releases"
                     .formatted(jar));
         }
-        Path skeleton = program.checkout(labId).resolve("skeletons").resolve(labId).resolve("src/main/java");
+        Path skeleton = program.checkout(labId).resolve("skeletons").resolve(labId).resolve(hasTests ? "src" : "src/main/java");
         try (Gradebook grades = store.openExisting()) {
             TreeMap<String, SubmittedSources> latest = new TreeMap<>();
             for (Attempt attempt : grades.ledger().latestByGroup(labId)) {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Unpacks a platform's package, has it grade reference solutions, and compares the results with this machine's. */
 public final class PackageSelfTest {
@@ -102,7 +103,7 @@ public final class PackageSelfTest {
             return "self-test: the reference solution of %s passes all %d tests with %s"
                     .formatted(
                             id,
-                            packaged.tests().size(),
+                            withoutGoals(packaged).count(),
                             bundle.items().containsKey(programFolder + "jdk/bin/java")
                                     ? "the package's own Java"
                                     : "the package and this machine's Java");
@@ -173,8 +174,13 @@ public final class PackageSelfTest {
         return ScoreJson.read(Files.readAllBytes(out.resolve("score.json")));
     }
 
+    /** A reference solution has no tests of its own, so it reaches no goal. */
+    private static Stream<Scorecard.TestScore> withoutGoals(Scorecard card) {
+        return card.tests().stream().filter(test -> !test.isGoal());
+    }
+
     private static List<String> notPassed(Scorecard card) {
-        return card.tests().stream()
+        return withoutGoals(card)
                 .filter(test -> test.status() != Scorecard.TestStatus.PASSED)
                 .map(Scorecard.TestScore::id)
                 .toList();

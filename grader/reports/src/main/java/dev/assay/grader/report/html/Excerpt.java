@@ -4,6 +4,7 @@ import dev.assay.grader.intake.SourceFile;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /** Shows the place in a student's file that a sentence is about: its line, marked, and a few around it. */
@@ -37,6 +38,40 @@ final class Excerpt {
         Element figure = Element.of("figure", "source").add(Element.of("figcaption").text("bdi", "path", place));
         lines(file, line).ifPresent(text -> figure.add(code(place + context, text, line, column)));
         return figure;
+    }
+
+    /** The lines of a file that have notes, marked, with a few lines around each. */
+    Element marking(String file, SortedMap<Integer, String> notes) {
+        Element figure = Element.of("figure", "source").add(Element.of("figcaption").text("bdi", "path", file));
+        Optional<List<String>> text = lines(file, notes.lastKey());
+        if (text.isEmpty()) {
+            return figure.text("p", "quiet", notes.entrySet().stream()
+                    .map(note -> "line %d (%s)".formatted(note.getKey(), note.getValue()))
+                    .collect(Collectors.joining(", ")));
+        }
+        Element code = Element.of("pre", "code")
+                .with("tabindex", "0").with("role", "region").with("aria-label", "Missed lines of " + file);
+        String format = "%" + Integer.toString(text.get().size()).length() + "d  ";
+        int last = 0;
+        for (int number = 1; number <= text.get().size(); number++) {
+            if (notes.subMap(number - LINES_AFTER, number + LINES_AFTER + 1).isEmpty()) {
+                continue;
+            }
+            if (last > 0 && last < number - 1) {
+                code.add(Element.of("span", "no").text("  ...")).lines("\n");
+            }
+            last = number;
+            String content = content(text.get().get(number - 1));
+            if (notes.containsKey(number)) {
+                code.add(Element.of("mark")
+                        .add(Element.of("span", "no").text("> " + format.formatted(number)))
+                        .text(content)
+                        .text("span", "no", "  ← " + notes.get(number))).lines("\n");
+            } else {
+                code.add(Element.of("span", "no").text("  " + format.formatted(number))).lines(content + "\n");
+            }
+        }
+        return figure.add(code);
     }
 
     private Optional<List<String>> lines(String file, int line) {

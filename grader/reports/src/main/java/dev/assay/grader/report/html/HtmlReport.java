@@ -65,6 +65,7 @@ public final class HtmlReport {
         tests.notRun().ifPresent(main::add);
         tests.notStarted().ifPresent(main::add);
         tests.passed().ifPresent(main::add);
+        new GoalSections(card, new Excerpt(sources)).missedLines().ifPresent(main::add);
         new FindingsSection(card, new Excerpt(sources)).refusals().ifPresent(main::add);
         return PAGE.bytes(
                 "Check: " + card.lab().title(), Element.of("div", "page").add(new ReportHeader(card).ofCheck(), main));
@@ -86,6 +87,9 @@ public final class HtmlReport {
             tests.toMend().ifPresent(main::add);
             tests.notRun().ifPresent(main::add);
             tests.notStarted().ifPresent(main::add);
+            GoalSections goals = new GoalSections(card, excerpt);
+            goals.reached().ifPresent(main::add);
+            goals.missedLines().ifPresent(main::add);
             findings.refusals().ifPresent(main::add);
             findings.diagnostics().ifPresent(main::add);
             main.add(tests.all());

@@ -60,7 +60,8 @@ final class Tests {
                 () -> fact(body, "Why",
                         Element.of("span", "quiet").text(
                                 "This hidden test failed. Its title and hint describe what it checks.")));
-        Failures.place(card, test).ifPresent(place -> fact(body, "Where", excerpt.of(place.file(), place.line(), 0)));
+        // The lines that a goal misses have a section of their own.
+        Failures.place(card, test).filter(_ -> !test.isGoal() || card.missedLines().isEmpty()).ifPresent(place -> fact(body, "Where", excerpt.of(place.file(), place.line(), 0)));
         if (sameCause.size() > 1) {
             fact(body, "Also in", others(sameCause));
         }
@@ -74,7 +75,7 @@ final class Tests {
         Failures.todo(test).ifPresent(todo -> fact(body, "To do", Element.of("bdi", "said").text(todo)));
         test.hint().ifPresent(hint -> fact(body, "Hint", Element.of("span", "hint").lines(hint)));
         output(body, test);
-        if (test.isHidden()) {
+        if (test.isHidden() && !test.isGoal()) {
             fact(body, "Test", Element.of("span", "quiet").text("Hidden: this test is not in the student project."));
         }
         return article(test, status, body);
@@ -252,7 +253,7 @@ final class Tests {
                         : "%s / %s".formatted(Points.words(test.score()), Points.words(test.max()))));
     }
 
-    private static Optional<Element> section(String id, String title, List<Element> content) {
+    static Optional<Element> section(String id, String title, List<Element> content) {
         return content.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Element.of("section")

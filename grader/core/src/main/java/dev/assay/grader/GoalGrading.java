@@ -1,0 +1,72 @@
+package dev.assay.grader;
+
+import dev.assay.grader.compile.Compiled;
+import dev.assay.grader.design.Review;
+import dev.assay.grader.examine.ExaminationResult.Outcomes;
+import dev.assay.grader.intake.Diagnostic;
+import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.lab.Goal;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.score.GoalResult;
+import dev.assay.grader.score.GoalScorer;
+import dev.assay.grader.studenttests.StudentTestRuns;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * What a student's tests earn in the goals of a lab.
+ *
+ * @param results one for each goal, in their order
+ * @param warnings the forbidden calls in the tests
+ */
+record GoalGrading(List<GoalResult> results, List<Diagnostic> warnings) {
+    static final GoalGrading NONE = new GoalGrading(List.of(), List.of());
+
+    /** Runs the tests. In a lab without goals, they are only checked for forbidden calls. */
+    static GoalGrading of(
+            StudentTestRuns runs, Lab lab, List<SourceFile> tests, Compiled.Classes program, Review review)
+            throws StudentTestRuns.Trouble {
+        LabManifest manifest = lab.manifest();
+        GoalScorer scorer = new GoalScorer(
+                runs.run(lab, tests, program, Set.copyOf(manifest.bugs()), manifest.measuresCoverage()),
+                manifest.setup().supplied());
+        return new GoalGrading(
+                manifest.goals().stream()
+                        .map(goal -> withheld(goal, scorer.score(goal), review))
+                        .toList(),
+                scorer.warnings());
+    }
+
+    private static GoalResult withheld(Goal goal, GoalResult result, Review review) {
+        Optional<GoalResult> byRule = review.brokenRuleFor(goal.part())
+                .filter(_ -> result.points() > 0)
+                .map(rule -> GoalScorer.notCounted(
+                        goal,
+                        "%s\nThe points of this goal need %s, which did not pass."
+                                .formatted(
+                                        result.outcome()
+                                                .statement()
+                                                .lines()
+                                                .findFirst()
+                                                .orElseThrow(),
+                                        rule),
+                        rule));
+        return review.unwritten(goal)
+                .map(reason -> GoalScorer.notCounted(goal, reason, ""))
+                .or(() -> byRule)
+                .orElse(result);
+    }
+
+    /** The outcomes of the tests and rules, followed by those of the goals. */
+    Outcomes addedTo(Outcomes outcomes) {
+        return new Outcomes(
+                Stream.concat(outcomes.outcomes().stream(), results.stream().map(GoalResult::outcome))
+                        .toList(),
+                outcomes.printed(),
+                outcomes.printedDroppedChars(),
+                outcomes.facts());
+    }
+}
