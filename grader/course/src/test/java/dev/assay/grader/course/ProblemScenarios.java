@@ -10,6 +10,7 @@ import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.read.CourseJson;
 import dev.assay.grader.course.update.CourseFolder;
 import dev.assay.grader.course.update.GradingSettings;
+import dev.assay.grader.io.Folders;
 import dev.assay.grader.score.GradeInputs;
 import dev.assay.grader.score.Scorecard;
 import java.nio.charset.StandardCharsets;
@@ -129,6 +130,21 @@ record ProblemScenarios(FakeCourse course) {
                                             .counted("kv", "ada")
                                             .getFirst()
                                             .digest());
+                };
+            case UNREAD_TESTS ->
+                () -> {
+                    roster(ON_TIME);
+                    GradingSettings.recordGoals(course.book, "kv", true);
+                    Folders.delete(course.folder.resolve("partial"));
+                    update();
+                };
+            case ACTION_BEFORE_GOALS ->
+                () -> {
+                    roster(ON_TIME);
+                    course.decide(new Decision.Retime(course.latest("bo"), LATE));
+                    GradingSettings.recordGoals(course.book, "kv", true);
+                    course.project("partial", 70);
+                    update();
                 };
             case UNRECORDED_PUSH -> () -> push(1, "bo", "", false);
             case SEVERAL_REPOSITORIES ->

@@ -96,11 +96,13 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
         }
         boolean hasRoster = runs.stream().anyMatch(run -> run.is(Source.Role.ROSTER));
         PushChecks pushes = new PushChecks(ledger, policy, labId, problems);
+        GoalChecks goals = new GoalChecks(ledger, policy, labId, problems);
         for (Mark mark : marks) {
             checkCompleteness(mark);
             checkActions(mark);
             checkCorrections(mark, ledger.corrections(labId, mark.student().id()));
             pushes.check(mark);
+            goals.check(mark);
             mark.attempt().ifPresent(one -> checkOrigin(mark, one, hasRoster));
             if (mark.basis().deadline().isPresent()) {
                 checkZones(mark);

@@ -83,6 +83,16 @@ public enum ProblemType {
             Reach.LAB_ATTEMPTS,
             "submissions were graded with different versions or settings of the lab; run `assay class" + " regrade`"),
     CHANGED_LAB(Kind.STALE, Reach.LAB_ATTEMPTS, "the lab has changed since grading; regrade it"),
+    UNREAD_TESTS(
+            Kind.STALE,
+            Reach.ATTEMPTS,
+            "the work was stored without the student's tests, before the lab had goals; restore the submitted files and"
+                    + " run `assay class update` (with --github for pushes), or accept the problem to grade it without tests"),
+    ACTION_BEFORE_GOALS(
+            Kind.STALE,
+            Reach.ATTEMPTS,
+            "a submission was read again because of the lab's goals, so its withdrawal or retiming no longer applies;"
+                    + " repeat that command, or use `assay class undo`"),
     OLD_COPY(
             Kind.STALE,
             Reach.LAB_ATTEMPTS,

@@ -9,6 +9,7 @@ import dev.assay.grader.course.model.Push;
 import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.course.model.UnreadTests;
 import dev.assay.grader.course.model.Upload;
 import dev.assay.grader.course.store.ClassStore;
 import java.io.IOException;
@@ -121,10 +122,11 @@ public record PushCollector(
         Map<Long, List<Push>> known =
                 store.pushes().all(lab.labId()).stream().collect(Collectors.groupingBy(Push::repository));
         List<Push.Repository> before = store.pushes().repositories(lab.labId());
+        UnreadTests stale = store.history().unreadTests(lab.labId());
         List<Read> news = new ArrayList<>(Parallel.map(
                 changed(listing),
                 THREADS,
-                one -> read(one, known.getOrDefault(one.remote().id(), List.of()))));
+                one -> read(one, known.getOrDefault(one.remote().id(), List.of()), stale)));
         news.removeIf(one -> one.pushes().isEmpty() && before.contains(one.repository()));
         boolean isRead = news.stream()
                 .map(Read::repository)
@@ -149,6 +151,10 @@ public record PushCollector(
                             news.stream().map(Read::repository).toList(),
                             news.stream().flatMap(one -> one.pushes().stream()).toList(),
                             news.stream().flatMap(one -> one.rows().stream()).toList());
+            store.history()
+                    .recordReread(
+                            lab.labId(),
+                            news.stream().flatMap(one -> one.pushes().stream()).map(UnreadTests::key));
         }
         store.history().record(lab.labId(), ProblemType.UNLISTED_REPOSITORIES.setting(), failure);
         if (failure.isEmpty()) {
@@ -163,7 +169,7 @@ public record PushCollector(
         Optional<GitHub.Repository> template = listing.repositories().stream()
                 .filter(one -> one.name().equalsIgnoreCase(lab.template()))
                 .filter(one ->
-                        !store.history().setting(lab.labId(), TEMPLATE_VERSION).equals(Optional.of(one.version())))
+                        !store.history().setting(lab.labId(), TEMPLATE_VERSION).equals(Optional.of(version(one))))
                 .findFirst();
         if (template.isEmpty()) {
             return "";
@@ -180,8 +186,7 @@ public record PushCollector(
                 throw new GitHubException("its current commit was not fetched");
             }
             if (digests.size() == commits.size()) {
-                store.history()
-                        .record(lab.labId(), TEMPLATE_VERSION, template.get().version());
+                store.history().record(lab.labId(), TEMPLATE_VERSION, version(template.get()));
             }
             return "";
         } catch (GitHubException e) {
@@ -190,6 +195,11 @@ public record PushCollector(
         } catch (IOException e) {
             throw new UncheckedIOException("cannot create a temporary folder", e);
         }
+    }
+
+    /** Changes when a repository has to be read again: after a push, and when the lab starts or stops taking tests. */
+    private String version(GitHub.Repository remote) {
+        return remote.version() + (store.history().takesTests(lab.labId()) ? " with tests" : "");
     }
 
     /** The owner of the token is staff. Returns a failure if no member of staff is known; otherwise nothing. */
@@ -240,11 +250,11 @@ public record PushCollector(
         }
         return found.values().stream()
                 .filter(one -> lab.account(one.remote()).isEmpty()
-                        || !one.stored().readVersion().equals(one.remote().version()))
+                        || !one.stored().readVersion().equals(version(one.remote())))
                 .toList();
     }
 
-    private Read read(Changed changed, List<Push> known) {
+    private Read read(Changed changed, List<Push> known, UnreadTests stale) {
         List<Push> pushes = new ArrayList<>();
         Push.Repository stored = changed.stored();
         GitHub.Repository remote = changed.remote();
@@ -258,8 +268,12 @@ public record PushCollector(
             try (TemporaryFolder temporary = new TemporaryFolder()) {
                 History history = history(remote, known);
                 Map<String, String> digests = new HashMap<>();
-                branches.forEach(branch -> digests.put(branch.commit(), branch.submission()));
-                known.forEach(push -> digests.put(push.commit(), push.submission()));
+                if (known.stream().noneMatch(stale::has)) {
+                    branches.forEach(branch -> digests.put(branch.commit(), branch.submission()));
+                }
+                known.stream()
+                        .filter(push -> !stale.has(push))
+                        .forEach(push -> digests.put(push.commit(), push.submission()));
                 List<String> fresh = Stream.concat(
                                 history.pushes().stream().map(Activity::commit),
                                 history.otherBranches().stream().flatMap(tip -> tip.commitsToRead(stored).stream()))
@@ -269,7 +283,9 @@ public record PushCollector(
                         .toList();
                 digests.putAll(sources(remote, fresh, temporary.folder()));
                 List<String> unread = new ArrayList<>();
-                pushes.addAll(pushes(stored, history.pushes(), known, digests, unread));
+                pushes.addAll(pushes(stored, history.pushes(), known, digests, unread).stream()
+                        .filter(push -> !known.contains(push) || stale.has(push))
+                        .toList());
                 branches = branches(stored, history.otherBranches(), digests, unread);
                 failure = String.join("; ", unread);
                 Duration wait = history.pushes().size() == 1 && known.size() <= 1 ? FIRST_RECORD_WAIT : RECORD_WAIT;
@@ -283,9 +299,9 @@ public record PushCollector(
                 throw new UncheckedIOException("cannot create a temporary folder", e);
             }
         }
-        String version = failure.isEmpty() && isComplete ? remote.version() : "";
+        String version = failure.isEmpty() && isComplete ? version(remote) : "";
         // Earlier releases delivered only the pushes that they took for attempts.
-        List<Submission> rows = Stream.concat(known.stream(), pushes.stream())
+        List<Submission> rows = Stream.concat(known.stream().filter(push -> !stale.has(push)), pushes.stream())
                 .map(push -> new Submission(
                         push.account(),
                         push.submission(),
@@ -297,7 +313,7 @@ public record PushCollector(
         return new Read(new Push.Repository(stored.id(), stored.account(), version, failure, branches), pushes, rows);
     }
 
-    /** The pushes that are new, or of which more is known now. Those without sources are added to {@code unread}. */
+    /** The pushes with all that is known of them now. Those without sources are added to {@code unread}. */
     private static List<Push> pushes(
             Push.Repository stored,
             List<Activity> history,
@@ -329,7 +345,7 @@ public record PushCollector(
                                     .orElse(one.pusher()),
                             old.map(Push::posted).orElse("")));
         }
-        return pushes.values().stream().filter(push -> !known.contains(push)).toList();
+        return List.copyOf(pushes.values());
     }
 
     private static List<Push.Branch> branches(

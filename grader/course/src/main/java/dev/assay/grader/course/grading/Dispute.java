@@ -94,7 +94,7 @@ public record Dispute(boolean isTheSame, String difference, Bundle evidence) {
                                 then.jdk(), now.jdk(), finding,
                                 verdict.traces().containsKey(testId) ? REPLAY.formatted(testId) : ""));
                 for (SourceFile file : submission.files()) {
-                    evidence.add("submission/src/main/java/" + file.path(), file.text());
+                    evidence.add((submission.tests().contains(file) ? "submission/" : "submission/src/main/java/") + file.path(), file.text());
                 }
                 verdict.traces().forEach((id, trace) -> evidence.add("traces/" + id + ".json", TraceJson.bytes(trace)));
                 yield new Dispute(isTheSame, difference, evidence);

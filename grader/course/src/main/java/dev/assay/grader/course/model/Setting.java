@@ -12,6 +12,9 @@ public record Setting(String labId, String name) {
     /** The lab's digest at the last command that could grade. */
     public static final String LAB_DIGEST = "lab digest";
 
+    /** Set while the lab has goals, so that its submissions are read with the students' tests. */
+    public static final String TAKES_TESTS = "takes tests";
+
     /** The evidence of the notes that were open at the last update, separated by spaces. */
     public static final String SHOWN_NOTES = "shown notes";
 

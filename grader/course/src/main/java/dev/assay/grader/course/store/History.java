@@ -2,6 +2,8 @@ package dev.assay.grader.course.store;
 
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Entry;
+import dev.assay.grader.course.model.Setting;
+import dev.assay.grader.course.model.UnreadTests;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The decisions and recorded settings of a grade database. */
 public final class History {
@@ -78,6 +81,26 @@ public final class History {
                 .query("select value from setting where lab = ? and name = ?", row -> row.getString(1), labId, name)
                 .stream()
                 .findFirst();
+    }
+
+    /** Whether a lab's submissions are read with the students' tests. */
+    public boolean takesTests(String labId) {
+        return setting(labId, Setting.TAKES_TESTS)
+                .filter(value -> !value.isEmpty())
+                .isPresent();
+    }
+
+    /** What has to be read again because that has changed. */
+    public UnreadTests unreadTests(String labId) {
+        return UnreadTests.parse(setting(labId, UnreadTests.SETTING));
+    }
+
+    /** Records that the sources with these {@linkplain UnreadTests#key keys} have been read again. */
+    public void recordReread(String labId, Stream<String> keys) {
+        UnreadTests before = unreadTests(labId);
+        if (!before.keys().isEmpty()) {
+            record(labId, UnreadTests.SETTING, before.without(keys).text());
+        }
     }
 
     /** Records a setting, unless it has this value already. */

@@ -83,7 +83,8 @@ public final class Pushes {
                 set account = excluded.account, read_version = excluded.read_version, failure = excluded.failure""", labId, one.id(), one.account(), one.readVersion(), one.failure())));
         pushes.forEach(one -> own.add(StoreDatabase.Batch.of(
                 "insert into github_push values (?, ?, ?, ?, ?, ?, ?, '', ?) on conflict (lab, repository, commit_id, pushed_at)"
-                        + " do update set sequence = excluded.sequence, is_recorded = excluded.is_recorded",
+                        + " do update set sequence = excluded.sequence, is_recorded = excluded.is_recorded,"
+                        + " submission = excluded.submission",
                 labId,
                 one.repository(),
                 one.account(),
@@ -121,7 +122,7 @@ public final class Pushes {
         Set<Submission.Key> delivered = new HashSet<>(database.query(
                 """
                 select account, submission, submitted_at from delivery join run on run.id = delivery.run
-                join run_source on run_source.run = run.id where lab = ? and role = 'PUSHES'""",
+                join run_source on run_source.run = run.id where lab = ? and role = 'PUSHES' and replaced_by = 0""",
                 row -> new Submission.Key(row.getString(1), row.getString(2), StoreDatabase.time(row.getLong(3))),
                 labId));
         List<Submission> fresh =
@@ -132,7 +133,23 @@ public final class Pushes {
         Reading reading =
                 new Reading(Source.of(labId, Source.Role.PUSHES, "GitHub", Optional.empty()), accounts, fresh);
         database.append("run", number -> {
-            List<StoreDatabase.Batch> batches = new ArrayList<>(own);
+            List<StoreDatabase.Batch> batches = new ArrayList<>();
+            // A push that is read again with its tests gets another digest, which replaces the earlier attempt.
+            pushes.forEach(one -> batches.add(StoreDatabase.Batch.of(
+                    """
+                    update delivery set replaced_by = ? where account = ? and submitted_at = ? and submission <> ?
+                    and run in (select id from run where lab = ?) and submission in (
+                        select submission from github_push where lab = ? and repository = ? and commit_id = ? and pushed_at = ?)""",
+                    number,
+                    one.account(),
+                    one.pushedAt().toEpochMilli(),
+                    one.submission(),
+                    labId,
+                    labId,
+                    one.repository(),
+                    one.commit(),
+                    one.pushedAt().toEpochMilli())));
+            batches.addAll(own);
             batches.addAll(Readings.inserts(number, 0, reading));
             return batches;
         });

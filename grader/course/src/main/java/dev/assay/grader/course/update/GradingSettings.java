@@ -3,6 +3,8 @@ package dev.assay.grader.course.update;
 import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Setting;
+import dev.assay.grader.course.model.UnreadTests;
+import dev.assay.grader.course.store.Readings;
 import dev.assay.grader.lab.CourseKey;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.Overrides;
@@ -10,6 +12,9 @@ import dev.assay.grader.report.ScoreJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The instructor's choices that decide the scores in a lab. The store records them, so that a forgotten flag cannot
@@ -90,6 +95,27 @@ public record GradingSettings(String overrides, String courseKey) {
         book.history().record(labId, Setting.LAB_DIGEST, labDigest);
         book.history().record(labId, OVERRIDES, overrides);
         book.history().record(labId, COURSE_KEY, courseKey);
+    }
+
+    /** Records whether a lab has goals. If that has changed, all that is stored so far has to be read again. */
+    public static void recordGoals(Gradebook book, String labId, boolean hasGoals) {
+        if (book.history().takesTests(labId) == hasGoals) {
+            return;
+        }
+        Readings readings = book.store().readings();
+        Stream<String> uploads = Stream.concat(
+                        readings.runs().stream()
+                                .filter(run -> run.labId().equals(labId))
+                                .flatMap(run -> readings.rows(run, Set.of()).stream()),
+                        book.ledger().submissions(labId).values().stream()
+                                .flatMap(List::stream)
+                                .map(Attempt::stored))
+                .map(row -> UnreadTests.key(row.account(), row.digest()));
+        Stream<String> pushes = book.store().pushes().all(labId).stream().map(UnreadTests::key);
+        UnreadTests unread = new UnreadTests(Stream.concat(uploads, pushes).collect(Collectors.toSet()));
+        // In this order, an interrupted command leaves nothing unmarked.
+        book.history().record(labId, UnreadTests.SETTING, unread.text());
+        book.history().record(labId, Setting.TAKES_TESTS, hasGoals ? "true" : "");
     }
 
     /** The settings that were last recorded; both are empty if none were. */

@@ -9,6 +9,7 @@ import dev.assay.grader.course.model.Reading;
 import dev.assay.grader.course.model.Run;
 import dev.assay.grader.course.model.Source;
 import dev.assay.grader.course.model.Submission;
+import dev.assay.grader.course.model.UnreadTests;
 import dev.assay.grader.course.model.Upload;
 import dev.assay.grader.course.read.MoodleWorksheet;
 import dev.assay.grader.course.read.submissions.DownloadOptions;
@@ -60,7 +61,14 @@ public record Imports(Gradebook book, String labId, Intake intake, Function<List
     /** Stores the sources of uploads, and returns a result for each, in the same order. */
     List<Result> receive(UploadFinder finder) {
         finder.repositoryPrefix().ifPresent(prefix -> book.history().record(labId, PREFIX_SETTING, prefix));
-        return receiver.apply(finder.uploads());
+        List<Result> received = receiver.apply(finder.uploads());
+        book.history()
+                .recordReread(
+                        labId,
+                        received.stream()
+                                .map(Result::submission)
+                                .map(row -> UnreadTests.key(row.account(), row.digest())));
+        return received;
     }
 
     /**

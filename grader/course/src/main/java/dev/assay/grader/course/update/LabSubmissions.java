@@ -158,7 +158,8 @@ public final class LabSubmissions {
 
     private String options() {
         return course.zone().map(ZoneId::getId).orElse("") + " "
-                + lab.repositoryPrefix().orElse("");
+                + lab.repositoryPrefix().orElse("")
+                + (book.history().takesTests(labId) ? " with tests" : "");
     }
 
     private void compareRosters(Optional<Imports> receiver) throws IOException, UnusableDataException {

@@ -218,6 +218,7 @@ public record ClassUpdate(
             Consumer<String> say)
             throws IOException {
         String labId = lab.manifest().id();
+        GradingSettings.recordGoals(grades, labId, !lab.manifest().goals().isEmpty());
         GradingSettings.of(lab).record(grades, labId, grader.identity(lab).labDigest());
         if (course.flatMap(file -> file.lab(labId)).isPresent()) {
             Optional<Path> pack = program.packOf(labId).flatMap(LabPack::sources);

@@ -9,6 +9,7 @@ import dev.assay.grader.course.github.SimulatedGitHub.Repository;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.store.ClassStore;
+import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.course.write.GitHubFreshness;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -205,6 +206,23 @@ class GitHubTermTest {
         push(50, "work-100");
         term.run();
         assertEquals(List.of(ProblemType.UNRECORDED_PUSH), term.problems());
+    }
+
+    @Test
+    void theFirstGoalWithholdsGradesUntilPushesAndTemplateAreReadAgain() throws Exception {
+        term.configure("best", "");
+        github.create("kv-bo", "template-0");
+        push(-5, "program-90");
+        term.run();
+
+        GradingSettings.recordGoals(term.course.book, "kv", true);
+        assertEquals("ada=withheld bo=withheld", term.grades());
+
+        github.sources.replaceAll((_, code) -> code.equals("program-90") ? "tested-80" : "tested-" + code);
+        push(30, "tested-80");
+        assertTrue(term.run());
+        assertEquals("ada=80 bo=-", term.grades());
+        assertEquals(1, term.course.book.ledger().counted("kv", "ada").size());
     }
 
     @Test
