@@ -31,8 +31,9 @@ record FailedTests(RuntimeChoice.Tried tried, ReferenceRun run) {
         List<Test> optional = all.stream().filter(this::isOptional).toList();
         List<Test> required = all.stream().filter(test -> !isOptional(test)).toList();
         int count = run.manifest().tests().size();
-        boolean hasPointsLeft =
-                run.manifest().tests().stream().anyMatch(test -> test.points() > 0 && !all.contains(test));
+        boolean hasGoals = !run.manifest().goals().isEmpty();
+        boolean hasPointsLeft = run.manifest().tests().stream()
+                .anyMatch(test -> (hasGoals || test.points() > 0) && !all.contains(test));
         if (!all.isEmpty() && (!hasPointsLeft || (!required.isEmpty() && !skipsFailing))) {
             throw new InvalidLab(
                     refusal(hasPointsLeft ? required : all, count, hasPointsLeft ? count - all.size() : 0));

@@ -7,6 +7,7 @@ import dev.assay.grader.intake.IntakeLimits;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.io.Folders;
 import dev.assay.grader.junit.TestMethod;
+import dev.assay.grader.lab.Goal;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitRuntime;
@@ -31,6 +32,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Makes a lab of a project with a solution and JUnit tests. Nothing is written unless the lab works. */
@@ -189,6 +191,9 @@ public final class ProjectImport {
                         new FailedTests(tried, run).skipped(options.skipsFailing(), notes).stream())
                 .toList();
         LabManifest manifest = lab.tests.updated(weighted.with(measured.skipping(skipped)), measured.classes());
+        if (lab.sources.isAllSupplied() && manifest.goals().isEmpty()) {
+            manifest = lab.tests.updated(forTestingCourse(manifest), measured.classes());
+        }
         requireHiddenTestsKept(start, manifest);
         notes.addAll(limits);
         notes.addAll(causes);
@@ -196,6 +201,25 @@ public final class ProjectImport {
         String handout = "handouts/%s.md".formatted(manifest.id());
         new ImportReview(tried, notes).write(Map.of(handout, JUnitSources.text(pack.resolve(handout), handout)));
         return new Result(written, notes);
+    }
+
+    /** Every submission passes the instructor's tests if the whole program is supplied, so a goal gets their points. */
+    private LabManifest forTestingCourse(LabManifest lab) {
+        String id = IntStream.iterate(1, number -> number + 1)
+                .mapToObj(number -> "T" + number)
+                .filter(free -> lab.test(free).isEmpty() && lab.rule(free).isEmpty())
+                .findFirst()
+                .orElseThrow();
+        Goal.Coverage lines = new Goal.Coverage(false, List.of());
+        int points = lab.tests().stream().mapToInt(Test::points).sum();
+        notes.add(
+                ("The whole solution is supplied, so students write only tests. Your tests have no points, and the goal %s"
+                                + " has them for line coverage. Edit studentTests in lab.json (docs/reference/student-tests.md).")
+                        .formatted(id));
+        return lab.withTests(
+                        lab.tests().stream().map(test -> test.withPoints(0)).toList())
+                .withGoals(List.of(
+                        new Goal(id, lines, lines.maximum(), true, false, "", "", Goal.DEFAULT_PART.id(), points)));
     }
 
     /** Builds the lab. If only some tests do not compile, the refusal names the option that leaves them out. */
@@ -394,13 +418,14 @@ public final class ProjectImport {
         new ImportedHandout(project.root(), pack, id, manifest.title(), notes)
                 .write(
                         project.description(),
-                        "Implement " + Notes.list(sources.testedClasses()) + " so that the tests pass.")
+                        (sources.isAllSupplied() ? "Write tests for %s." : "Implement %s so that the tests pass.")
+                                .formatted(Notes.list(sources.testedClasses())))
                 .ifPresent(written::add);
         List<String> pointless = manifest.tests().stream()
                 .filter(test -> test.points() == 0)
                 .map(Test::id)
                 .toList();
-        if (tests.hasGradedTests() && !pointless.isEmpty()) {
+        if (tests.hasGradedTests() && !sources.isAllSupplied() && !pointless.isEmpty()) {
             notes.add("Points follow @GradedTest, so these tests have none: " + Notes.list(pointless));
         }
         if (!sources.libraries().isEmpty()) {

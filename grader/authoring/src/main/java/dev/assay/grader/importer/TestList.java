@@ -94,6 +94,7 @@ public final class TestList {
         List<Part> parts = new ArrayList<>(old.parts());
         Set<String> takenIds = old.tests().stream().map(Test::id).collect(Collectors.toCollection(HashSet::new));
         old.rules().forEach(rule -> takenIds.add(rule.id()));
+        old.goals().forEach(goal -> takenIds.add(goal.id()));
         for (TestMethod method : byMethod.values()) {
             String part = partByClass.computeIfAbsent(method.testClass(), _ -> addPart(parts, method.classTitle()));
             String id = IntStream.iterate(1, number -> number + 1)
@@ -119,7 +120,8 @@ public final class TestList {
         listed.replaceAll(test ->
                 test.withNeeds(test.needs().stream().filter(ids::contains).toList()));
         parts.removeIf(part -> listed.stream().noneMatch(test -> test.part().equals(part.id()))
-                && old.rules().stream().noneMatch(rule -> rule.part().equals(part.id())));
+                && old.rules().stream().noneMatch(rule -> rule.part().equals(part.id()))
+                && old.goals().stream().noneMatch(goal -> goal.part().equals(part.id())));
         LabManifest updated = LabManifest.ofJUnit(
                 old.id(),
                 old.title(),
@@ -128,6 +130,7 @@ public final class TestList {
                 parts,
                 listed,
                 old.rules(),
+                old.goals(),
                 old.guidance().closed().stream()
                         .filter(id -> parts.stream().anyMatch(part -> part.id().equals(id)))
                         .toList(),

@@ -40,6 +40,7 @@ final class OutcomeCheck {
             case SKELETON -> scores(candidate, score);
             case DEFAULTS -> throw new IllegalArgumentException("DefaultsCheck grades this solution");
             case STEPS -> throw new IllegalArgumentException("StepCheck runs these solutions");
+            case GOALS -> throw new IllegalArgumentException("GoalCheck grades tests");
             case FLAWED -> isCaught(candidate, outcomes);
         };
         return new VerifyReport.Result(

@@ -3,6 +3,7 @@ package dev.assay.grader.verify;
 import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.lab.Goal;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.Overrides;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Reads the solutions that prove a lab, and its skeleton, and decides which tests each of them meets. */
 final class SolutionReader {
@@ -28,7 +30,7 @@ final class SolutionReader {
     private SolutionReader(Path checkout, Lab lab, VerifyOptions options, VerifyFindings findings) {
         this.checkout = checkout;
         this.lab = lab;
-        this.manifest = lab.manifest();
+        this.manifest = lab.manifest().withGoals(List.of());
         this.options = options;
         this.findings = findings;
         this.solutions = "solutions/" + manifest.id();
@@ -102,6 +104,21 @@ final class SolutionReader {
             findings.uncaught.add(one.name());
             return;
         }
+        // A bug that a goal lists costs points even if the lab's tests have none. GoalCheck shows whether they catch it.
+        if (lab.stated().bugs().contains(one.name())
+                && one.caughtBy().stream().allMatch(id -> lab.stated().goal(id).isPresent()
+                        || manifest.test(id).filter(test -> !manifest.canCostPoints(test)).isPresent())) {
+            return;
+        }
+        one = one.without(lab.stated().goals().stream().map(Goal::id).collect(Collectors.toSet()));
+        if (one.caughtBy().isEmpty()) {
+            findings.problems.add("%s: its `caught by` line names a goal, but no goal lists it in \"bugs\"".formatted(one.place()));
+            return;
+        }
+        addFlawed(one);
+    }
+
+    private void addFlawed(Overlay one) {
         List<LabManifest.Test> named = new ArrayList<>();
         for (String id : one.caughtBy()) {
             manifest.test(id).ifPresentOrElse(

@@ -2,6 +2,7 @@ package dev.assay.grader.verify;
 
 import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.checkstyle.CheckstyleRun;
+import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.design.Review;
 import dev.assay.grader.examine.DiscoveredTests;
@@ -15,6 +16,7 @@ import dev.assay.grader.lab.KillMatrix;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.solution.SolutionExaminer;
+import dev.assay.grader.studenttests.StudentTestRuns;
 import dev.assay.grader.verify.SolutionReader.Solutions;
 import dev.assay.grader.verify.VerifyReport.Role;
 import java.io.IOException;
@@ -37,6 +39,7 @@ public final class Verifier {
     private final Compiler compiler;
     private final Exam exam;
     private final Review.Style style;
+    private final Optional<StudentTestRuns> studentTests;
 
     /** Where examinations take place. */
     interface Exam {
@@ -71,10 +74,17 @@ public final class Verifier {
         // Only packs have labs that are small enough for a serial start to pay.
         this(installation, compiler,
                 installation.packs().isEmpty() ? Exam.of(examiner) : new SerialStart(Exam.of(examiner)),
-                new CheckstyleRun(examiner.tools(), AotCaches.none())::on);
+                new CheckstyleRun(examiner.tools(), AotCaches.none())::on,
+                Optional.of(new StudentTestRuns(installation, compiler, examiner)));
     }
 
     Verifier(Installation installation, Compiler compiler, Exam exam, Review.Style style) {
+        this(installation, compiler, exam, style, Optional.empty());
+    }
+
+    private Verifier(
+            Installation installation, Compiler compiler, Exam exam, Review.Style style, Optional<StudentTestRuns> studentTests) {
+        this.studentTests = studentTests;
         this.style = style;
         this.installation = installation;
         this.compiler = compiler;
@@ -95,8 +105,11 @@ public final class Verifier {
      * @return what holds and what does not
      * @throws UncheckedIOException if the solutions cannot be read, or the compiler cannot be run
      */
-    public VerifyReport verify(Lab lab, VerifyOptions options, VerifyProgress progress) {
+    public VerifyReport verify(Lab withGoals, VerifyOptions options, VerifyProgress progress) {
         long begin = System.nanoTime();
+        // Solutions have no tests, so they are judged without the goals.
+        Lab lab = new Lab(
+                withGoals.manifest().withGoals(List.of()), withGoals.folder(), withGoals.overrides(), withGoals.courseKey());
         LabManifest manifest = lab.manifest();
         Path checkout = installation.checkout(manifest.id());
         VerifyFindings findings = new VerifyFindings();
@@ -105,7 +118,7 @@ public final class Verifier {
         if (!obstacles.isEmpty()) {
             return VerifyReport.notRun(manifest.id(), manifest.title(), obstacles);
         }
-        Solutions solutions = read(checkout, lab, options, findings);
+        Solutions solutions = read(checkout, withGoals, options, findings);
         SolutionExaminer examiner = kind.examiner(options);
         if (options.stressRuns() > 0) {
             List<KnownSolution> chosen = new ArrayList<>(solutions.chosen());
@@ -139,6 +152,10 @@ public final class Verifier {
             StepSolutions steps =
                     new StepSolutions(checkout, manifest, solutions.reference().orElseThrow(), skeleton.get().submission());
             results.addAll(new StepCheck(lab, steps, examiner, check.selectiveExaminer(), reference, options).run(findings));
+        }
+        if (!withGoals.manifest().goals().isEmpty() && options.only().isEmpty() && isProven(results)
+                && solutions.reference().map(examiner::compile).orElse(null) instanceof Compiled.Classes classes) {
+            new GoalCheck(withGoals, studentTests.orElseThrow(), classes, findings).run().ifPresent(results::add);
         }
         Map<String, Set<String>> killers = check.killers();
 

@@ -82,7 +82,9 @@ public record VerifyReport(
         /** Scores everything, in another way. */
         UNUSUAL("unusual"),
         /** Is caught by the test that it names. */
-        FLAWED("flawed");
+        FLAWED("flawed"),
+        /** The lab's own tests, graded as a student's. */
+        GOALS("goals");
 
         private final String word;
 
@@ -149,7 +151,7 @@ public record VerifyReport(
 
     private static String label(Role role) {
         return switch (role) {
-            case REFERENCE, SKELETON, DEFAULTS, STEPS -> role.word();
+            case REFERENCE, SKELETON, DEFAULTS, STEPS, GOALS -> role.word();
             case UNUSUAL -> "alternative";
             case FLAWED -> "buggy";
         };
@@ -160,6 +162,7 @@ public record VerifyReport(
         return switch (role) {
             case REFERENCE, SKELETON, DEFAULTS -> "%s points".formatted(
                     of.getFirst().score().map(VerifyReport::points).orElse("no"));
+            case GOALS -> "%s more points for the lab's own tests".formatted(points(of.getFirst().score().orElseThrow()));
             case STEPS -> "%d of %d steps can be finished in order".formatted(hold, of.size());
             case UNUSUAL -> "%d of %d solutions get full points".formatted(hold, of.size());
             case FLAWED -> "%d of %d solutions fail their expected test".formatted(hold, of.size());

@@ -1,0 +1,64 @@
+package dev.assay.grader.verify;
+
+import dev.assay.grader.compile.Compiled;
+import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.junit.TestJar;
+import dev.assay.grader.lab.Goal;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.score.GoalResult;
+import dev.assay.grader.score.GoalScorer;
+import dev.assay.grader.studenttests.StudentTestRuns;
+import dev.assay.grader.verify.VerifyReport.Result;
+import dev.assay.grader.verify.VerifyReport.Role;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Grades the lab's own tests as if a student had written them. All of them together should reach every goal, and the
+ * public ones, which students can copy, should earn nothing.
+ */
+record GoalCheck(Lab lab, StudentTestRuns runs, Compiled.Classes reference, VerifyFindings findings) {
+    /** What the lab's tests earn; empty if they could not be run. */
+    Optional<Result> run() {
+        try {
+            TestJar open = TestJar.read(lab.publicJar());
+            GoalScorer ofAll = scorer(open.with(TestJar.read(lab.hiddenJar())));
+            GoalScorer ofPublic = scorer(open);
+            int points = 0;
+            for (Goal goal : lab.manifest().goals()) {
+                GoalResult all = ofAll.score(goal);
+                points += all.points();
+                if (!all.outcome().hasPassed()) {
+                    findings.warnings.add("the lab's own tests miss goal %s, so students may be unable to reach it\n%s"
+                            .formatted(goal.id(), all.outcome().message()));
+                }
+                int free = ofPublic.score(goal).points();
+                if (free > 0) {
+                    findings.warnings.add(("a student who copies the public tests earns %s of the %s points of goal %s;"
+                                    + " hide more tests, or make the goal harder")
+                            .formatted(VerifyReport.points(free), VerifyReport.points(goal.points()), goal.id()));
+                }
+            }
+            return Optional.of(new Result(Role.GOALS, Role.GOALS.word(), Optional.of(points), true));
+        } catch (StudentTestRuns.Trouble trouble) {
+            findings.troubles.add("the goals could not be checked: " + trouble.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private GoalScorer scorer(TestJar tests) throws StudentTestRuns.Trouble {
+        List<SourceFile> sources = tests.sourceFiles().stream()
+                .map(file -> SourceFile.of(SubmittedSources.TEST_ROOT + file.path(), file.text()))
+                .toList();
+        return new GoalScorer(
+                runs.run(
+                        lab,
+                        sources,
+                        reference,
+                        Set.copyOf(lab.manifest().bugs()),
+                        lab.manifest().measuresCoverage()),
+                lab.manifest().setup().supplied());
+    }
+}
