@@ -4,7 +4,12 @@ import dev.assay.grader.junit.TestJar;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
+import java.lang.classfile.Instruction;
 import java.lang.classfile.MethodModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.constantpool.MethodHandleEntry;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ConstantDescs;
 import java.lang.reflect.AccessFlag;
@@ -17,6 +22,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /** Finds the classes of a solution through which tests make their assertions. A student could empty such a class. */
@@ -24,6 +30,7 @@ public final class AssertingClasses {
     private static final String ASSERTION =
             "(junit|org/(junit|assertj|hamcrest|opentest4j)|com/google/common/truth)/.*(Assert|Truth|TestCase).*|org/mockito/Mockito#verify.*";
     private static final String ERROR = "java/lang/AssertionError#<init>";
+    private static final String EXPECTATION = "(junit|org)/.*#(.*(Throw|Exception).*|assertThatCode|expect|fail)";
 
     private final Map<String, ClassModel> classes = new HashMap<>();
     private final Map<String, List<String>> calls = new HashMap<>();
@@ -39,6 +46,8 @@ public final class AssertingClasses {
                 .forEach(type -> all.classes.put(type.thisClass().asInternalName(), type));
         Predicate<String> isOfTests = call -> tests.classes().containsKey(owner(call));
         SortedSet<String> found = new TreeSet<>();
+        // A class is under test, and no helper, if any test looks at its results or exceptions.
+        Map<String, Boolean> isHelper = new HashMap<>();
         for (String name : TestList.ownClasses(tests)) {
             for (MethodModel test : all.classes.get(name).methods()) {
                 List<String> annotations = test.findAttribute(Attributes.runtimeVisibleAnnotations()).stream()
@@ -53,19 +62,43 @@ public final class AssertingClasses {
                     continue;
                 }
                 Set<String> own = all.reached(name + "#" + test.methodName(), isOfTests);
+                boolean asserts = own.stream().anyMatch(call -> call.matches(ASSERTION) || call.equals(ERROR));
+                boolean expects = annotations.stream().anyMatch(one -> one.contains("expected"));
+                List<String> used = own.stream().filter(isOfTests.negate()).toList();
+                for (String call : used) {
+                    if (expects || all.returnsValue(call) || own.stream().anyMatch(one -> one.matches(EXPECTATION))) {
+                        isHelper.put(topLevel(call), false);
+                    } else if (!asserts && all.judgesAnotherClass(call, used)) {
+                        isHelper.putIfAbsent(topLevel(call), true);
+                    }
+                }
                 // A test that expects a failed assertion tests the class that makes it.
-                if (own.stream().noneMatch(call -> call.contains("#assertThrows"))
-                        && annotations.stream().noneMatch(one -> one.contains("expected"))) {
-                    boolean asserts = own.stream().anyMatch(call -> call.matches(ASSERTION) || call.equals(ERROR));
-                    own.stream()
-                            .filter(call -> !isOfTests.test(call)
-                                    && all.checks.computeIfAbsent(call + asserts, _ -> all.isCheck(call, asserts)))
-                            .forEach(call -> found.add(
-                                    owner(call).replaceFirst("\\$.*", "").replace('/', '.')));
+                if (own.stream().noneMatch(call -> call.contains("#assertThrows")) && !expects) {
+                    used.stream()
+                            .filter(call -> all.checks.computeIfAbsent(call + asserts, _ -> all.isCheck(call, asserts)))
+                            .forEach(call -> found.add(topLevel(call)));
                 }
             }
         }
+        isHelper.keySet().stream().filter(isHelper::get).forEach(found::add);
         return found;
+    }
+
+    private boolean returnsValue(String call) {
+        return methods(call)
+                .anyMatch(method -> call.endsWith("#" + method.methodName())
+                        && !method.methodType().stringValue().endsWith(")V"));
+    }
+
+    /** Whether a method without state can throw, and is used beside the result of a class that it does not call. */
+    private boolean judgesAnotherClass(String call, List<String> used) {
+        Set<String> reached = reached(call, _ -> true);
+        List<String> known = reached.stream().map(AssertingClasses::topLevel).toList();
+        return !call.endsWith("#<init>")
+                && code(methods(call))
+                        .noneMatch(one -> one.opcode() == Opcode.GETFIELD || one.opcode() == Opcode.PUTFIELD)
+                && code(reached.stream().flatMap(this::methods)).anyMatch(one -> one.opcode() == Opcode.ATHROW)
+                && used.stream().anyMatch(other -> returnsValue(other) && !known.contains(topLevel(other)));
     }
 
     /** A solution may assert its own invariants. A check is static and returns nothing, or is all that a test asserts. */
@@ -98,12 +131,38 @@ public final class AssertingClasses {
     }
 
     private List<String> calledBy(String caller) {
-        return methods(caller)
-                .flatMap(method -> method.code().stream().flatMap(code -> code.elementStream()))
-                .flatMap(element -> element instanceof InvokeInstruction call
-                        ? Stream.of(declared(call.owner().asInternalName(), "#" + call.name()))
-                        : Stream.empty())
-                .toList();
+        return code(methods(caller)).flatMap(this::targets).toList();
+    }
+
+    /** A lambda or method reference counts as called where it is created, and where a field that holds it is used. */
+    private Stream<String> targets(Instruction instruction) {
+        return switch (instruction) {
+            case InvokeInstruction call -> Stream.of(declared(call.owner().asInternalName(), "#" + call.name()));
+            case InvokeDynamicInstruction site ->
+                site.invokedynamic().bootstrap().arguments().stream()
+                        .flatMap(one -> one instanceof MethodHandleEntry handle
+                                ? Stream.of(handle.reference())
+                                : Stream.empty())
+                        .map(target -> declared(target.owner().asInternalName(), "#" + target.name()));
+            case FieldInstruction field
+            when classes.get(field.owner().asInternalName()) instanceof ClassModel type ->
+                code(type.methods().stream())
+                        .gather(Gatherers.windowSliding(2))
+                        .filter(pair -> pair.getLast() instanceof FieldInstruction put
+                                && put.name().equals(field.name())
+                                && pair.getFirst() instanceof InvokeDynamicInstruction)
+                        .flatMap(pair -> targets(pair.getFirst()));
+            default -> Stream.empty();
+        };
+    }
+
+    private static Stream<Instruction> code(Stream<MethodModel> methods) {
+        return methods.flatMap(method -> method.code().stream().flatMap(code -> code.elementStream()))
+                .flatMap(element -> element instanceof Instruction one ? Stream.of(one) : Stream.empty());
+    }
+
+    private static String topLevel(String call) {
+        return owner(call).replaceFirst("\\$.*", "").replace('/', '.');
     }
 
     private String declared(String type, String method) {

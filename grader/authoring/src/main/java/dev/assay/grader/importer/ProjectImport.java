@@ -300,7 +300,7 @@ public final class ProjectImport {
                 .toList();
         if (!exists && !written.isEmpty()) {
             throw new InvalidLab(List.of(
-                    "The tests make their assertions through %s, which students would write, so an empty method there would pass them.\nIf the course provides this code, add %s. Otherwise move the assertions into the tests."
+                    "The tests make their assertions through %s, which students would write, so an empty method there would pass them.\nIf the course provides this code, add %s. Otherwise move the assertions into the tests. If a test only expects that this code does not throw, say so with assertDoesNotThrow."
                             .formatted(
                                     Notes.places(written),
                                     written.stream()
