@@ -184,7 +184,7 @@ class EfficiencyIT {
     }
 
     private static void assertVerdicts(Map<String, TestScore> tests) {
-        assertEquals(EXPECTED_RULES.size() + 14, tests.size());
+        assertEquals(EXPECTED_RULES.size() + 15, tests.size());
         assertAll(tests.values().stream()
                 .map(test -> () -> assertEquals(
                         EXPECTED_RULES.getOrDefault(

@@ -12,10 +12,12 @@ import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.junit.LineCosts;
 import dev.assay.simulator.fuel.junit.MeasuredCode;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -36,10 +38,10 @@ final class Experiment {
     /** From this size on, a slow set-up may end the experiment. */
     private static final int SUFFICIENT_SIZE = 2_048;
 
-    /** An operation is slow if this many repetitions cost at least that many times as much as it did. */
+    /** An operation is slow if, of this many repetitions, that many are expensive too. */
     private static final int MAX_REPETITIONS = 16;
 
-    private static final int MIN_REPEATED_COST = 4;
+    private static final int MIN_EXPENSIVE_REPETITIONS = 8;
 
     private final Quantity quantity;
     private final Bound bound;
@@ -110,11 +112,11 @@ final class Experiment {
     Measurement run(List<Integer> sizes) {
         // Static initializers run on first use, which must not count as the cost of the smallest size.
         execute(sizes.getFirst(), new Operations());
-        Operations operations = null;
+        List<Operations> runs = new ArrayList<>();
         Work earlierSetUp = new Work(0, 0);
         for (int size : sizes) {
             Operations counted = new Operations();
-            operations = counted;
+            runs.add(counted);
             Work whole = Work.of(() -> measure(size, counted));
             Work setUp = new Work(whole.steps() - counted.steps, whole.bytes() - counted.bytes);
             boolean isLarge = quantity == Quantity.MEMORY && points.getLast().count() > MAX_SLOTS;
@@ -129,36 +131,42 @@ final class Experiment {
         if (curve().exceedsBound()) {
             throw isOfMemory()
                     ? fail(false, aboutHolder(holdings.getFirst()), "", 0)
-                    : failWithCostliestLine(operations);
+                    : failWithCostliestLine(runs.getLast());
         }
-        if (quantity == Quantity.AMORTIZED_WORK
-                && new GrowthCurve(bound, averages).exceedsBound()
-                && staysExpensive(operations)) {
+        if (quantity == Quantity.AMORTIZED_WORK && new GrowthCurve(bound, averages).exceedsBound()) {
+            // Even if the test passes, the instructor should see the cost that was taken for a resizing.
             points.clear();
             points.addAll(averages);
-            throw failWithCostliestLine(operations);
+            if (staysExpensive(runs)) {
+                throw failWithCostliestLine(runs.getLast());
+            }
         }
         return new Measurement(quantity, bound, points, false);
     }
 
     /**
-     * Tells a slow operation from a resizing that the set-up has paid for, which is cheap the next time. It runs the last
-     * size again, repeats the most expensive operation, and abandons the rest, which the repetitions have invalidated.
+     * Tells a slow operation from a resizing that the set-up has paid for, which is cheap the next time. It runs the size
+     * with the most expensive operation again, repeats that operation, and abandons the rest, which the repetitions have invalidated.
      */
-    private boolean staysExpensive(Operations counted) {
+    private boolean staysExpensive(List<Operations> runs) {
+        Operations counted = Collections.max(runs, Comparator.comparingLong(run -> run.highestSteps));
+        long overhead = runs.getFirst().highestSteps;
+        long significantSteps = overhead + (counted.highestSteps - overhead) / 4;
         Operations earlier = new Operations();
         Operations repeated = new Operations();
-        long significantSteps = MIN_REPEATED_COST * counted.highestSteps;
+        AtomicInteger expensive = new AtomicInteger();
         try {
-            execute(points.getLast().size(), operation -> {
+            execute(points.get(runs.indexOf(counted)).size(), operation -> {
                 earlier.accept(operation);
                 if (earlier.count > counted.highestIndex) {
-                    while (repeated.count < MAX_REPETITIONS && repeated.steps < significantSteps) {
+                    while (repeated.count < MAX_REPETITIONS && expensive.get() < MIN_EXPENSIVE_REPETITIONS) {
+                        long before = repeated.steps;
                         try {
                             repeated.accept(operation);
                         } catch (Exception | AssertionError _) {
                             // The test expects other results of this operation. Only its cost matters here.
                         }
+                        expensive.addAndGet(repeated.steps - before > significantSteps ? 1 : 0);
                     }
                     throw new AssertionError("abandoned");
                 }
@@ -167,7 +175,7 @@ final class Experiment {
             // This size has already run to its end without a failure.
         }
         Fuel.check();
-        return repeated.steps >= significantSteps;
+        return expensive.get() >= MIN_EXPENSIVE_REPETITIONS;
     }
 
     /** Names the field whose holding has increased the most since an earlier size. */
