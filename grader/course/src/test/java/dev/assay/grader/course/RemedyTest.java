@@ -263,6 +263,27 @@ class RemedyTest {
                         .toList());
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Points possible,20,-5",
+                ",20,-5",
+                "Max,20,-5",
+                "Weight,1,-1",
+                "Weight,1,2",
+                ",0.5,0.5",
+                ",points,deduction",
+                "Max,20,5/Weight,2,1"
+            })
+    void aSecondHeaderRowWithADeductionOrAWeightWithholdsAllGrades(String row) throws Exception {
+        write("rubric.csv", "student,Report,Style/" + row + "/ada,12,3/bo,10,2/cy,7,1");
+        update(RUBRIC, "");
+        assertExported("- - -", ProblemType.INVALID_POINTS);
+        write("rubric.csv", "student,Report,Style/Points possible,20,5/ada,12,3/bo,10,2/cy,7,1");
+        course.update();
+        assertExported("95 72 48");
+    }
+
     @Test
     void aSecondHeaderWithOtherColumnsIsRefused() throws Exception {
         update("", "");

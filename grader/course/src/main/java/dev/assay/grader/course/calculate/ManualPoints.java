@@ -176,7 +176,10 @@ final class ManualPoints {
                     .filter(other -> other.place().row() < row.place().row())
                     .max(Comparator.comparingLong(other -> other.place().row()))
                     .map(other -> affected(other, calculated))
-                    .orElse(items.isEmpty() && row.points().isEmpty() ? List.copyOf(calculated) : List.of());
+                    .orElse(
+                            !RubricItem.areDeclared(items) && row.points().orElse(-1) < 0
+                                    ? List.copyOf(calculated)
+                                    : List.of());
             return calculated.stream()
                     .filter(id -> above.contains(id) || !hasRow(id, row.item()))
                     .toList();

@@ -60,7 +60,13 @@ public final class RubricProposal {
         values.forEach((item, all) -> {
             int min = Math.min(0, all.getMin());
             int max = Math.max(0, all.getMax());
-            boolean isDeduction = RubricItem.soundsLikeDeduction(item) || (min < 0 && max == 0);
+            boolean isDeduction = RubricItem.soundsLikeDeduction(item)
+                    || (min < 0 && max == 0)
+                    || flaws.stream()
+                            .map(Rubric.Flaw::cell)
+                            .anyMatch(cell -> cell.recipient().isEmpty()
+                                    && cell.item().equals(item)
+                                    && cell.points().orElse(0) < 0);
             Matcher stated = STATED_MAXIMUM.matcher(item);
             int limit = stated.find()
                     ? Integer.parseInt(stated.group(1)) * 100

@@ -83,6 +83,8 @@ public final class RubricFile {
     private static final Pattern GRADE_AS_TEXT =
             Pattern.compile("(?i)|\\W?\\d+(?![-./:]\\d+[-./:])\\W.*|[a-f][+-]?|pass|fail|pending|to ?do|absent");
 
+    private static final Pattern WEIGHT = Pattern.compile("(?i)\\b(?:weight(?:s|ing)?|factor|multiplier|gewicht)\\b");
+
     private final DelimitedTable table;
     private final String name;
     private final List<RubricItem> items;
@@ -219,6 +221,9 @@ public final class RubricFile {
                             .matches())
                     .forEach(line ->
                             addFlaw(Flaw.Kind.UNCOUNTED, line, column, "has points as text, and does not count"));
+            if (items.isEmpty() && !all.isEmpty() && isCandidate(column) && table.column("points", "item") < 0) {
+                addFlaw(Flaw.Kind.IGNORED, all.getFirst(), column, "has only text, and does not count");
+            }
         }
         if (lines.isEmpty()
                 || column == table.column(RECIPIENT)
@@ -344,15 +349,10 @@ public final class RubricFile {
                     .filter(column -> column >= 0)
                     .toList();
         }
-        List<Integer> others = Stream.concat(Stream.of(RECIPIENT), Stream.of(REASON))
-                .map(table::column)
-                .toList();
         CsvRow header = table.rows().getFirst();
         List<Integer> columns = IntStream.range(0, header.size())
                 .boxed()
-                .filter(column -> !others.contains(column)
-                        && !NO_ITEM.matcher(DelimitedTable.cell(header, column).replace('_', ' '))
-                                .matches())
+                .filter(this::isCandidate)
                 .filter(column -> header.size() == 2 || !hasOnlyRemarks(column))
                 .toList();
         // Beside other items, a score is their total.
@@ -360,6 +360,43 @@ public final class RubricFile {
                 .filter(column -> columns.size() == 1
                         || !RESULT.matcher(DelimitedTable.cell(header, column)).matches())
                 .toList();
+    }
+
+    private boolean isCandidate(int column) {
+        return Stream.concat(Stream.of(RECIPIENT), Stream.of(REASON)).noneMatch(other -> table.column(other) == column)
+                && !NO_ITEM.matcher(title(column).replace('_', ' ')).matches();
+    }
+
+    /** Adds a flaw for each deduction or weight in the rows above the first student, and removes such rows. */
+    private void doubtSubheaders(List<CsvRow> body, String labId, List<Integer> columns) {
+        for (CsvRow row : table.rows().subList(1, table.rows().size())) {
+            String who = cellOr(row, table.column(RECIPIENT), row.text(table.column("group", "team")));
+            boolean hasWeights =
+                    WEIGHT.matcher(who.isEmpty() ? row.text(0) : who).find();
+            if (body.contains(row)
+                    && !who.isEmpty()
+                    && !hasWeights
+                    && !MAXIMUM.matcher(who).matches()) {
+                return;
+            }
+            Place place = new Place(name, row.number());
+            for (int column : columns) {
+                int value = points(row, column).orElse(RubricItem.soundsLikeDeduction(row.text(column)) ? -1 : 100);
+                boolean isDeduction = value < 0
+                        && body.stream().anyMatch(one -> points(one, column).orElse(0) > 0);
+                if (isDeduction || (hasWeights ? value != 100 : who.isEmpty() && value > 0 && value < 100)) {
+                    Optional<Integer> points = isDeduction ? Optional.of(value) : Optional.empty();
+                    String text = "it may be a second header row, with \"%s\" for %s; %s, and delete the row"
+                            .formatted(
+                                    row.text(column),
+                                    title(column),
+                                    isDeduction ? "declare the items" : "apply the weights");
+                    Rubric.Row cell = new Rubric.Row(labId, "", title(column), points, "", place);
+                    flaws.add(new Flaw(Flaw.Kind.INVALID, cell, text));
+                    body.removeIf(one -> one.number() <= row.number());
+                }
+            }
+        }
     }
 
     /** An empty column has no remarks: it may be an item that has not been graded yet. */
@@ -383,7 +420,11 @@ public final class RubricFile {
         int width = table.rows().getFirst().size();
         List<Line> lines = new ArrayList<>();
         String lastItem = "";
-        for (CsvRow row : table.body()) {
+        List<CsvRow> body = new ArrayList<>(table.body());
+        if (hasItemColumns && !RubricItem.areDeclared(items)) {
+            doubtSubheaders(body, labId, columns);
+        }
+        for (CsvRow row : body) {
             lastItem = cellOr(row, item, lastItem);
             String rowLab = cellOr(row, lab, labId);
             String why = DelimitedTable.cell(row, reason);
@@ -424,7 +465,7 @@ public final class RubricFile {
                             Flaw.Kind.INVALID,
                             cell,
                             "the points of %s must be a number up to 1000, but %s has \"%s\""
-                                    .formatted(who, title, text)));
+                                    .formatted(who.isEmpty() ? "a row without an id" : who, title, text)));
                 } else {
                     cells.add(cell);
                 }
