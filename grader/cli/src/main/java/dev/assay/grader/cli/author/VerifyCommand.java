@@ -266,7 +266,9 @@ public final class VerifyCommand extends LabCommand {
                 line.show(id);
                 try {
                     VerifyReport report = verify(id);
-                    print(report.text());
+                    // With --strict, advice is a problem, and the last line has to say so.
+                    boolean failsOnAdvice = strict && report.holds() && !report.advice().isEmpty();
+                    print((failsOnAdvice ? report.with(List.of("--strict allows no advice"), List.of()) : report).text());
                     writeMatrix(report);
                     reports.add(report);
                 } catch (InvalidLab | DiscoveryFailed e) {
