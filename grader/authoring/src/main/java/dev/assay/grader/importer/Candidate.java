@@ -143,6 +143,9 @@ final class Candidate {
         refusals.forEach(refusal -> obstacles.add("%s%s. Use instead: %s."
                 .formatted(place(refusal.file(), refusal.line()), refusal.message(), refusal.instead())));
         linker.unsupportedPlaces(classes).forEach(found -> {
+            if (CaseTests.runsOutsideAssay(found.file())) {
+                return;
+            }
             obstacles.add(place(found.file(), found.line()) + found.message());
             unsupported.putIfAbsent(found.message(), obstacles.getLast());
         });

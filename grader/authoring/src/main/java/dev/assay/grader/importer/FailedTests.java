@@ -82,6 +82,7 @@ record FailedTests(RuntimeChoice.Tried tried, ReferenceRun run) {
                         outcome.rule().equals("FORBIDDEN") && !outcome.file().isEmpty())
                 .map(Outcome::file)
                 .filter(_ -> tried.candidate().sources.testedClasses().size() > 1)
+                .filter(_ -> !setup.project().allowsExit())
                 .findFirst()
                 .ifPresent(file -> lines.add(
                         "If the course wrote %s, add --runtime standard --supplied %1$s instead. Its code is then trusted."

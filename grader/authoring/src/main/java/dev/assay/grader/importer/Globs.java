@@ -35,6 +35,11 @@ record Globs(String option, List<String> globs) {
         for (String glob : globs) {
             Globs one = new Globs(option, List.of(glob));
             if (tests.stream().noneMatch(one::select) && otherPaths.stream().noneMatch(one::select)) {
+                if (tests.isEmpty() && !otherPaths.isEmpty()) {
+                    throw new InvalidLab(List.of(
+                            "%s %s matches no case. Give a case's name, a pattern such as 'large-*', or a folder such as 'extra/**'."
+                                    .formatted(option, glob)));
+                }
                 throw new InvalidLab(List.of("%s %s matches no %3$s. The %3$ss are: %4$s"
                         .formatted(
                                 option,

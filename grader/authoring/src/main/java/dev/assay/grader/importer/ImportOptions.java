@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param supplied globs for the sources that belong to the course
  * @param published globs for test files that students get although they would be hidden by default
  * @param runtime empty to let the import choose
+ * @param cases empty if the project has only JUnit tests
  */
 public record ImportOptions(
         Path project,
@@ -32,4 +33,5 @@ public record ImportOptions(
         List<Path> shared,
         List<String> supplied,
         List<String> published,
-        Optional<JUnitRuntime> runtime) {}
+        Optional<JUnitRuntime> runtime,
+        Optional<CaseOptions> cases) {}

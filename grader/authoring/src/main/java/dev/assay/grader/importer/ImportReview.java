@@ -77,13 +77,17 @@ record ImportReview(RuntimeChoice.Tried tried, List<String> notes) {
         }
         tried.plain().ifPresent(plain -> {
             List<String> differences = plain.differences(run, lab.tests);
+            List<Integer> compared = run.cases().keySet().stream()
+                    .filter(method -> !CaseTests.isTestClass(method.replaceFirst("#.*", "")))
+                    .map(run.cases()::get)
+                    .toList();
             notes.add(
                     differences.isEmpty()
                             ? "The lab agrees with an unrewritten JUnit run: %s, %s."
                                     .formatted(
-                                            Wording.count(run.cases().size(), "test"),
+                                            Wording.count(compared.size(), "test"),
                                             Wording.count(
-                                                    run.cases().values().stream()
+                                                    compared.stream()
                                                             .mapToInt(count -> count)
                                                             .sum(),
                                                     "case"))

@@ -23,6 +23,12 @@ final class JavaFile {
             " (@ (\\w+ \\. )*(Test|ParameterizedTest|RepeatedTest|TestFactory|TestTemplate|Theory|Property|Example)"
                     + "|extends (junit \\. framework \\. )?TestCase) ");
 
+    private static final Pattern MAIN = Pattern.compile(" void main \\( (\\)|[^,)]*String [^,)]*\\))");
+
+    /** A type's name and members, where the members have empty bodies. */
+    private static final Pattern TYPE =
+            Pattern.compile("(?<!\\.) (?:class|interface|enum|record) (\\S+) [^{]*+\\{((?:[^{}]++|\\{ })*+)}");
+
     private final Source source;
     private final SourceOutline outline;
     private final Set<String> words = new HashSet<>();
@@ -75,6 +81,19 @@ final class JavaFile {
 
     List<String> types() {
         return outline.qualifiedTypes();
+    }
+
+    /** The fully qualified names of its top-level types that declare a main method. */
+    List<String> mainClasses() {
+        String prefix = outline.packageName().isEmpty() ? "" : outline.packageName() + ".";
+        if (MAIN.matcher(head).find()) {
+            return types();
+        }
+        return TYPE.matcher(upToDepth(1))
+                .results()
+                .filter(type -> MAIN.matcher(type.group(2)).find())
+                .map(type -> prefix + type.group(1))
+                .toList();
     }
 
     boolean usesTestLibrary() {

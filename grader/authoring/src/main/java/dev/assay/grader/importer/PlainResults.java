@@ -139,7 +139,7 @@ final class PlainResults {
         missing.forEach(method -> lines.add(method + " runs in plain JUnit, but is not a test of the lab"));
         for (LabManifest.Test test : run.manifest().tests()) {
             boolean passes = !run.failures().containsKey(test);
-            if (passes != passes(test.method())) {
+            if (passes != passes(test.method()) && !CaseTests.isTestClass(test.type())) {
                 String result = !passes ? "passes only" : fails(test) ? "fails only" : "does not run to its end";
                 lines.add("%s %s in JUnit's run of the unchanged project".formatted(test.method(), result));
             }

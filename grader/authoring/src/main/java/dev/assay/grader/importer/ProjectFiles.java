@@ -53,6 +53,7 @@ final class ProjectFiles {
     private final List<Path> mainFolders;
     private final List<Path> testFolders;
     private final NavigableMap<String, Path> contents = new TreeMap<>();
+    private final List<String> casePaths = new ArrayList<>();
 
     /**
      * Looks at a folder. If it is not a project itself but contains exactly one, that one is meant.
@@ -148,8 +149,23 @@ final class ProjectFiles {
         }
     }
 
-    private static boolean isPack(Path folder) {
+    static boolean isPack(Path folder) {
         return Files.isDirectory(folder.resolve("labs")) && Files.isDirectory(folder.resolve("solutions"));
+    }
+
+    /** Forgets the files of the cases, so that none becomes a resource of the project's own tests. */
+    void leaveOut(CaseFiles cases) throws IOException {
+        for (Map.Entry<String, Path> entry : Map.copyOf(contents).entrySet()) {
+            if (!entry.getKey().endsWith("/") && cases.owns(entry.getValue())) {
+                contents.remove(entry.getKey());
+            }
+        }
+        cases.cases().forEach(one -> casePaths.addAll(cases.globTargets(one)));
+    }
+
+    /** The names and files of the cases, which globs may select. */
+    List<String> casePaths() {
+        return List.copyOf(casePaths);
     }
 
     /** The project's files and folders, by their paths from its root. Those of folders end with a slash. */

@@ -7,6 +7,7 @@ import dev.assay.grader.intake.IntakeLimits;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.io.Folders;
 import dev.assay.grader.junit.TestMethod;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Goal;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
@@ -110,6 +111,7 @@ public final class ProjectImport {
 
     private Result into(Path pack, LabManifest start, Path scratch) throws IOException {
         ProjectFiles project = new ProjectFiles(options.project());
+        Optional<CaseFiles> caseFiles = caseFiles(project, start);
         BuildFiles buildFiles = project.build();
         Surefire surefire = options.tests().isEmpty() ? buildFiles.surefire : buildFiles.surefire.inAllClasses();
         EarlierImport earlier = EarlierImport.in(pack, start);
@@ -123,6 +125,12 @@ public final class ProjectImport {
             notes.add("Maven's Surefire would run none of the tests, so its selection was not applied.");
             surefire = Surefire.ALL;
             found = new SourceRoles(options, project, surefire, earlier, notes).sources();
+        }
+        Optional<CaseTests> cases = Optional.empty();
+        if (caseFiles.isPresent()) {
+            cases = Optional.of(new CaseTests(caseFiles.get(), options, earlier, found.reference()));
+            found = cases.get().addTo(found);
+            notes.addFirst(cases.get().summary());
         }
         if (buildFiles.usesCheckstyle && start.checkstyle().isEmpty()) {
             notes.add(
@@ -148,7 +156,15 @@ public final class ProjectImport {
                 !start.tests().isEmpty());
         Optional<PlainResults> plain = Optional.empty();
         UsedFiles files;
-        if (examiner.confinesStandardRuntime()) {
+        // Only the project's own tests are compared with a plain JUnit run, and selected by its build.
+        sources = cases.isPresent() ? cases.get().removeFrom(sources) : sources;
+        boolean hasOnlyCases = cases.isPresent()
+                && sources.publicTests().sources().isEmpty()
+                && sources.hiddenTests().sources().isEmpty();
+        build = cases.isPresent() ? build(sources, buildFiles.release()) : build;
+        if (hasOnlyCases) {
+            files = new UsedFiles(Map.of(), List.of());
+        } else if (examiner.confinesStandardRuntime()) {
             Comparison comparison = new Comparison(
                     examiner,
                     new ProjectCopy(project, sources, build),
@@ -173,6 +189,14 @@ public final class ProjectImport {
         List<JUnitRuntime> runtimes = options.runtime().isPresent() || keepsRuntime
                 ? List.of(options.runtime().orElse(start.setup().runtime()))
                 : choice.worthTrying(sources, build, plain.isPresent());
+        if (cases.isPresent()) {
+            sources = cases.get().addTo(sources);
+        } else if (start.setup().project().allowsExit()) {
+            sources = sources.with(
+                    sources.libraries(),
+                    sources.setup().with(sources.setup().project().allowingExit()));
+        }
+        runtimes = sources.setup().project().allowsExit() ? metered(runtimes) : runtimes;
         JUnitSettings old = start.junit().orElseThrow();
         leftOut.addAll(old.skipped());
         RuntimeChoice.Tried tried = choice.choose(
@@ -220,6 +244,34 @@ public final class ProjectImport {
                         lab.tests().stream().map(test -> test.withPoints(0)).toList())
                 .withGoals(List.of(
                         new Goal(id, lines, lines.maximum(), true, false, "", "", Goal.DEFAULT_PART.id(), points)));
+    }
+
+    private Optional<CaseFiles> caseFiles(ProjectFiles project, LabManifest start) throws IOException {
+        if (options.cases().isPresent()) {
+            CaseFiles files = new CaseFiles(options.cases().get().folder());
+            project.leaveOut(files);
+            return Optional.of(files);
+        }
+        if (start.setup().project().allowsExit()
+                && start.tests().stream().map(Test::type).anyMatch(CaseTests::isTestClass)) {
+            throw new InvalidLab(
+                    List.of(
+                            "The lab has cases, which this update would remove. Repeat --cases DIR and its options. To remove the cases, first delete allowsExit from lab.json."));
+        }
+        return Optional.empty();
+    }
+
+    private static List<JUnitRuntime> metered(List<JUnitRuntime> runtimes) {
+        List<JUnitRuntime> metered = runtimes.stream()
+                .filter(runtime -> Capability.METERING.isOf(Optional.of(runtime)))
+                .toList();
+        if (metered.isEmpty()) {
+            throw new InvalidLab(
+                    List.of(
+                            "Cases and allowsExit cannot be used in the standard runtime, where student code could read the expected output.\n"
+                                    + "Use --runtime deterministic, and import any tests that need files or Mockito as another lab."));
+        }
+        return metered;
     }
 
     /** Builds the lab. If only some tests do not compile, the refusal names the option that leaves them out. */

@@ -195,7 +195,9 @@ final class RuntimeChoice {
                             best.candidate().runtime().word(),
                             before.candidate().runtime().word(),
                             before.reason()));
-        } else if (best.mismatches() > 0 && !runtimes.contains(JUnitRuntime.STANDARD)) {
+        } else if (best.mismatches() > 0
+                && !runtimes.contains(JUnitRuntime.STANDARD)
+                && !sources.setup().project().allowsExit()) {
             notes.add("More of the tests may work with --runtime standard%s."
                     .formatted(
                             canMeasure(JUnitRuntime.STANDARD, best.candidate().build)

@@ -51,7 +51,12 @@ final class SourceRoles {
                 .flatMap(Optional::stream)
                 .filter(folder -> !project.root().startsWith(folder))
                 .toList();
-        List<JavaFile> all = project.sources(apart);
+        // The other sources of a contest package are wrong solutions and validators, not starter code.
+        boolean isContest = options.cases().isPresent()
+                && solutionFolder
+                        .filter(folder -> folder.endsWith("submissions/accepted"))
+                        .isPresent();
+        List<JavaFile> all = isContest ? List.of() : project.sources(apart);
         List<JavaFile> further = notDeclaredIn(all, project.otherSourceSets());
         List<JavaFile> fixtures = JavaFile.usedBy(all, further);
         all = concat(all, fixtures);
@@ -72,7 +77,7 @@ final class SourceRoles {
             List<JavaFile> own = project.programIn(solutionFolder.get());
             List<JavaFile> others = notDeclaredIn(own, main);
             List<JavaFile> needed = JavaFile.usedBy(own, others);
-            if (tests.stream().noneMatch(project::isInTestFolder)) {
+            if (!tests.isEmpty() && tests.stream().noneMatch(project::isInTestFolder)) {
                 // Without a folder for tests, a class that only the tests use is their helper, not starter code.
                 forTesting = concat(forTesting, JavaFile.without(others, needed));
                 starter = JavaFile.without(main, forTesting);
@@ -81,6 +86,14 @@ final class SourceRoles {
                 starter = main;
             }
             solution = concat(own, needed);
+            if (options.cases().isPresent()
+                    && solution.stream().allMatch(file -> file.mainClasses().isEmpty())) {
+                // The main class is part of the starter code.
+                List<JavaFile> rest = JavaFile.without(others, needed);
+                solution = concat(solution, rest);
+                starter = concat(JavaFile.without(starter, rest), rest);
+                forTesting = JavaFile.without(forTesting, rest);
+            }
         }
         if (options.starter().isPresent()) {
             starter = project.programIn(options.starter().get());
@@ -109,7 +122,7 @@ final class SourceRoles {
             if (!unused.isEmpty()) {
                 notes.add("Left out, because no test uses them: " + Notes.places(unused));
             }
-        } else {
+        } else if (options.cases().isEmpty()) {
             List<JavaFile> used = JavaFile.usedBy(concat(tests, helpers), solution);
             starter = notDeclaredIn(JavaFile.without(solution, used), starter);
             solution = used;
@@ -219,10 +232,13 @@ final class SourceRoles {
                                 file.declaresTests() || file.source().path().matches(".*Tests?\\.java"))
                         .toList(),
                 candidates);
+        if (found.isEmpty() && options.cases().isPresent() && options.tests().isEmpty()) {
+            return found;
+        }
         if (found.isEmpty()) {
             throw new InvalidLab(
                     List.of(("%s has no JUnit tests. Assay looks for methods with @Test in src/test/java, or"
-                                    + " in all sources if the project has no src/main/java")
+                                    + " in all sources if the project has no src/main/java. To grade by input and output files, add --cases DIR")
                             .formatted(options.project())));
         }
         Globs wanted = new Globs("--tests", options.tests());
@@ -274,7 +290,8 @@ final class SourceRoles {
         Globs globs = new Globs("--hidden", options.hidden());
         List<JavaFile> all = concat(tests, helpers);
         // This finds most typing errors at once. Which of the other files the lab has is known only later.
-        List<String> files = List.copyOf(project.contents().keySet());
+        List<String> files = Stream.concat(project.contents().keySet().stream(), project.casePaths().stream())
+                .toList();
         globs.requireEachToSelect(all, files);
         Globs published = new Globs("--public", options.published());
         published.requireEachToSelect(all, files);

@@ -85,7 +85,7 @@ public final class TestList {
             TestMethod method = byMethod.remove(test.method());
             if (method != null) {
                 listed.add(with(test, tests.get(method)));
-                partByClass.putIfAbsent(method.testClass(), test.part());
+                partByClass.putIfAbsent(partKey(method), test.part());
             }
         }
         Optional<Integer> average = listed.isEmpty()
@@ -96,7 +96,7 @@ public final class TestList {
         old.rules().forEach(rule -> takenIds.add(rule.id()));
         old.goals().forEach(goal -> takenIds.add(goal.id()));
         for (TestMethod method : byMethod.values()) {
-            String part = partByClass.computeIfAbsent(method.testClass(), _ -> addPart(parts, method.classTitle()));
+            String part = partByClass.computeIfAbsent(partKey(method), _ -> addPart(parts, method.classTitle()));
             String id = IntStream.iterate(1, number -> number + 1)
                     .mapToObj(number -> part + number)
                     .filter(takenIds::add)
@@ -171,8 +171,13 @@ public final class TestList {
         return tests.keySet().stream().anyMatch(test -> test.points().orElse(0) > 0);
     }
 
+    /** The public and the hidden cases of a folder are two classes with one title, and share a part. */
+    private static String partKey(TestMethod method) {
+        return CaseTests.isTestClass(method.testClass()) ? "/" + method.classTitle() : method.testClass();
+    }
+
     private int weight(TestMethod method, int cases) {
-        return hasGradedTests()
+        return hasGradedTests() && !CaseTests.isTestClass(method.testClass())
                 ? Math.clamp(
                         Math.round(ONE_POINT * method.points().orElse(0) * cases),
                         0,

@@ -41,9 +41,11 @@ record UsedFiles(Map<String, Visibility> users, List<String> sourceFolders) {
         List<JavaFile> tests =
                 JavaFile.of(Stream.concat(lab.publicTests().sources().stream(), lab.hiddenTests().sources().stream())
                         .toList());
-        List<String> known = Stream.concat(
+        List<String> known = Stream.of(
                         files.values().stream().map(project::pathOf),
-                        project.contents().keySet().stream().filter(project::isTestSource))
+                        project.contents().keySet().stream().filter(project::isTestSource),
+                        project.casePaths().stream())
+                .flatMap(paths -> paths)
                 .toList();
         hidden.requireEachToSelect(tests, known);
         published.requireEachToSelect(tests, known);

@@ -57,6 +57,9 @@ public final class Skeleton {
             Set.of("target", "assay-out", ".idea", ".vscode", ".settings", ".classpath", ".project", ".factorypath",
                     ".git", ".github");
 
+    /** The resources that are known to be text. */
+    private static final Pattern CASE_FILE = Pattern.compile("(?i)" + JUnitSources.CASES + ".*\\.(in|args|out|ans|expected)");
+
     private final Installation installation;
     private final String labId;
 
@@ -124,6 +127,11 @@ public final class Skeleton {
                     JUnitSources.librariesOf(compiled, installation.labFolders().lab(labId), labFolder()),
                     "../../labs/%s/%s".formatted(labId, JUnitSources.LIBRARIES),
                     layout.home()));
+            compiled.resources().forEach((path, bytes) -> {
+                if (manifest.setup().project().allowsExit() && CASE_FILE.matcher(path).matches()) {
+                    files.put("src/test/resources/" + path, new String(bytes, StandardCharsets.UTF_8).replace("\r\n", "\n"));
+                }
+            });
             files.put("README.md", filled("junit-README.md.template", manifest, layout));
         }
         return files;

@@ -186,6 +186,7 @@ class ProjectLayoutTest {
                 List.of(),
                 List.of(),
                 List.of(),
+                Optional.empty(),
                 Optional.empty());
         JUnitSources lab = new SourceRoles(
                         options, new ProjectFiles(folder), Surefire.ALL, EarlierImport.NONE, new ArrayList<>())

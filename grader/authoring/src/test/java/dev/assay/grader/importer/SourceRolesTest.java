@@ -96,6 +96,7 @@ class SourceRolesTest {
                 List.of(),
                 List.of(),
                 List.of(),
+                Optional.empty(),
                 Optional.empty());
         ProjectFiles files = new ProjectFiles(project);
         JUnitSources lab =

@@ -84,7 +84,7 @@ public final class AdmissionCheck {
 
     /** A check for a JUnit lab with these tests. */
     public static AdmissionCheck of(JUnitLinker tests) {
-        return new AdmissionCheck(List.of(), AllowList.of(tests.runtime()), Replacements.of(tests.runtime()), tests.rewriting());
+        return new AdmissionCheck(List.of(), tests.allowedToSubmissions(), Replacements.of(tests.runtime()), tests.rewriting());
     }
 
     /**

@@ -98,7 +98,7 @@ public final class AllowedPage {
         return """
                 # What you may use in a JUnit lab
                 Write ordinary Java. Your code may not use %sthe network,
-                windows, reflection, `System.exit` or libraries that the lab does not supply. The report lists each forbidden use with its file, line, reason
+                windows, reflection, `System.exit` (unless the lab has input and output cases) or libraries that the lab does not supply. The report lists each forbidden use with its file, line, reason
                 and replacement. Only the tests that reach a forbidden use fail. A class that extends a forbidden class, such as `JFrame`,
                 fails only the tests that create an instance of it.
 

@@ -87,6 +87,13 @@ public final class JUnitLinker {
                 lab, TestJar.read(lab.publicJar()), TestJar.read(lab.hiddenJar()), installation, compiler);
     }
 
+    /** Only the metered runtimes replace {@code System.exit}, and only in submissions. */
+    AllowList allowedToSubmissions() {
+        return setup.project().allowsExit() && setup.has(Capability.METERING)
+                ? allowed.and("allow-list-exit.txt")
+                : allowed;
+    }
+
     JUnitRuntime runtime() {
         return setup.runtime();
     }

@@ -47,6 +47,9 @@ public record JUnitSources(
     /** The folder, within {@link #LIBRARIES}, of the jars that Maven has resolved. */
     public static final String DEPENDENCIES = "dependencies";
 
+    /** The folder of the input and output cases among the resources, and of their generated tests. */
+    public static final String CASES = "cases/";
+
     private static final String STARTER = "src/starter";
     private static final String PUBLIC = "src/test";
     private static final String HIDDEN = "src/hidden";

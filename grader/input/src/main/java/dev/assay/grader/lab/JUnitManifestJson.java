@@ -48,6 +48,7 @@ final class JUnitManifestJson {
                 "libraryClasses",
                 "usesTestLibraries",
                 "mainLibraries",
+                "allowsExit",
                 "properties",
                 "sourceFolders",
                 "schedules",
@@ -101,7 +102,7 @@ final class JUnitManifestJson {
     }
 
     private static JUnitSetup setup(JsonValue lab) {
-        return new JUnitSetup(
+        JUnitSetup setup = new JUnitSetup(
                 lab.get("runtime")
                         .ifPresent()
                         .map(word -> word.oneOf(JUnitRuntime.values(), JUnitRuntime::word))
@@ -123,6 +124,10 @@ final class JUnitManifestJson {
                                 .orElse(false),
                         strings(lab.get("racyTests"))),
                 project(lab));
+        if (setup.project().allowsExit() && !setup.has(Capability.METERING)) {
+            lab.get("runtime").expected("\"deterministic\" or \"threads\" in a lab with allowsExit");
+        }
+        return setup;
     }
 
     private static ProjectSettings project(JsonValue lab) {
@@ -135,7 +140,8 @@ final class JUnitManifestJson {
                 ManifestReader.optionalList(
                         lab.get("sourceFolders"), folder -> folder.string(FOLDER, "a folder such as src/main/java")),
                 lab.get("usesTestLibraries").ifPresent().map(JsonValue::bool).orElse(false),
-                strings(lab.get("mainLibraries")));
+                strings(lab.get("mainLibraries")),
+                lab.get("allowsExit").ifPresent().map(JsonValue::bool).orElse(false));
     }
 
     private static Part part(JsonValue part) {
@@ -211,6 +217,9 @@ final class JUnitManifestJson {
         addUnlessEmpty(json, "mainLibraries", setup.project().mainLibraries());
         if (setup.project().usesTestLibraries()) {
             json.addProperty("usesTestLibraries", true);
+        }
+        if (setup.project().allowsExit()) {
+            json.addProperty("allowsExit", true);
         }
         if (!setup.project().properties().isEmpty()) {
             json.add(

@@ -12,12 +12,14 @@ import java.util.TreeMap;
  * @param sourceFolders folders, from the tests' working folder, in which they find the submitted sources; "." for itself
  * @param usesTestLibraries whether submissions are compiled with JUnit and the other libraries that come with Assay
  * @param mainLibraries file names of the lab's jars that submissions are compiled with even if the solution does not use them
+ * @param allowsExit whether submissions may call {@code System.exit}; only in a metered runtime
  */
 public record ProjectSettings(
         SortedMap<String, String> properties,
         List<String> sourceFolders,
         boolean usesTestLibraries,
-        List<String> mainLibraries) {
+        List<String> mainLibraries,
+        boolean allowsExit) {
     /** The settings of a lab whose manifest states none. */
     public static final ProjectSettings NONE = new ProjectSettings(new TreeMap<>(), List.of(), false, List.of());
 
@@ -26,5 +28,19 @@ public record ProjectSettings(
         properties = Collections.unmodifiableSortedMap(new TreeMap<>(properties));
         sourceFolders = List.copyOf(sourceFolders);
         mainLibraries = List.copyOf(mainLibraries);
+    }
+
+    /** Settings in which {@code System.exit} is forbidden. */
+    public ProjectSettings(
+            SortedMap<String, String> properties,
+            List<String> sourceFolders,
+            boolean usesTestLibraries,
+            List<String> mainLibraries) {
+        this(properties, sourceFolders, usesTestLibraries, mainLibraries, false);
+    }
+
+    /** The same settings, but submissions may call {@code System.exit}. */
+    public ProjectSettings allowingExit() {
+        return new ProjectSettings(properties, sourceFolders, usesTestLibraries, mainLibraries, true);
     }
 }

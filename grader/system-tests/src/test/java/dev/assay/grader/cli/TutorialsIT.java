@@ -110,6 +110,17 @@ class TutorialsIT {
                 "- **R4: Recursion where it is required** (4 points).");
     }
 
+    @Test
+    @DisplayName("for a console program turns input and output files into tests")
+    void expectedOutput() throws Exception {
+        follow(
+                "how-to/expected-output.md",
+                "2 public cases and 1 hidden case run Shop",
+                "expected: \"Total: 4.50\"",
+                "printed:  \"Total:\\t4.50\"",
+                "33.3");
+    }
+
     /** The milestones are what the page's prose relies on, so they must appear even when the page is rewritten. */
     private void follow(String name, String... milestones) throws Exception {
         Path page = Checkout.root().resolve("docs").resolve(name);

@@ -1,5 +1,6 @@
 package dev.assay.grader.cli.author;
 
+import dev.assay.grader.importer.CaseOptions;
 import dev.assay.grader.importer.ImportOptions;
 import dev.assay.grader.lab.JUnitRuntime;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -96,6 +98,39 @@ final class ProjectOptions {
     private String runtime;
 
     @Option(
+            names = "--cases",
+            paramLabel = "DIR",
+            description =
+                    "Make a test of each expected output in this folder: NAME.out, NAME.ans or NAME.expected, with"
+                            + " the optional input NAME.in and arguments NAME.args. Cases are hidden if they match --hidden or"
+                            + " are in a subfolder named `secret` or `hidden`. See docs/how-to/expected-output.md.")
+    private Path cases;
+
+    @Option(
+            names = "--main",
+            paramLabel = "CLASS",
+            description = "The class that the cases run (default: the solution's only class with a main method).")
+    private String mainClass;
+
+    @Option(
+            names = "--compare",
+            paramLabel = "MODE",
+            description = "How the cases compare output. `lines`, the default, ignores white space at the end of a line"
+                    + " and blank lines at the end. `tokens` treats all runs of white space alike. `exact` ignores"
+                    + " only the kind of line ending.")
+    private String compare = CaseOptions.Mode.LINES.word();
+
+    @Option(names = "--ignore-case", description = "Let the cases treat upper and lower case alike.")
+    private boolean ignoresCase;
+
+    @Option(
+            names = "--tolerance",
+            paramLabel = "NUMBER",
+            description = "Let numbers in the output have this absolute or relative error, such as 1e-6. Needs"
+                    + " --compare tokens.")
+    private Double tolerance;
+
+    @Option(
             names = "--skip-failing",
             description = "Leave out the tests that the solution fails, or that do not compile.")
     private boolean skipsFailing;
@@ -117,6 +152,18 @@ final class ProjectOptions {
      * @throws ParameterException if a path does not exist, or an option lacks {@code --from}
      */
     Optional<ImportOptions> read() throws IOException {
+        for (String name : List.of("--main", "--compare", "--ignore-case", "--tolerance")) {
+            if (cases == null && spec.commandLine().getParseResult().hasMatchedOption(name)) {
+                throw new ParameterException(spec.commandLine(), name + " needs --cases DIR");
+            }
+        }
+        if (project == null && cases != null && solution != null) {
+            // A solution and its cases are a whole project.
+            if (!Files.isDirectory(solution)) {
+                throw new ParameterException(spec.commandLine(), "--solution: %s is not a folder".formatted(solution));
+            }
+            project = solution;
+        }
         if (project == null) {
             for (String name : List.of(
                     "--solution",
@@ -130,7 +177,8 @@ final class ProjectOptions {
                     "--shared",
                     "--supplied",
                     "--public",
-                    "--runtime")) {
+                    "--runtime",
+                    "--cases")) {
                 if (spec.commandLine().getParseResult().hasMatchedOption(name)) {
                     throw new ParameterException(spec.commandLine(), name + " needs --from PROJECT");
                 }
@@ -181,7 +229,30 @@ final class ProjectOptions {
                 modules,
                 supplied,
                 published,
-                chosen));
+                chosen,
+                cases == null ? Optional.empty() : Optional.of(caseOptions())));
+    }
+
+    private CaseOptions caseOptions() throws IOException {
+        CaseOptions.Mode mode = Stream.of(CaseOptions.Mode.values())
+                .filter(one -> one.word().equals(compare))
+                .findFirst()
+                .orElseThrow(() -> new ParameterException(
+                        spec.commandLine(), "--compare %s: choose lines, tokens or exact".formatted(compare)));
+        if (tolerance != null && mode != CaseOptions.Mode.TOKENS) {
+            throw new ParameterException(spec.commandLine(), "--tolerance needs --compare tokens");
+        }
+        if (tolerance != null && !(Double.isFinite(tolerance) && tolerance >= 0)) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--tolerance %s: give a number of at least 0, such as 1e-6".formatted(tolerance));
+        }
+        return new CaseOptions(
+                folder("--cases", cases).orElseThrow(),
+                Optional.ofNullable(mainClass),
+                mode,
+                ignoresCase,
+                tolerance == null ? OptionalDouble.empty() : OptionalDouble.of(tolerance));
     }
 
     private Optional<Path> folder(String option, Path path) throws IOException {

@@ -5,6 +5,7 @@ import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.LabManifest.Test;
+import dev.assay.grader.pack.JUnitSources;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -44,12 +45,16 @@ record PublishedJUnitTests(LabManifest manifest, TestJar jar) {
         sources.keySet().retainAll(classes.keySet().stream().map(all::sourceOf).toList());
         SortedMap<String, byte[]> resources = new TreeMap<>(all.resources());
         if (!closed.isEmpty()) {
-            resources
-                    .keySet()
-                    .removeIf(path -> sources.values().stream()
-                            .noneMatch(text -> text.contains(path.substring(path.lastIndexOf('/') + 1) + '"')));
+            resources.keySet().removeIf(path -> sources.values().stream().noneMatch(text -> names(text, path, stated)));
         }
         return new PublishedJUnitTests(stated.opening(opened), open.with(new TestJar(classes, sources, resources)));
+    }
+
+    /** Whether a source names a resource. Cases in different folders often share a file name, such as 1.in. */
+    private static boolean names(String source, String path, LabManifest lab) {
+        return lab.setup().project().allowsExit() && path.startsWith(JUnitSources.CASES)
+                ? source.contains('"' + path.substring(JUnitSources.CASES.length()) + '"') || source.contains(path + '"')
+                : source.contains(path.substring(path.lastIndexOf('/') + 1) + '"');
     }
 
     /** The internal names of the classes that a test runs in. */

@@ -13,7 +13,26 @@ public final class StudentSystem {
     private static final int STEPS_PER_BYTE = 10;
     private static final int BYTES_PER_BYTE = 4;
 
+    /** Filling in a stack trace is expensive, and a program may catch the error in a loop. */
+    private static final int EXIT_STEPS = 100_000;
+
     private StudentSystem() {}
+
+    /** Ends a program. The tests that {@code new-lab --cases} generates recognize it by its class name. */
+    private static final class Exit extends Error {
+        private static final long serialVersionUID = 1;
+
+        Exit(int status) {
+            super("System.exit(" + status + ") was called");
+        }
+    }
+
+    /** Only a lab with {@code allowsExit} gets here. The output is closed first, so that finally blocks add nothing. */
+    public static void exit(int status) {
+        Fuel.charge(EXIT_STEPS);
+        System.out.close();
+        throw new Exit(status);
+    }
 
     /** Only the line separator is set. */
     public static String getProperty(String key) {
