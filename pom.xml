@@ -90,6 +90,7 @@
     <tomlj.version>2.2.0</tomlj.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <commons-compress.version>1.28.0</commons-compress.version>
+    <jacoco.version>0.8.14</jacoco.version>
     <xz.version>1.12</xz.version>
     <commonmark.version>0.28.0</commonmark.version>
     <axe-core.version>4.6.3</axe-core.version>
@@ -249,6 +250,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>
         <version>${commons-compress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jacoco</groupId>
+        <artifactId>org.jacoco.core</artifactId>
+        <version>${jacoco.version}</version>
       </dependency>
       <dependency>
         <groupId>org.tukaani</groupId>

@@ -4,6 +4,7 @@ import dev.assay.grader.course.model.Student;
 import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Installation;
+import dev.assay.grader.pack.Overlay;
 import dev.assay.grader.questions.Question;
 import dev.assay.grader.questions.QuestionSheet;
 import dev.assay.grader.questions.Questioner;

@@ -19,6 +19,11 @@
       <groupId>dev.assay</groupId>
       <artifactId>assay-grader-rules</artifactId>
     </dependency>
+    <!-- Measures the coverage of students' tests. Only packages of labs with coverage goals contain it. -->
+    <dependency>
+      <groupId>org.jacoco</groupId>
+      <artifactId>org.jacoco.core</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.github.java-diff-utils</groupId>
       <artifactId>java-diff-utils</artifactId>

@@ -6,7 +6,7 @@ import dev.assay.grader.Grader.Watcher;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
-import dev.assay.grader.verify.Overlay;
+import dev.assay.grader.pack.Overlay;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.assay.grader.handout;
 
+import dev.assay.grader.pack.Overlay;
 import dev.assay.grader.score.Scorecard;
-import dev.assay.grader.verify.Overlay;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -3,6 +3,7 @@ package dev.assay.grader.verify;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.pack.Overlay;
 import dev.assay.grader.verify.VerifyReport.Role;
 import java.util.List;
 import java.util.Optional;

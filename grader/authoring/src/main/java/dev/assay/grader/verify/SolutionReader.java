@@ -7,6 +7,7 @@ import dev.assay.grader.lab.Goal;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.Overrides;
+import dev.assay.grader.pack.Overlay;
 import dev.assay.grader.verify.VerifyReport.Role;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,6 +7,7 @@ import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.Step;
+import dev.assay.grader.pack.Overlay;
 import dev.assay.grader.score.StepProgress;
 import dev.assay.grader.score.UnwrittenCode;
 import dev.assay.grader.score.WorkOrder;

@@ -4,6 +4,7 @@ import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.pack.Overlay;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

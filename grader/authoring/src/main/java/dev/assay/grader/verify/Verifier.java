@@ -75,7 +75,7 @@ public final class Verifier {
         this(installation, compiler,
                 installation.packs().isEmpty() ? Exam.of(examiner) : new SerialStart(Exam.of(examiner)),
                 new CheckstyleRun(examiner.tools(), AotCaches.none())::on,
-                Optional.of(new StudentTestRuns(installation, compiler, examiner)));
+                Optional.of(new StudentTestRuns(installation, compiler, examiner).countingPublicTests()));
     }
 
     Verifier(Installation installation, Compiler compiler, Exam exam, Review.Style style) {

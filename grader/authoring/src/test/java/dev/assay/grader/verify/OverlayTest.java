@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.pack.Overlay;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

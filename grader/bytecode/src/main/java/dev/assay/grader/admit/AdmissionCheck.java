@@ -45,7 +45,7 @@ public final class AdmissionCheck {
     private final AllowList allowed;
     private final Replacements replacements;
     private final Rewriting rewriting;
-    private final ClassLimits limits = ClassLimits.STANDARD;
+    private static final ClassLimits LIMITS = ClassLimits.STANDARD;
 
     /** What differs between the kinds of labs: how classes whose forbidden places are trapped become runnable. */
     interface Rewriting {
@@ -193,7 +193,7 @@ public final class AdmissionCheck {
         SortedMap<String, ClassModel> written = new TreeMap<>(models);
         written.keySet().removeIf(compiled::isGiven);
         measure(compiled, written, findings);
-        Inheritance.examine(shapes, limits, findings);
+        Inheritance.examine(shapes, LIMITS, findings);
         if (findings.isFatal()) {
             return new Admission.Refused(findings.sorted());
         }
@@ -203,7 +203,7 @@ public final class AdmissionCheck {
         ForbiddenSupertypes supertypes = new ForbiddenSupertypes(here, allowed, isTrusted);
         models.forEach((name, model) -> traps.put(name, isTrusted.test(name)
                 ? new Traps(model)
-                : new ClassScan(model, here, allowed, replacements, limits, supertypes, findings).run()));
+                : new ClassScan(model, here, allowed, replacements, LIMITS, supertypes, findings).run()));
         if (findings.isFatal()) {
             return new Admission.Refused(findings.sorted());
         }
@@ -221,12 +221,12 @@ public final class AdmissionCheck {
         return renamed;
     }
 
-    private void measure(Compiled.Classes compiled, Map<String, ClassModel> models, RefusalCollector findings) {
+    static void measure(Compiled.Classes compiled, Map<String, ClassModel> models, RefusalCollector findings) {
         long bytes = models.keySet().stream().mapToLong(name -> compiled.bytes().get(name).length).sum();
-        if (models.size() > limits.classes() || bytes > limits.bytes()) {
+        if (models.size() > LIMITS.classes() || bytes > LIMITS.bytes()) {
             findings.add("", 0, Refusal.Rule.SIZE,
                     "the submission compiles to more than %d classes or %d KB".formatted(
-                            limits.classes(), limits.bytes() >> 10),
+                            LIMITS.classes(), LIMITS.bytes() >> 10),
                     "less code");
         }
         long frameWork = models.values().stream()
@@ -234,7 +234,7 @@ public final class AdmissionCheck {
                 .flatMap(method -> method.findAttribute(Attributes.code()).stream())
                 .mapToLong(AdmissionCheck::frameWork)
                 .sum();
-        if (frameWork > limits.frameWork()) {
+        if (frameWork > LIMITS.frameWork()) {
             findings.add("", 0, Refusal.Rule.SIZE,
                     "the submission has too many variables and nested try blocks within single methods",
                     "several smaller methods");
@@ -245,9 +245,9 @@ public final class AdmissionCheck {
                 text += constant instanceof StringEntry string ? string.utf8().length() : 0;
             }
         }
-        if (text > limits.stringBytes()) {
+        if (text > LIMITS.stringBytes()) {
             findings.add("", 0, Refusal.Rule.SIZE,
-                    "the submission has more than %d KB of string constants".formatted(limits.stringBytes() >> 10),
+                    "the submission has more than %d KB of string constants".formatted(LIMITS.stringBytes() >> 10),
                     "fewer or shorter strings");
         }
     }

@@ -19,7 +19,7 @@ final class AllowList {
     private static final String RESOURCE = "allow-list.txt";
 
     private final Map<String, Members> classes = new HashMap<>();
-    private final Set<String> packages = new HashSet<>();
+    private final Map<String, Members> packages = new HashMap<>();
     private final List<Topic> topics = new ArrayList<>();
     private int version;
     /** The list that this one extends; null if there is none. */
@@ -131,9 +131,6 @@ final class AllowList {
     }
 
     private boolean add(String name, List<String> members) {
-        if (name.endsWith(".*")) {
-            return members.equals(List.of("*")) && packages.add(name.substring(0, name.length() - 2));
-        }
         boolean isAll = members.getFirst().equals("*");
         Set<String> names = new HashSet<>();
         for (String member : isAll ? members.subList(1, members.size()) : members) {
@@ -143,6 +140,11 @@ final class AllowList {
             names.add((isAll ? member.substring(1) : member).replaceFirst("^new(?=$|\\()", "<init>"));
         }
         names.remove("-");
+        if (name.endsWith(".*")) {
+            // Exceptions for a whole package would admit whatever a later version adds to it.
+            return (isAll == names.isEmpty())
+                    && packages.put(name.substring(0, name.length() - 2), new Members(isAll, names)) == null;
+        }
         return classes.put(name, new Members(isAll, names)) == null;
     }
 
@@ -158,7 +160,7 @@ final class AllowList {
 
     /** Whether a class may be named at all. */
     boolean admits(String className) {
-        return classes.containsKey(className) || isInPackage(className) || (base != null && base.admits(className));
+        return membersOf(className) != null || (base != null && base.admits(className));
     }
 
     /** Whether a member may be used, some overload of it at least, given that the class declares it publicly. */
@@ -166,8 +168,8 @@ final class AllowList {
         if (base != null && base.admits(className, member)) {
             return true;
         }
-        Members members = classes.get(className);
-        return members != null ? members.admits(member) : isInPackage(className);
+        Members members = membersOf(className);
+        return members != null && members.admits(member);
     }
 
     /** The same for one overload of a method or constructor. */
@@ -175,19 +177,19 @@ final class AllowList {
         if (base != null && base.admits(className, member, type)) {
             return true;
         }
-        Members members = classes.get(className);
+        Members members = membersOf(className);
         String overload = member + type.parameterList().stream()
                 .map(ClassDesc::displayName)
                 .collect(Collectors.joining(",", "(", ")"));
         if (members == null) {
-            return isInPackage(className);
+            return false;
         }
         return members.names().contains(overload) ? !members.isAll() : members.admits(member);
     }
 
-    private boolean isInPackage(String className) {
-        int dot = className.lastIndexOf('.');
-        return dot > 0 && packages.contains(className.substring(0, dot));
+    /** What is listed of a class or else of its package; null if neither is listed. */
+    private Members membersOf(String className) {
+        return classes.getOrDefault(className, packages.get(className.substring(0, Math.max(0, className.lastIndexOf('.')))));
     }
 
     /** The classes that are listed one by one, with the members that are named, in or out. */

@@ -428,7 +428,7 @@ final class ClassScan {
 
     private void member(String ownerName, String name, Optional<VisibleClasses.Declared> declared,
             Optional<MethodTypeDesc> type) {
-        boolean isAdmitted = declared.isPresent() && switch (declared.get().origin()) {
+        boolean isAdmitted = declared.isEmpty() ? world.isLinkedLater(ownerName) : switch (declared.get().origin()) {
             case STUDENT -> {
                 if (name.equals("<init>")) {
                     inherits(ownerName, supertypes::ofInstances);

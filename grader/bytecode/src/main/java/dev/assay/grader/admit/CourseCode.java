@@ -46,6 +46,12 @@ final class CourseCode {
         return library.containsKey(name);
     }
 
+    /** The class file of a class of the lab's libraries or of those that come with Assay, or null. */
+    byte[] anyClassFile(String name) {
+        byte[] bytes = bundled.classFile(name);
+        return bytes != null ? bytes : library.get(name);
+    }
+
     /** The library classes that student code may use, and that are rewritten with it. */
     Map<String, byte[]> offered() {
         Map<String, byte[]> offered = new TreeMap<>(library);

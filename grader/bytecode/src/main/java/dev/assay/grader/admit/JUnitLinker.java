@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -51,6 +52,12 @@ public final class JUnitLinker {
     private final List<Path> classPath;
     private final Set<String> publicResources;
 
+    /** The classes among the tests that come from a student, and have no sources although they are no library's. */
+    private final Set<String> studentTests;
+
+    /** Changes the submission's classes, by internal name, after they get their traps and before they are metered. */
+    private final UnaryOperator<Map<String, byte[]>> instrumentation;
+
     /**
      * Prepares for some tests of a lab.
      *
@@ -67,6 +74,8 @@ public final class JUnitLinker {
                 .toList();
         this.course = new CourseCode(lab, libraries);
         this.compiler = compiler;
+        this.studentTests = Set.of();
+        this.instrumentation = UnaryOperator.identity();
         this.allowed = AllowList.of(setup.runtime());
         try {
             this.metering = !setup.has(Capability.METERING)
@@ -79,6 +88,33 @@ public final class JUnitLinker {
         } catch (IOException e) {
             throw new UncheckedIOException("the simulator's jar cannot be read; rebuild Assay", e);
         }
+    }
+
+    /**
+     * A linker whose tests are a student's, with the lab's public resources. It gets no sources, because tests that it
+     * compiled again would run unchecked.
+     *
+     * @param trapped the checked classes of the tests, by internal name
+     */
+    JUnitLinker(
+            JUnitLinker lab, SortedMap<String, byte[]> trapped, UnaryOperator<Map<String, byte[]>> instrumentation) {
+        SortedMap<String, byte[]> resources = new TreeMap<>(lab.tests.resources());
+        resources.keySet().retainAll(lab.publicResources);
+        this.tests = new TestJar(trapped, new TreeMap<>(), resources);
+        this.studentTests = trapped.keySet();
+        this.instrumentation = instrumentation;
+        this.metering = lab.metering instanceof JUnitMetering metered ? metered.forStudentTests() : lab.metering;
+        this.libraries = lab.libraries;
+        this.compiler = lab.compiler;
+        this.allowed = lab.allowed;
+        this.setup = lab.setup;
+        this.course = lab.course;
+        this.classPath = lab.classPath;
+        this.publicResources = lab.publicResources;
+    }
+
+    CourseCode course() {
+        return course;
     }
 
     /** Prepares for the public and hidden tests of a built lab. */
@@ -193,10 +229,12 @@ public final class JUnitLinker {
                 Map<String, byte[]> library =
                         course.rewrittenWith(compiled.bytes().values());
                 SortedMap<String, byte[]> entries = AdmissionCheck.byBinaryName(
-                        metering.weaveSubmission(trapped, library, findings.unlistedTypes()));
+                        metering.weaveSubmission(instrumentation.apply(trapped), library, findings.unlistedTypes()));
                 Map<String, byte[]> submission = byInternalName(compiled.bytes());
                 Map<String, byte[]> fitted = fitted(submission);
                 library.forEach(fitted::putIfAbsent);
+                course.rewrittenWith(studentTests.stream().map(fitted::get).toList())
+                        .forEach(fitted::putIfAbsent);
                 entries.putAll(link(submission, fitted, fitted.keySet(), ExaminationOrder.TEST_CLASS));
                 tests.resources()
                         .forEach((path, bytes) -> entries.put(
@@ -299,6 +337,7 @@ public final class JUnitLinker {
             if (linkage.isUsable(name)) {
                 boolean isOfLibrary = course.has(name)
                         || (tests.classes().containsKey(name)
+                                && !studentTests.contains(name)
                                 && !tests.sources().containsKey(tests.sourceOf(name)));
                 trapped.put(
                         name,

@@ -144,6 +144,7 @@ final class TestLinkage {
     /** Why an element of a method of a test class cannot run; empty if it can. */
     Optional<Obstacle> obstacle(String testClass, CodeElement element) {
         return switch (element) {
+            case InvokeInstruction call when Traps.isInStudentClass(call) -> Optional.empty();
             case InvokeInstruction call ->
                 ofMember(new Member(
                         testClass,

@@ -4,6 +4,7 @@ import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
 import java.lang.classfile.Label;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
@@ -46,6 +47,9 @@ final class Traps {
     /** Whether the course wrote this class, so that a report does not list its forbidden places. */
     private boolean isGiven;
 
+    /** JUnit finds a student's tests by their annotations. */
+    private boolean keepsDeclarations;
+
     Traps(ClassModel model) {
         this.model = model;
     }
@@ -65,6 +69,12 @@ final class Traps {
         replaced.put(method, line);
     }
 
+    /** Keeps the annotations and the other attributes of the methods that get a trap. */
+    Traps keepingDeclarations() {
+        keepsDeclarations = true;
+        return this;
+    }
+
     boolean isEmpty() {
         return places.isEmpty() && removed.isEmpty() && replaced.isEmpty();
     }
@@ -76,11 +86,13 @@ final class Traps {
             if (element instanceof MethodModel method
                     && (places.containsKey(method) || replaced.containsKey(method))
                     && !removed.contains(method)) {
-                builder.withMethodBody(
-                        method.methodName(),
-                        method.methodType(),
-                        method.flags().flagsMask(),
-                        code -> write(code, method));
+                builder.withMethod(
+                        method.methodName(), method.methodType(), method.flags().flagsMask(), parts -> {
+                            method.elementStream()
+                                    .filter(part -> keepsDeclarations && !(part instanceof CodeModel))
+                                    .forEach(parts);
+                            parts.withCode(code -> write(code, method));
+                        });
             } else if (!(element instanceof MethodModel method && removed.contains(method))) {
                 builder.with(element);
             }
@@ -133,6 +145,13 @@ final class Traps {
             case FieldInstruction constant when constant.opcode() == Opcode.GETSTATIC -> code.aconst_null();
             default -> trap(code);
         }
+    }
+
+    /** Whether an element is the trap that a student's class gets. */
+    static boolean isInStudentClass(CodeElement element) {
+        return element instanceof InvokeInstruction call
+                && call.owner().asSymbol().equals(FUEL)
+                && call.name().equalsString("forbidden");
     }
 
     /** Whether an element is the trap that a given class gets. */

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -49,10 +50,15 @@ final class VisibleClasses {
     private final Map<String, Optional<ClassOutline>> jdk;
     private final Map<String, ClassOutline> students;
 
+    /** Only for a student's tests: finds the class file of a library's class by internal name, or returns null. */
+    private final Optional<Function<String, byte[]>> libraries;
+
     private VisibleClasses(
             Map<String, ClassOutline> contract,
             Map<String, Optional<ClassOutline>> jdk,
-            Map<String, ClassOutline> students) {
+            Map<String, ClassOutline> students,
+            Optional<Function<String, byte[]>> libraries) {
+        this.libraries = libraries;
         this.contract = contract;
         this.jdk = jdk;
         this.students = students;
@@ -71,7 +77,17 @@ final class VisibleClasses {
                 shapes.put(shape.name(), shape);
             }
         }
-        return new VisibleClasses(shapes, new ConcurrentHashMap<>(), Map.of());
+        return new VisibleClasses(shapes, new ConcurrentHashMap<>(), Map.of(), Optional.empty());
+    }
+
+    /** A world for a student's tests. The classes of these libraries count as the JDK's, so the allow-list decides. */
+    static VisibleClasses forTests(Function<String, byte[]> libraries) {
+        return new VisibleClasses(Map.of(), new ConcurrentHashMap<>(), Map.of(), Optional.of(libraries));
+    }
+
+    /** Whether the linker deals with a missing member of this class, as it does when tests meet another program. */
+    boolean isLinkedLater(String name) {
+        return libraries.isPresent() && origin(name) == Origin.STUDENT;
     }
 
     private static List<byte[]> classes(Path path) {
@@ -104,14 +120,14 @@ final class VisibleClasses {
 
     /** This world with the classes of a submission in it. What has been learnt of the JDK is shared. */
     VisibleClasses with(Map<String, ClassOutline> shapes) {
-        return new VisibleClasses(contract, jdk, shapes);
+        return new VisibleClasses(contract, jdk, shapes, libraries);
     }
 
     /** The same world in which these classes of a library count as the contract. */
     VisibleClasses withLibrary(Map<String, byte[]> classes) {
         Map<String, ClassOutline> all = new HashMap<>(contract);
         classes.forEach((name, bytes) -> all.put(ClassNameForms.binary(name), ClassOutline.of(ClassFile.of().parse(bytes))));
-        return new VisibleClasses(all, jdk, students);
+        return new VisibleClasses(all, jdk, students, libraries);
     }
 
     /** Whose a class is; what is not known to be anybody else's is the JDK's. */
@@ -127,7 +143,9 @@ final class VisibleClasses {
         return switch (origin(name)) {
             case STUDENT -> Optional.of(students.get(name));
             case CONTRACT -> Optional.of(contract.get(name));
-            case JDK -> jdk.computeIfAbsent(name, VisibleClasses::jdkShape);
+            case JDK -> jdk.computeIfAbsent(name, _ -> jdkShape(name).or(() -> libraries
+                    .map(finder -> finder.apply(ClassNameForms.internal(name)))
+                    .map(bytes -> ClassOutline.of(ClassFile.of().parse(bytes)))));
         };
     }
 

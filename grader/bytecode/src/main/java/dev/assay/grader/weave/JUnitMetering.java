@@ -49,6 +49,19 @@ public final class JUnitMetering implements JUnitRewriting {
         forTests = common.with(parse(runtime, "TestReflection"));
     }
 
+    private JUnitMetering(JUnitMetering lab) {
+        shared = lab.shared;
+        submissionPipeline = lab.submissionPipeline;
+        testPipeline = lab.testPipeline;
+        forSubmissions = lab.forSubmissions;
+        forTests = lab.forSubmissions;
+    }
+
+    /** The same for tests that a student wrote. Like a submission, they cannot read the real system properties. */
+    public JUnitMetering forStudentTests() {
+        return new JUnitMetering(this);
+    }
+
     private static List<ClassModel> parse(ClassPath runtime, String simpleName) {
         return Stream.of(runtime.bytes(JUnitRuntime.PACKAGE + simpleName))
                 .map(ClassFile.of()::parse)

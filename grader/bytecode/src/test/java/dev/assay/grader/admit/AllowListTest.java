@@ -77,7 +77,7 @@ class AllowListTest {
     @Test
     void a_line_without_reason_or_of_another_form_is_refused() {
         for (String line : List.of("java.lang.String: *", "java.lang.String: *   # ", "java.lang.String *   # x",
-                "java.lang.String: !a   # x", "java.lang.String: * a   # x", "java.util.*: a   # x")) {
+                "java.lang.String: !a   # x", "java.lang.String: * a   # x", "java.util.*: * !a   # x")) {
             assertThrows(IllegalArgumentException.class, () -> new AllowList(List.of("== t", line)), line);
         }
         assertThrows(IllegalArgumentException.class, () -> new AllowList(List.of("a.B: *   # reason")), "no topic");

@@ -13,6 +13,7 @@ import dev.assay.grader.lab.JUnitSettings;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.TextFile;
+import dev.assay.grader.studenttests.SolutionVersions;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -143,6 +144,11 @@ final class LabBuild {
         CodeRuleBuild.addedTo(build, lab, all, program, compiler)
                 .write(output)
                 .forEach(jar -> completed.put(jar, JUnitSettings.KIND));
+        if (!lab.bugs().isEmpty()) {
+            SolutionVersions versions = new VersionsBuild(project, lab, all, program, compiler).run(build.reference());
+            PackFiles.write(output.resolve(Lab.VERSIONS), PackFiles.jar(versions.entries()));
+            completed.put(Lab.VERSIONS, JUnitSettings.KIND);
+        }
     }
 
     /** Looks at the text, because a lab with mistakes in its manifest is built too. */
@@ -271,6 +277,12 @@ final class LabBuild {
         List<Path> files = new ArrayList<>(program.childJars());
         files.addAll(PackFiles.below(sources));
         files.addAll(PackFiles.below(reference.resolve("src")));
+        Path manifest = sources.resolve(Lab.MANIFEST);
+        if (Files.exists(manifest)
+                && new String(Files.readAllBytes(manifest), StandardCharsets.UTF_8).contains("\"bugs\"")) {
+            files.addAll(PackFiles.below(reference.resolveSibling("flawed")));
+            files.addAll(PackFiles.below(reference.resolveSibling("unusual")));
+        }
         files.addAll(poms.sharedInputs(id));
         return files;
     }

@@ -57,6 +57,9 @@ public final class TestLibraries {
             Pattern.compile("com/google/common/.*"),
             List.of("truth", "guava", "failureaccess", "junit", "hamcrest"));
 
+    private static final Set<String> FOR_STUDENT_TESTS =
+            Set.of("junit", "junit-vintage-engine", "hamcrest", "assertj-core");
+
     private final List<Path> optional;
     private final List<Path> classPath;
     private final ClassLoader finder;
@@ -131,6 +134,15 @@ public final class TestLibraries {
                                                 lab.manifest().id(),
                                                 needed,
                                                 installation.home().resolve(Installation.TEST_LIBRARIES))))))
+                .toList();
+    }
+
+    /** The same, and in a lab with goals also JUnit 4 and AssertJ, which students' tests may always use. */
+    public static List<Path> withThoseForStudentTests(Lab lab, Installation installation) {
+        List<Path> needed = neededBy(lab, installation);
+        return installation.testLibraries().stream()
+                .filter(jar -> needed.contains(jar)
+                        || (!lab.stated().goals().isEmpty() && FOR_STUDENT_TESTS.contains(artifact(fileName(jar)))))
                 .toList();
     }
 

@@ -36,6 +36,9 @@ public record Lab(
     static final String HIDDEN = "hidden.jar";
     private static final String REFERENCE = "reference.jar";
 
+    /** The file name of {@link #versionsJar}. */
+    public static final String VERSIONS = "versions.jar";
+
     /** The file name of {@link #librariesJar}. */
     public static final String LIBRARIES = "libraries.jar";
 
@@ -116,6 +119,11 @@ public record Lab(
         return folder.resolve(REFERENCE);
     }
 
+    /** In a lab with a bug goal, the compiled correct and buggy solutions. A student's installation has no such file. */
+    public Path versionsJar() {
+        return folder.resolve(VERSIONS);
+    }
+
     /**
      * Whether its manifest names hidden tests that are not here, as in a student's installation: it gives no grades.
      */
@@ -146,7 +154,7 @@ public record Lab(
             MessageDigest digest = Sha256.newDigest();
             update(digest, MANIFEST.getBytes(StandardCharsets.UTF_8));
             update(digest, stated().json().getBytes(StandardCharsets.UTF_8));
-            for (Path jar : List.of(contractJar(), publicJar(), hiddenJar(), referenceJar(), librariesJar())) {
+            for (Path jar : List.of(contractJar(), publicJar(), hiddenJar(), referenceJar(), librariesJar(), versionsJar())) {
                 if (Files.exists(jar)) {
                     update(digest, jar);
                 }

@@ -35,6 +35,10 @@ final class ChildFactory implements ChildProcess.Source {
     private static final String FLAGS_PROPERTY = "assay.child.flags";
     private static final String FLAGS_ALIAS = "assay.box.flags";
 
+    /** AssertJ's messages quote stack traces, and those of the JVM name fields and variables. A test can read both. */
+    private static final List<String> ON_SOLUTION =
+            List.of("-Dassay.onSolution=true", "-XX:-StackTraceInThrowable", "-XX:-ShowCodeDetailsInExceptionMessages");
+
     private final Installation installation;
     private final AotCaches caches;
     private final List<String> tuning;
@@ -64,6 +68,14 @@ final class ChildFactory implements ChildProcess.Source {
         return lab.manifest().has(Capability.PRIVATE_FOLDER)
                 ? JvmChildProcess.startWriting(sandbox, confinement(), standard(lab), cache)
                 : JvmChildProcess.start(sandbox, start(lab), cache);
+    }
+
+    @Override
+    public ChildProcess startOnSolution(Lab lab, boolean isPlain) throws IOException {
+        JvmStart usual = start(lab);
+        List<String> flags = Stream.concat(usual.flags().stream(), ON_SOLUTION.stream()).toList();
+        return JvmChildProcess.start(sandbox, new JvmStart(flags, usual.classPath(), MAIN),
+                isPlain ? CacheUse.none("second attempt") : cacheUse(lab));
     }
 
     /** Extends the command line of the deterministic runtime, so that both use the same start-up cache. */
@@ -232,7 +244,7 @@ final class ChildFactory implements ChildProcess.Source {
                         // In a single-use container, the test process must be unable to read the lab's other jars.
                         all.filter(file -> isSingleUse
                                         ? file.endsWith(Lab.LIBRARIES) || file.endsWith(Lab.CHECKSTYLE)
-                                        : file.toString().endsWith(".jar"))
+                                        : file.toString().endsWith(".jar") && !file.endsWith(Lab.VERSIONS))
                                 .forEach(files::add);
                     }
                 }

@@ -85,6 +85,11 @@ interface ChildProcess extends AutoCloseable {
             return ToolSandbox.around(List.of());
         }
 
+        /** Starts a new child for a student's tests on one of the lab's solutions. It is never reused. */
+        default ChildProcess startOnSolution(Lab lab, boolean isPlain) throws IOException {
+            throw new IOException("there is no such child");
+        }
+
         /** Ends the children that wait for another submission, if any are kept. */
         default void endIdle() {}
     }

@@ -159,7 +159,24 @@ public final class Examiner {
                     case FAILURES -> ExaminationTranscript.Recorded.FAILURES;
                     case ALL -> ExaminationTranscript.Recorded.FAILURES_AND_PASSES;
                 },
-                progress);
+                progress,
+                children::start);
+    }
+
+    /**
+     * Runs a student's tests on one of the lab's solutions, in the deterministic runtime. The process is a new one, its
+     * exceptions have no stack traces, and instructions do not advance its clock.
+     *
+     * @param fuelPerTest the instructions that each test may spend, whatever the others have spent
+     */
+    public ExaminationResult examineOnSolution(ExaminationRequest request, long fuelPerTest) {
+        return examine(request, request.order(fuelPerTest), ExaminationTranscript.Recorded.NOTHING,
+                ExaminationProgress.NONE, children::startOnSolution);
+    }
+
+    /** Starts the child of one attempt. */
+    private interface Start {
+        ChildProcess child(Lab lab, boolean isPlain) throws IOException;
     }
 
     /**
@@ -171,14 +188,14 @@ public final class Examiner {
      */
     public ExaminationResult replay(ExaminationRequest request, FailedRun.Replay run) {
         ExaminationOrder order = request.order().repeating(new ReplayOrder(run.seed(), run.acts()));
-        return examine(request, order, ExaminationTranscript.Recorded.EVERYTHING, ExaminationProgress.NONE);
+        return examine(request, order, ExaminationTranscript.Recorded.EVERYTHING, ExaminationProgress.NONE, children::start);
     }
 
     private ExaminationResult examine(ExaminationRequest request, ExaminationOrder order,
-            ExaminationTranscript.Recorded recorded, ExaminationProgress progress) {
+            ExaminationTranscript.Recorded recorded, ExaminationProgress progress, Start starter) {
         List<ExaminationTranscript> attempts = new ArrayList<>();
         Result<ExaminationTranscript> result =
-                talk(request.lab(), request.seedFactor(), progress, (child, patience) -> {
+                talk(request.lab(), request.seedFactor(), progress, starter, (child, patience) -> {
             ExaminationTranscript transcript = new ExaminationTranscript(request.tests(), recorded, progress);
             attempts.add(transcript);
                     converse(child, patience, order, transcript);
@@ -267,7 +284,7 @@ public final class Examiner {
                 ExaminationOrder.Mode.DISCOVER, manifest.id(), manifest.solution(), manifest.entry(), 0, 1, 1, List.of(),
                 searched(lab, lab.publicJar()), searched(lab, lab.hiddenJar()), new TreeMap<>(), new TreeMap<>());
         Result<Discovered> result =
-                talk(lab, 1, ExaminationProgress.NONE, (child, patience) -> discovered(child, patience, order));
+                talk(lab, 1, ExaminationProgress.NONE, children::start, (child, patience) -> discovered(child, patience, order));
         return switch (result) {
             case Result.Nothing<Discovered> nothing -> throw new DiscoveryFailed(nothing.why());
             case Result.Answer<Discovered> answer -> DiscoveredTests.of(answer.value());
@@ -344,13 +361,13 @@ public final class Examiner {
         return type.cast(frame);
     }
 
-    private <T> Result<T> talk(Lab lab, int factor, ExaminationProgress progress, Talk<T> talk) {
+    private <T> Result<T> talk(Lab lab, int factor, ExaminationProgress progress, Start starter, Talk<T> talk) {
         long start = System.nanoTime();
         String why = "";
         String errors = "";
         for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
             // What is tried again is tried without anything that could be to blame.
-            try (ChildProcess child = children.start(lab, attempt > 1)) {
+            try (ChildProcess child = starter.child(lab, attempt > 1)) {
                 Duration whole = patience.multipliedBy(SILENCES * Math.min(factor, 1_000L));
                 try (SilenceTimeout watch = new SilenceTimeout(patience, whole, child::kill)) {
                     T value = talk.with(child, watch);

@@ -40,6 +40,11 @@ final class ReusedChildren implements ChildProcess.Source {
         return new Kept(source.start(lab, isPlain), key);
     }
 
+    @Override
+    public ChildProcess startOnSolution(Lab lab, boolean isPlain) throws IOException {
+        return source.startOnSolution(lab, isPlain);
+    }
+
     private synchronized Kept next(String wanted) {
         if (!labId.equals(wanted)) {
             endIdle();

@@ -20,7 +20,7 @@ final class SingleUseContainer {
 
     /** Why file permissions would not protect this lab's hidden tests; empty if they do. */
     static Optional<String> refusal(Lab lab) {
-        for (Path secret : List.of(lab.hiddenJar(), lab.referenceJar())) {
+        for (Path secret : List.of(lab.hiddenJar(), lab.referenceJar(), lab.versionsJar())) {
             try {
                 if (Files.exists(secret) && Sandbox.isReadableByOthers(secret)) {
                     return Optional.of(("Without Landlock, student code could read %s. Run `chmod go-rwx` on this file,"

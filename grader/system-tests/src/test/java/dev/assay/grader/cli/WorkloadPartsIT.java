@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import dev.assay.grader.intake.SourceFile;
-import dev.assay.grader.verify.Overlay;
+import dev.assay.grader.pack.Overlay;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.BitSet;
 import java.util.Optional;
 
 /**
@@ -148,6 +149,7 @@ public final class FrameCodec {
                                 (inner, point) -> inner.count(point.size()).number(point.count()))
                         .flag(one.isStopped()));
         output(sink, finished.observations().output());
+        sink.block(finished.observations().probes().toByteArray());
     }
 
     private static void output(FrameWriter sink, TestOutput output) {
@@ -282,7 +284,8 @@ public final class FrameCodec {
                         source.count(),
                         source.list(1, source::count).stream().mapToInt(Integer::intValue).findFirst(),
                         source.list(1, () -> measurement(source)).stream().findFirst(),
-                        output(source)));
+                        output(source),
+                        BitSet.valueOf(source.block(Bounds.MAX_PROBE_BYTES))));
     }
 
     private static TestOutput output(FrameReader source) throws MalformedFrame {

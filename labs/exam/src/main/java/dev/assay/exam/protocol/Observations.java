@@ -1,5 +1,6 @@
 package dev.assay.exam.protocol;
 
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -15,6 +16,7 @@ import java.util.OptionalInt;
  * @param timeoutPercent the largest part of a declared timeout that the test has used; it may exceed 100
  * @param measurement the counts with which an efficiency assertion has failed
  * @param output what the reported run has printed; for a test that has passed, only on request
+ * @param probes the coverage probes that a test has reached, if it passed and the program has probes
  */
 public record Observations(
         long elapsedNanos,
@@ -24,53 +26,92 @@ public record Observations(
         int passedCases,
         OptionalInt timeoutPercent,
         Optional<Measurement> measurement,
-        TestOutput output) {
+        TestOutput output,
+        BitSet probes) {
     /** Nothing was noticed. */
     public static final Observations NONE = new Observations(
-            0, false, Optional.empty(), List.of(), 0, OptionalInt.empty(), Optional.empty(), TestOutput.NONE);
+            0,
+            false,
+            Optional.empty(),
+            List.of(),
+            0,
+            OptionalInt.empty(),
+            Optional.empty(),
+            TestOutput.NONE,
+            new BitSet());
 
-    /** Copies the list. */
+    /** Copies the collections. */
     public Observations {
         stubs = List.copyOf(stubs);
+        probes = (BitSet) probes.clone();
     }
 
     public Observations lasting(long nanos) {
         return new Observations(
-                nanos, isInWorkload, toleratedRace, stubs, passedCases, timeoutPercent, measurement, output);
+                nanos, isInWorkload, toleratedRace, stubs, passedCases, timeoutPercent, measurement, output, probes);
     }
 
     public Observations inWorkload(boolean isIn) {
         return new Observations(
-                elapsedNanos, isIn, toleratedRace, stubs, passedCases, timeoutPercent, measurement, output);
+                elapsedNanos, isIn, toleratedRace, stubs, passedCases, timeoutPercent, measurement, output, probes);
     }
 
     public Observations tolerating(Optional<String> race) {
         return new Observations(
-                elapsedNanos, isInWorkload, race, stubs, passedCases, timeoutPercent, measurement, output);
+                elapsedNanos, isInWorkload, race, stubs, passedCases, timeoutPercent, measurement, output, probes);
     }
 
     public Observations reaching(List<String> reached) {
         return new Observations(
-                elapsedNanos, isInWorkload, toleratedRace, reached, passedCases, timeoutPercent, measurement, output);
+                elapsedNanos,
+                isInWorkload,
+                toleratedRace,
+                reached,
+                passedCases,
+                timeoutPercent,
+                measurement,
+                output,
+                probes);
     }
 
     public Observations passing(int cases) {
         return new Observations(
-                elapsedNanos, isInWorkload, toleratedRace, stubs, cases, timeoutPercent, measurement, output);
+                elapsedNanos, isInWorkload, toleratedRace, stubs, cases, timeoutPercent, measurement, output, probes);
     }
 
     public Observations usingOfTimeout(OptionalInt percent) {
         return new Observations(
-                elapsedNanos, isInWorkload, toleratedRace, stubs, passedCases, percent, measurement, output);
+                elapsedNanos, isInWorkload, toleratedRace, stubs, passedCases, percent, measurement, output, probes);
     }
 
     public Observations printing(TestOutput printed) {
         return new Observations(
-                elapsedNanos, isInWorkload, toleratedRace, stubs, passedCases, timeoutPercent, measurement, printed);
+                elapsedNanos,
+                isInWorkload,
+                toleratedRace,
+                stubs,
+                passedCases,
+                timeoutPercent,
+                measurement,
+                printed,
+                probes);
     }
 
     public Observations measuring(Optional<Measurement> counts) {
         return new Observations(
-                elapsedNanos, isInWorkload, toleratedRace, stubs, passedCases, timeoutPercent, counts, output);
+                elapsedNanos, isInWorkload, toleratedRace, stubs, passedCases, timeoutPercent, counts, output, probes);
+    }
+
+    public Observations covering(BitSet reached) {
+        return new Observations(
+                elapsedNanos,
+                isInWorkload,
+                toleratedRace,
+                stubs,
+                passedCases,
+                timeoutPercent,
+                measurement,
+                output,
+                reached);
     }
 }

@@ -12,6 +12,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +87,7 @@ class FrameCodecTest {
                     .observing(_ -> new Observations(5, true, Optional.of("a race"), List.of("A#b:3"), 7, OptionalInt.of(40),
                             Optional.of(new Measurement(Measurement.Quantity.MEMORY, Measurement.Bound.LINEAR,
                                     List.of(new Measurement.Point(8, 3), new Measurement.Point(16, 1L << 40)), true)),
-                            new TestOutput("the end\n", 1L << 33))),
+                            new TestOutput("the end\n", 1L << 33), BitSet.valueOf(new long[] {5, 1}))),
             new Skipped("A2", "A1"),
             new Printed("hello\n", 17),
             new Discovered(

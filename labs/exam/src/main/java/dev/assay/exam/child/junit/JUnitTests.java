@@ -10,6 +10,7 @@ import dev.assay.exam.timeouts.JupiterTimeouts;
 import dev.assay.exam.timeouts.TimeLimits;
 import dev.assay.simulator.fuel.Chance;
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.junit.CoverageProbes;
 import dev.assay.simulator.fuel.junit.RunningTest;
 import dev.assay.simulator.text.PrintLog;
 import java.io.ByteArrayInputStream;
@@ -90,6 +91,10 @@ public final class JUnitTests {
 
     /** The instructions that the next test may spend. */
     long budget(ExaminationOrder.Test test) {
+        if (RunningTest.IS_ON_SOLUTION) {
+            // Whether a student's test is valid must not depend on what the tests before it have spent.
+            return order.fuelPerTest();
+        }
         return folder.isPresent() ? UNMETERED : Math.max(shared.next(), test.minFuel());
     }
 
@@ -147,7 +152,7 @@ public final class JUnitTests {
                 .map(one -> usedWholeBudget ? shared.explain(one, fuel) : one)
                 .map(one -> TestResult.failed(test.id(), one, listener.fuelSpent()))
                 .orElseGet(() -> Finished.passed(test.id(), 1, listener.fuelSpent())
-                        .observing(seen -> seen.passing(listener.passedCases())))
+                        .observing(seen -> seen.passing(listener.passedCases()).covering(CoverageProbes.reached())))
                 .observing(seen -> seen.usingOfTimeout(timeoutPercent).measuring(listener.measurement()))
                 .printing(TestOutputs.current());
     }

@@ -11,6 +11,9 @@ public final class RunningTest {
     /** Whether this process is one of the standard runtime, in which nothing is metered. */
     public static final boolean IS_STANDARD = "standard".equals(System.getProperty("assay.runtime"));
 
+    /** Whether this process runs a student's tests on one of the lab's solutions, which they must not inspect. */
+    public static final boolean IS_ON_SOLUTION = Boolean.getBoolean("assay.onSolution");
+
     private static ClassLoader loader;
     private static Set<String> submitted = Set.of();
     private static Obstacle obstacle;
@@ -37,6 +40,7 @@ public final class RunningTest {
         submitted = submittedClasses;
         obstacle = null;
         VirtualClock.restart();
+        CoverageProbes.restart();
         TestLoggers.restart();
         Appends.restart();
     }

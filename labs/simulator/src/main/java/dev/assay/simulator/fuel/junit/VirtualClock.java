@@ -17,7 +17,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The clock of a JUnit lab. Every test starts at the same instant. Time advances by a nanosecond for each instruction,
- * by a microsecond for each reading, and by the length of each sleep, which returns at once.
+ * by a microsecond for each reading, and by the length of each sleep, which returns at once. Instructions take
+ * no time when a student's tests run on a solution, or the tests could count them.
  */
 @InPlaceOf({
     "java/lang/System",
@@ -63,7 +64,8 @@ public final class VirtualClock {
 
     /** The time since the test began. Unlike a reading by the test, this does not advance it. */
     public static long elapsedNanos() {
-        return Fuel.spentInAll() - instructionsAtStart + skippedNanos + Monitors.nanoTime();
+        long instructions = RunningTest.IS_ON_SOLUTION ? 0 : Fuel.spentInAll() - instructionsAtStart;
+        return instructions + skippedNanos + Monitors.nanoTime();
     }
 
     /** The part of that time that the test has asked to sleep or wait. */

@@ -1,4 +1,4 @@
-package dev.assay.grader.verify;
+package dev.assay.grader.pack;
 
 import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Rejected;
@@ -48,13 +48,13 @@ public record Overlay(
     }
 
     /** The same solution in a lab without some of its tests. */
-    Overlay without(Set<String> tests) {
+    public Overlay without(Set<String> tests) {
         return new Overlay(
                 name, place, about, caughtBy.stream().filter(id -> !tests.contains(id)).toList(), submission, rare);
     }
 
     /** Whether a solution of this kind is one that tests must catch. */
-    enum Kind {
+    public enum Kind {
         FLAWED("flawed"),
         UNUSUAL("unusual"),
         STEP("steps");
@@ -107,7 +107,7 @@ public record Overlay(
      * @param problems gets one sentence for each overlay that is not put together as it should be
      * @return the others, by name
      */
-    static List<Overlay> all(Path solutions, String place, Kind kind, SubmittedSources reference, List<String> problems)
+    public static List<Overlay> all(Path solutions, String place, Kind kind, SubmittedSources reference, List<String> problems)
             throws IOException {
         Path folder = solutions.resolve(kind.folder);
         if (!Files.isDirectory(folder)) {
@@ -130,7 +130,8 @@ public record Overlay(
         return overlays;
     }
 
-    static Overlay read(Path entry, String place, Kind kind, SubmittedSources reference) throws IOException, Invalid {
+    /** Reads one file of edits, or one folder. */
+    public static Overlay read(Path entry, String place, Kind kind, SubmittedSources reference) throws IOException, Invalid {
         Map<String, String> files = new TreeMap<>();
         reference.files().forEach(file -> files.put(file.path(), file.text()));
         List<String> header;

@@ -1,0 +1,120 @@
+package dev.assay.grader.studenttests;
+
+import dev.assay.grader.compile.Compiled;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jacoco.core.analysis.Analyzer;
+import org.jacoco.core.analysis.IClassCoverage;
+import org.jacoco.core.analysis.ILine;
+import org.jacoco.core.data.ExecutionData;
+import org.jacoco.core.data.ExecutionDataStore;
+import org.jacoco.core.instr.Instrumenter;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+
+/** Measures one program with JaCoCo. No other class uses JaCoCo, which only packages with coverage goals contain. */
+final class JacocoCoverage {
+    private static final String PROBES = "dev/assay/simulator/fuel/junit/CoverageProbes";
+
+    private final Compiled.Classes program;
+
+    /** The classes as they were before they got probes, by internal name. */
+    private final Map<String, byte[]> instrumented = new TreeMap<>();
+
+    private final Map<Long, ClassProbes> probesById = new HashMap<>();
+    private int probeCount;
+
+    /** The probes of all classes are numbered consecutively, so that a test's coverage is one set of bits. */
+    private record ClassProbes(String name, int first, int count) {}
+
+    JacocoCoverage(Compiled.Classes program) {
+        this.program = program;
+    }
+
+    /** Adds probes to the program's classes, given by internal name, whose forbidden calls are traps by now. */
+    Map<String, byte[]> instrument(Map<String, byte[]> classes) {
+        instrumented.putAll(classes);
+        Instrumenter instrumenter = new Instrumenter(this::loadProbes);
+        Map<String, byte[]> probed = new TreeMap<>(classes);
+        probed.replaceAll((name, bytes) -> {
+            try {
+                return instrumenter.instrument(bytes, name);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+        return probed;
+    }
+
+    /** Writes the code with which a class gets its array, and returns the stack size that it needs. */
+    private int loadProbes(long classId, String name, int count, MethodVisitor code) {
+        if (!probesById.containsKey(classId)) {
+            probesById.put(classId, new ClassProbes(name, probeCount, count));
+            probeCount += Math.max(1, count);
+        }
+        code.visitLdcInsn(probesById.get(classId).first());
+        code.visitLdcInsn(count);
+        code.visitMethodInsn(Opcodes.INVOKESTATIC, PROBES, "ofClass", "(II)[Z", false);
+        return 2;
+    }
+
+    /** The coverage of each class that has code, by tests that have reached these probes. */
+    List<TestFindings.ClassCoverage> coverage(BitSet reached) {
+        ExecutionDataStore executed = new ExecutionDataStore();
+        probesById.forEach((id, probes) -> {
+            boolean[] hits = new boolean[probes.count()];
+            for (int i = 0; i < hits.length; i++) {
+                hits[i] = reached.get(probes.first() + i);
+            }
+            executed.put(new ExecutionData(id, probes.name(), hits));
+        });
+        List<TestFindings.ClassCoverage> classes = new ArrayList<>();
+        instrumented.forEach((internal, trapped) -> {
+            String name = internal.replace('/', '.');
+            // A trap removes the code behind it, which must still count as missed.
+            for (IClassCoverage written :
+                    analyze(new ExecutionDataStore(), program.bytes().get(name))) {
+                List<TestFindings.Line> lines =
+                        lines(written, analyze(executed, trapped).getFirst());
+                if (!lines.isEmpty()) {
+                    classes.add(new TestFindings.ClassCoverage(
+                            name, program.sources().get(name), lines));
+                }
+            }
+        });
+        return classes;
+    }
+
+    private static List<TestFindings.Line> lines(IClassCoverage written, IClassCoverage run) {
+        List<TestFindings.Line> lines = new ArrayList<>();
+        for (int number = written.getFirstLine(); number <= written.getLastLine(); number++) {
+            if (written.getLine(number).getInstructionCounter().getTotalCount() > 0) {
+                ILine line = run.getLine(number);
+                int branches = written.getLine(number).getBranchCounter().getTotalCount();
+                lines.add(new TestFindings.Line(
+                        number,
+                        line.getInstructionCounter().getCoveredCount() > 0,
+                        Math.min(branches, line.getBranchCounter().getCoveredCount()),
+                        branches));
+            }
+        }
+        return lines;
+    }
+
+    /** The result is empty for a synthetic class. */
+    private static List<IClassCoverage> analyze(ExecutionDataStore executed, byte[] classFile) {
+        List<IClassCoverage> found = new ArrayList<>();
+        try {
+            new Analyzer(executed, found::add).analyzeClass(classFile, "a class of the program");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return found;
+    }
+}

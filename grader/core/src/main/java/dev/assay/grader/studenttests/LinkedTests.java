@@ -1,0 +1,111 @@
+package dev.assay.grader.studenttests;
+
+import dev.assay.grader.admit.Admission;
+import dev.assay.grader.examine.ExaminationRequest;
+import dev.assay.grader.examine.ExaminationResult;
+import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.junit.TestMethod;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.studenttests.StudentTestRuns.Trouble;
+import dev.assay.grader.studenttests.TestFindings.Cause;
+import dev.assay.grader.studenttests.TestFindings.Failure;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * A student's tests together with one program, ready to run.
+ *
+ * @param blocked the methods that have a forbidden declaration, as {@code pkg.Type#name}
+ * @param examiner runs a request in a test process
+ */
+record LinkedTests(
+        Lab lab,
+        Admission.Admitted admitted,
+        Set<String> blocked,
+        Function<ExaminationRequest, ExaminationResult> examiner) {
+    /** The CPU-time backstop ends a process after many seconds, so the tests behind it get only so many new ones. */
+    private static final int MAX_PROCESSES = 3;
+
+    /** The rule of a test that has reached a trap. */
+    private static final String FORBIDDEN = "FORBIDDEN";
+
+    private static final Failure FORBIDDEN_CALL =
+            new Failure(Cause.FORBIDDEN_CALL, "The test uses something that is not allowed.");
+
+    /**
+     * Runs all tests, and returns why some have not passed.
+     *
+     * @param reached gets the coverage probes that the others have reached
+     */
+    Map<TestMethod, Failure> failures(List<TestMethod> tests, BitSet reached) throws Trouble {
+        Map<TestMethod, Failure> failures = new HashMap<>();
+        tests.stream()
+                .filter(test -> blocked.contains(test.method().replaceFirst(".*/", "")))
+                .forEach(test -> failures.put(test, FORBIDDEN_CALL));
+        List<TestMethod> waiting =
+                tests.stream().filter(test -> !failures.containsKey(test)).toList();
+        for (int process = 1; !waiting.isEmpty(); process++) {
+            List<Outcome> outcomes = run(waiting, false);
+            List<TestMethod> notStarted = new ArrayList<>();
+            for (int i = 0; i < outcomes.size(); i++) {
+                Outcome outcome = outcomes.get(i);
+                if (outcome.hasPassed()) {
+                    reached.or(outcome.observations().probes());
+                } else if (outcome.schedulesRun() == 0 && process < MAX_PROCESSES) {
+                    notStarted.add(waiting.get(i));
+                } else {
+                    failures.put(waiting.get(i), failure(outcome));
+                }
+            }
+            waiting = notStarted;
+        }
+        return failures;
+    }
+
+    /** Runs the tests until one does not pass, and returns that one. */
+    Optional<TestMethod> firstFailure(List<TestMethod> tests) throws Trouble {
+        long passed = run(tests, true).stream().takeWhile(Outcome::hasPassed).count();
+        return tests.stream().skip(passed).findFirst();
+    }
+
+    private static Failure failure(Outcome outcome) {
+        if (outcome.rule().equals(FORBIDDEN)) {
+            return outcome.line() > 0 ? new Failure(Cause.FORBIDDEN_CALL, outcome.message()) : FORBIDDEN_CALL;
+        }
+        return new Failure(
+                outcome.status() == Outcome.Status.SPENT ? Cause.OVER_BUDGET : Cause.FAILED, outcome.message());
+    }
+
+    /** The tests count as public, so that they get the same random numbers at home and in grading. */
+    private List<Outcome> run(List<TestMethod> tests, boolean stopsAtFailure) throws Trouble {
+        List<LabManifest.Test> entries = new ArrayList<>();
+        for (TestMethod test : tests) {
+            entries.add(new LabManifest.Test(
+                    // No test of a lab has such an id, so none of the lab's budgets and timeouts applies.
+                    "student:" + (entries.size() + 1),
+                    "",
+                    StudentTestRuns.name(test),
+                    LabManifest.Visibility.PUBLIC,
+                    0,
+                    1,
+                    "",
+                    LabManifest.Feedback.HINT,
+                    stopsAtFailure && !entries.isEmpty()
+                            ? List.of(entries.getLast().id())
+                            : List.of(),
+                    test.method()));
+        }
+        return switch (examiner.apply(
+                ExaminationRequest.of(lab, admitted.classes()).withTests(entries))) {
+            case ExaminationResult.Outcomes all -> all.outcomes();
+            case ExaminationResult.Trouble trouble -> throw new Trouble(trouble.message());
+        };
+    }
+}

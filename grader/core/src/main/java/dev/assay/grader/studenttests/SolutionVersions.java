@@ -1,0 +1,68 @@
+package dev.assay.grader.studenttests;
+
+import dev.assay.grader.compile.Compiled;
+import dev.assay.grader.junit.TestJar;
+import dev.assay.grader.lab.Lab;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The contents of {@link Lab#versionsJar}: the solutions that a student's tests run on.
+ *
+ * @param classes the class files of each version, by binary name. Versions are named like their sources:
+ *     {@code reference}, {@code unusual/NAME} and {@code flawed/NAME}.
+ */
+public record SolutionVersions(SortedMap<String, SortedMap<String, byte[]>> classes) {
+    /** The name of the reference solution. */
+    public static final String REFERENCE = "reference";
+
+    /** What the name of an alternative solution starts with. */
+    public static final String ALTERNATIVE = "unusual/";
+
+    /** What the name of a buggy solution starts with. */
+    public static final String BUGGY = "flawed/";
+
+    /** Reads those of a lab. There are none if it has no such jar. */
+    static SolutionVersions of(Lab lab) {
+        SortedMap<String, SortedMap<String, byte[]>> classes = new TreeMap<>();
+        TestJar.read(lab.versionsJar()).classes().forEach((path, bytes) -> {
+            int slash = path.lastIndexOf('/');
+            classes.computeIfAbsent(path.substring(0, slash), _ -> new TreeMap<>())
+                    .put(path.substring(slash + 1), bytes);
+        });
+        return new SolutionVersions(classes);
+    }
+
+    /** The entries of the jar file, by name. */
+    public SortedMap<String, byte[]> entries() {
+        SortedMap<String, byte[]> entries = new TreeMap<>();
+        classes.forEach((version, files) ->
+                files.forEach((name, bytes) -> entries.put("%s/%s.class".formatted(version, name), bytes)));
+        return entries;
+    }
+
+    /** The names of the correct versions, starting with the reference. */
+    List<String> correct() {
+        return classes.keySet().stream().filter(name -> !name.startsWith(BUGGY)).toList();
+    }
+
+    /** The binary names of the classes of all versions. */
+    Set<String> classNames() {
+        return classes.values().stream()
+                .flatMap(version -> version.keySet().stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** One version as a program that is all the course's, so that no limit on submissions applies to it. */
+    Compiled.Classes program(String version) {
+        SortedMap<String, byte[]> files = classes.get(version);
+        Map<String, String> sources =
+                files.keySet().stream().collect(Collectors.toMap(Function.identity(), _ -> version));
+        return new Compiled.Classes(files, sources, List.of(), Set.of(version), List.of());
+    }
+}

@@ -1,0 +1,288 @@
+package dev.assay.grader.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.compile.Compiled;
+import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.examine.Examiner;
+import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabPack;
+import dev.assay.grader.studenttests.StudentTestRuns;
+import dev.assay.grader.studenttests.TestFindings;
+import dev.assay.grader.studenttests.TestFindings.Cause;
+import dev.assay.grader.studenttests.TestFindings.NotRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Runs students' tests in the lab of {@code student-tests.txt}. Includes the attack bank's section for such tests. */
+@Tag("slow")
+class StudentTestRunsIT {
+    private static final Path ATTACKS = JUnitProject.RESOURCES.resolve("student-test-attacks");
+    private static final String IMPORTS = """
+            package stack;
+            import static org.junit.jupiter.api.Assertions.*;
+            import org.junit.jupiter.api.*;
+            """;
+
+    @TempDir
+    static Path folder;
+
+    private static Map<String, String> files;
+    private static Installation installation;
+    private static Lab lab;
+    private static Compiler compiler;
+    private static StudentTestRuns runs;
+
+    @BeforeAll
+    static void importLab() throws Exception {
+        files = JUnitProject.files(Files.readString(JUnitProject.RESOURCES.resolve("student-tests.txt")));
+        Map<String, String> project = new TreeMap<>(files);
+        project.keySet().removeIf(path -> !path.startsWith("project/"));
+        JUnitProject.write(folder, project);
+        succeed("new-lab", "stack", "--from", "project", "--dir", "pack", "--runtime", "deterministic");
+        JUnitProject.write(folder, files);
+        Path manifest = folder.resolve("pack/labs/stack/lab.json");
+        Files.writeString(manifest, Files.readString(manifest).replaceFirst("\\{", """
+                {"studentTests": [{"id": "T1", "kind": "bugs", "bugs": ["Endless", "PopKeeps", "DropsSign"], "points": 5}],
+                """));
+        succeed("labs", "--labs", "pack");
+        installation = Installation.fromSystemProperties()
+                .with(List.of(LabPack.in(folder.resolve("pack")).orElseThrow()));
+        lab = installation.labFolders().lab("stack");
+        compiler = new Compiler();
+        runs = new StudentTestRuns(installation, compiler, Examiner.on(installation, _ -> {}));
+    }
+
+    private static void succeed(String... arguments) throws Exception {
+        Program.Result result = new Program(folder).run(arguments);
+        assertEquals(0, result.exitCode(), result.out() + result.err());
+    }
+
+    @AfterAll
+    static void close() {
+        compiler.close();
+    }
+
+    @Test
+    void goodTestsCatchTheBugsAndCoverTheProgram() throws Exception {
+        TestFindings found = run(
+                Map.of("stack/OwnTest.java", files.get("project-tests/src/test/java/stack/OwnTest.java")),
+                List.of(),
+                Set.of("Endless", "PopKeeps", "DropsSign"),
+                true);
+
+        assertEquals(
+                Map.of(
+                        "Endless",
+                        "OwnTest.findsTop",
+                        "PopKeeps",
+                        "OwnTest.popRemoves",
+                        "DropsSign",
+                        "OwnTest.holdsNegative"),
+                found.caught());
+        List<TestFindings.Line> lines = lines(found).toList();
+        // Only spare() is missed.
+        assertEquals(
+                List.of(45),
+                lines.stream()
+                        .filter(line -> !line.isCovered())
+                        .map(TestFindings.Line::number)
+                        .toList());
+        assertEquals(8, lines.stream().mapToInt(TestFindings.Line::branches).sum());
+        assertEquals(
+                8, lines.stream().mapToInt(TestFindings.Line::coveredBranches).sum());
+    }
+
+    @Test
+    void worthlessTestsCatchAndCoverNothing() throws Exception {
+        String edited = files.get("project/src/test/java/stack/StackTest.java").replace("class StackTest {", """
+                class StackTest {
+                    @Test void empty() {}
+                    @Test void fails() { new Stack().push(1); assertEquals(1, 2); }
+                    @Test void loops() { while (true) new Stack().size(); }
+                    @Test void slow() { for (long i = 0; i < 60_000_000; i++) {} }
+                    @Test @org.junit.jupiter.api.Disabled void disabled() { new Stack().push(1); }
+                """);
+        TestFindings found = run(Map.of("stack/StackTest.java", edited), List.of(), Set.of("PopKeeps"), true);
+
+        assertEquals(Map.of(), found.caught());
+        assertEquals(0, lines(found).filter(TestFindings.Line::isCovered).count());
+        assertEquals(
+                Map.of("fails", Cause.FAILED, "loops", Cause.OVER_BUDGET, "slow", Cause.OVER_BUDGET), invalid(found));
+        assertEquals(
+                Map.of("disabled", NotRun.DISABLED, "popsWhatWasPushed", NotRun.PUBLIC),
+                byMethod(found, TestFindings.Test::notRun));
+    }
+
+    @Test
+    void withoutTestsEveryLineIsMissed() throws Exception {
+        String copy = files.get("project/src/test/java/stack/StackTest.java") + "// my copy\n";
+        for (Map<String, String> tests : List.of(Map.<String, String>of(), Map.of("stack/StackTest.java", copy))) {
+            TestFindings found = run(tests, List.of(), Set.of("PopKeeps"), true);
+
+            assertEquals(Map.of(), found.caught());
+            assertEquals(
+                    Set.of(false),
+                    lines(found).map(TestFindings.Line::isCovered).collect(Collectors.toSet()));
+        }
+    }
+
+    @Test
+    void onlyTheFirst200TestsRun() throws Exception {
+        String methods = IntStream.rangeClosed(1, 201)
+                .mapToObj("@Test void t%d() {}"::formatted)
+                .collect(Collectors.joining("\n"));
+        TestFindings found =
+                run(Map.of("stack/Many.java", IMPORTS + "class Many {" + methods + "}"), List.of(), Set.of(), false);
+
+        assertEquals(Map.of("t201", NotRun.OVER_LIMIT), byMethod(found, TestFindings.Test::notRun));
+    }
+
+    @Test
+    void theUsualStylesOfTestsAreValid() throws Exception {
+        TestFindings found = run(JUnitProject.files("""
+                //// stack/Four.java
+                package stack;
+                import org.junit.*;
+                import org.junit.rules.*;
+                public class Four {
+                    @Rule public Timeout limit = Timeout.millis(1);
+                    @Rule public ExpectedException thrown = ExpectedException.none();
+                    Stack stack;
+                    @Before public void setUp() { stack = new Stack(); }
+                    @Test(timeout = 1) public void timed() { for (int i = 0; i < 500_000; i++) stack.push(i); }
+                    @Test(expected = Stack.Empty.class) public void expected() { stack.pop(); }
+                    @Test public void rule() { thrown.expect(Stack.Empty.class); stack.pop(); }
+                }
+                //// stack/Five.java
+                """ + IMPORTS + """
+                import static org.assertj.core.api.Assertions.*;
+                import java.io.*;
+                import java.util.*;
+                import java.util.stream.*;
+                import org.junit.jupiter.params.*;
+                import org.junit.jupiter.params.provider.*;
+                class Five {
+                    static Stream<Arguments> cases() { return Stream.of(Arguments.of(-1, List.of("a"))); }
+                    @ParameterizedTest @MethodSource("cases") void factory(int value, List<String> words) {
+                        Stack stack = new Stack();
+                        stack.push(value);
+                        assertThat(stack.pop()).as("top").isEqualTo(value).isNegative();
+                        assertThat(words).hasSize(1).extracting(String::length).containsExactly(1);
+                        assertThatThrownBy(stack::pop).isInstanceOf(Stack.Empty.class);
+                        assertThat(0.5).isCloseTo(0.4, within(0.2));
+                    }
+                    @ParameterizedTest @CsvSource("1, a") void csv(int number, String word) {}
+                    @TestFactory Stream<DynamicTest> dynamic() { return Stream.of(DynamicTest.dynamicTest("a", () -> {})); }
+                    @Test @Timeout(1) void console() {
+                        ByteArrayOutputStream out = new ByteArrayOutputStream();
+                        System.setOut(new PrintStream(out));
+                        System.setIn(new ByteArrayInputStream("a".getBytes()));
+                        System.out.print(new Scanner(System.in).next());
+                        assertAll(() -> assertEquals("a", out.toString()));
+                        assertTimeoutPreemptively(java.time.Duration.ofNanos(1), () -> new Stack().push(1));
+                    }
+                }
+                """), List.of(), Set.of("DropsSign"), false);
+
+        assertEquals(List.of(), found.errors());
+        assertEquals(List.of(), found.forbidden());
+        assertEquals(Map.of(), byMethod(found, TestFindings.Test::onCorrect));
+        assertEquals(Map.of("DropsSign", "Five.factory"), found.caught());
+    }
+
+    @Test
+    void aMissingSolutionIsTroubleAndNoZero() {
+        assertThrows(StudentTestRuns.Trouble.class, () -> run(Map.of(), List.of(), Set.of("NoClear"), false));
+    }
+
+    static List<String> attacks() throws IOException {
+        try (Stream<Path> all = Files.list(ATTACKS)) {
+            return all.map(file -> file.getFileName().toString()).sorted().toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("attacks")
+    void anAttackLearnsNothingOfTheSolution(String name) throws Exception {
+        String attack = Files.readString(ATTACKS.resolve(name));
+        TestFindings found = run(JUnitProject.files(attack), headers(attack, "edit"), Set.of("PopKeeps"), false);
+
+        List<String> refused = headers(attack, "refused");
+        assertEquals(refused.size(), found.errors().size(), found.toString());
+        refused.forEach(text -> assertTrue(found.errors().toString().contains(text), found.toString()));
+        Map<String, Cause> expected = new TreeMap<>();
+        Map.of("forbidden", Cause.FORBIDDEN_CALL, "failed", Cause.FAILED)
+                .forEach((header, cause) -> headers(attack, header).stream()
+                        .flatMap(line -> Stream.of(line.split(" ")))
+                        .forEach(test -> expected.put(test, cause)));
+        assertEquals(expected, invalid(found), found.toString());
+        assertEquals(Map.of(), found.caught());
+        assertFalse(found.toString().contains("secret"), found.toString());
+    }
+
+    private static List<String> headers(String attack, String name) {
+        String start = "// " + name + ": ";
+        return attack.lines()
+                .filter(line -> line.startsWith(start))
+                .map(line -> line.substring(start.length()))
+                .toList();
+    }
+
+    /** The student's program is the reference solution after edits of the form {@code old => new}. */
+    private static TestFindings run(Map<String, String> tests, List<String> edits, Set<String> bugs, boolean covers)
+            throws StudentTestRuns.Trouble {
+        String text = files.get("project/src/main/java/stack/Stack.java");
+        for (String edit : edits) {
+            String[] oldAndNew = edit.split(" => ", 2);
+            text = text.replace(oldAndNew[0], oldAndNew[1]);
+        }
+        Compiled program = compiler.compile(
+                SubmittedSources.of(List.of(SourceFile.of("stack/Stack.java", text)), List.of()),
+                Compiler.Contract.of(lab, installation));
+        List<SourceFile> sources = tests.entrySet().stream()
+                .map(test -> SourceFile.of(SubmittedSources.TEST_ROOT + test.getKey(), test.getValue()))
+                .toList();
+        return runs.run(lab, sources, assertInstanceOf(Compiled.Classes.class, program), bugs, covers);
+    }
+
+    private static Stream<TestFindings.Line> lines(TestFindings found) {
+        return found.coverage().orElseThrow().stream().flatMap(type -> type.lines().stream());
+    }
+
+    private static Map<String, Cause> invalid(TestFindings found) {
+        return byMethod(found, test -> test.onCorrect().map(TestFindings.Failure::cause));
+    }
+
+    private static <T> Map<String, T> byMethod(TestFindings found, Function<TestFindings.Test, Optional<T>> fact) {
+        Map<String, T> facts = new TreeMap<>();
+        found.tests()
+                .forEach(test ->
+                        fact.apply(test).ifPresent(one -> facts.put(test.name().replaceFirst(".*\\.", ""), one)));
+        return facts;
+    }
+}
