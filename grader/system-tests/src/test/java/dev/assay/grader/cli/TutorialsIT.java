@@ -121,6 +121,17 @@ class TutorialsIT {
                 "33.3");
     }
 
+    @Test
+    @DisplayName("for students' tests gives points for bugs and coverage")
+    void studentTests() throws Exception {
+        follow(
+                "how-to/student-tests.md",
+                "50 more points for the lab's own tests",
+                "15 / 30",
+                "ShippingTest.negativeWeight fails on a correct solution.",
+                "5 of 6 branches (83%); 90% needed. Missed: Shipping.java:7");
+    }
+
     /** The milestones are what the page's prose relies on, so they must appear even when the page is rewritten. */
     private void follow(String name, String... milestones) throws Exception {
         Path page = Checkout.root().resolve("docs").resolve(name);
