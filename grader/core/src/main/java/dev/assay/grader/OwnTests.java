@@ -29,7 +29,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The tests that a student has added to a project. Only {@code check} and {@code replay} run them, never a grade.
+ * The tests that a student has added to a project. Only {@code check} and {@code replay} run them in this way, without
+ * restrictions. A lab with goals also grades them, as part of the submission.
  *
  * @param sources the student's own sources in {@code src/test/java}
  * @param edited paths of the supplied tests that the student has changed; these changes are not used

@@ -152,7 +152,7 @@ final class SolutionReader {
         for (String name : options.only()) {
             boolean isDerived = name.equals(Role.DEFAULTS.word())
                     || name.equals(Role.STEPS.word()) && !manifest.guidance().steps().isEmpty();
-            if (!isDerived && candidates.stream().noneMatch(one -> one.name().equals(name))) {
+            if (!isDerived && !lab.stated().bugs().contains(name) && candidates.stream().noneMatch(one -> one.name().equals(name))) {
                 findings.problems.add("%s: has no solution \"%s\"; use the file name of a solution, or `reference`"
                         .formatted(solutions, name));
             }

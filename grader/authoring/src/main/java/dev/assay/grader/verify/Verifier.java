@@ -153,7 +153,8 @@ public final class Verifier {
                     new StepSolutions(checkout, manifest, solutions.reference().orElseThrow(), skeleton.get().submission());
             results.addAll(new StepCheck(lab, steps, examiner, check.selectiveExaminer(), reference, options).run(findings));
         }
-        if (!withGoals.manifest().goals().isEmpty() && options.only().isEmpty() && isProven(results)
+        if (!withGoals.manifest().goals().isEmpty() && isProven(results)
+                && (options.only().isEmpty() || options.only().stream().anyMatch(withGoals.manifest().bugs()::contains))
                 && solutions.reference().map(examiner::compile).orElse(null) instanceof Compiled.Classes classes) {
             new GoalCheck(withGoals, studentTests.orElseThrow(), classes, findings).run().ifPresent(results::add);
         }

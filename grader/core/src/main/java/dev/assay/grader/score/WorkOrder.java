@@ -119,7 +119,10 @@ public final class WorkOrder {
                 : byVisibility
                         .thenComparingInt(outcome -> stepIndex(outcome.testId()))
                         .thenComparing(byStub);
+        // A student cannot test code that is not written yet.
+        boolean isUnfinished = outcomes.outcomes().stream().anyMatch(this::isNotStarted);
         return lab.entries().stream()
+                .filter(test -> !isUnfinished || lab.goal(test.id()).isEmpty())
                 .filter(test -> (test.points() > 0 || !test.isHidden()) && !waiting.contains(test.id()))
                 .flatMap(test -> outcomes.of(test.id()).stream())
                 .filter(this::isBug)

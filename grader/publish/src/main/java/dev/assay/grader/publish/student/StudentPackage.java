@@ -64,6 +64,8 @@ public final class StudentPackage {
     private static final List<String> JUNIT_GUIDES = List.of(UPDATING, "docs/reference/submissions.md");
     private static final String SOME_HIDDEN = "Your score comes from the tests here and from hidden tests.";
     private static final String NONE_HIDDEN = "Your score comes from the tests here.";
+    private static final String GOALS = "Your own tests earn points in this lab, as the end of the handout explains.";
+    private static final String NO_GOALS = "They give no points, and are never run for your grade.";
 
     private final Installation installation;
     private final Lab lab;
@@ -176,8 +178,10 @@ public final class StudentPackage {
         bundle.add("pom.xml", skeleton.junitPom(libraries, JUnitSources.LIBRARIES, "${project.basedir}/" + HOME));
         tests.jar().sources().forEach((path, text) -> bundle.add(TESTS + path, text));
         boolean hidesTests = tests.manifest().tests().stream().anyMatch(LabManifest.Test::isHidden);
+        boolean hasGoals = !lab.manifest().goals().isEmpty();
         bundle.add("README.md", filled(resource("junit-README.md.template")
-                .replace("@points@", hidesTests ? SOME_HIDDEN : NONE_HIDDEN)) + readmeSection);
+                .replace("@graded@", hasGoals ? "`src/main/java` and `src/test/java`" : "`src/main/java`")
+                .replace("@points@", (hidesTests ? SOME_HIDDEN : NONE_HIDDEN) + (hasGoals ? " " + GOALS : ""))) + readmeSection);
         Bundle jar = new Bundle();
         tests.jar().entries().forEach(jar::add);
         addProgram(bundle, tests.manifest(), jar.zipped());
@@ -185,7 +189,7 @@ public final class StudentPackage {
         for (Path library : libraries) {
             bundle.add(JUnitSources.LIBRARIES + "/" + JUnitSources.libraryPath(library), Files.readAllBytes(library));
         }
-        bundle.add(WRITING_TESTS, resource("junit-writing-tests.md.template"));
+        bundle.add(WRITING_TESTS, resource("junit-writing-tests.md.template").replace("@worth@", hasGoals ? GOALS : NO_GOALS));
         Map<String, String> guides = pages(JUNIT_GUIDES, bundle);
         guides.put(JUNIT_ALLOWED, AllowedPage.markdown(lab.manifest().setup().runtime()));
         addLinked(bundle, guides);
