@@ -129,7 +129,7 @@ class TutorialsIT {
                 "50 more points for the lab's own tests",
                 "15 / 30",
                 "ShippingTest.negativeWeight fails on a correct solution.",
-                "5 of 6 branches (83%); 90% needed. Missed: Shipping.java:7");
+                "4 of 6 branches (66%); 90% needed. Missed: Shipping.java:7, 10");
     }
 
     /** The milestones are what the page's prose relies on, so they must appear even when the page is rewritten. */
