@@ -234,16 +234,17 @@ public final class ProjectImport {
                 .filter(free -> lab.test(free).isEmpty() && lab.rule(free).isEmpty())
                 .findFirst()
                 .orElseThrow();
-        Goal.Coverage lines = new Goal.Coverage(false, List.of());
+        // The implicit constructor of a class with only static methods is a line that no sensible test covers.
+        Goal.Coverage branches = new Goal.Coverage(true, List.of());
         int points = lab.tests().stream().mapToInt(Test::points).sum();
         notes.add(
                 ("The whole solution is supplied, so students write only tests. Your tests have no points, and the goal %s"
-                                + " has them for line coverage. Edit studentTests in lab.json (docs/reference/student-tests.md).")
+                                + " has them for branch coverage. Edit studentTests in lab.json (docs/reference/student-tests.md).")
                         .formatted(id));
         return lab.withTests(
                         lab.tests().stream().map(test -> test.withPoints(0)).toList())
                 .withGoals(List.of(
-                        new Goal(id, lines, lines.maximum(), true, false, "", "", Goal.DEFAULT_PART.id(), points)));
+                        new Goal(id, branches, branches.maximum(), true, false, "", "", Goal.DEFAULT_PART.id(), points)));
     }
 
     private Optional<CaseFiles> caseFiles(ProjectFiles project, LabManifest start) throws IOException {
