@@ -243,8 +243,8 @@ public final class ProjectImport {
                         .formatted(id));
         return lab.withTests(
                         lab.tests().stream().map(test -> test.withPoints(0)).toList())
-                .withGoals(List.of(
-                        new Goal(id, branches, branches.maximum(), true, false, "", "", Goal.DEFAULT_PART.id(), points)));
+                .withGoals(List.of(new Goal(
+                        id, branches, branches.maximum(), true, false, "", "", Goal.DEFAULT_PART.id(), points)));
     }
 
     private Optional<CaseFiles> caseFiles(ProjectFiles project, LabManifest start) throws IOException {

@@ -173,11 +173,16 @@ class GoalsIT {
                 .card();
 
         assertEquals(List.of(20_00, 20_00, 20_00, 5_00), scores(card));
-        String told =
-                Audience.STUDENT.of(card, lab.manifest()).tests().get(2).message().orElseThrow();
+        String told = Audience.STUDENT
+                .of(card, lab.manifest())
+                .tests()
+                .get(2)
+                .message()
+                .orElseThrow();
         assertTrue(told.contains("SignTest.wrong fails on a correct solution.") && !told.contains("-1"), told);
         assertEquals(card.tests().getLast().message(), checked.tests().getLast().message());
-        assertEquals("src/test/java/SignTest.java", checked.diagnostics().getFirst().file());
+        assertEquals(
+                "src/test/java/SignTest.java", checked.diagnostics().getFirst().file());
         assertEquals(card.missedLines(), ScoreJson.read(ScoreJson.bytes(card)).missedLines());
         String page = new String(HtmlReport.bytes(card, graded.sources(), Map.of()), StandardCharsets.UTF_8);
         assertTrue(page.contains("1 of 2 branches") && page.contains("not run"));
