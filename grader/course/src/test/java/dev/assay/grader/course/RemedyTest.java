@@ -123,6 +123,7 @@ class RemedyTest {
                 "student,A,Penalty,Net/ada,5,1,4/bo,4,1,3/cy,3,0,3 | - - - | 84 63 43",
                 "student,item,points/ada,A,5/ada,Overall,5/bo,A,4/bo,Overall,3/cy,A,3/cy,Overall,3 | 85 - 43 | 85 64 43",
                 "Student,Report,Penalty/Student,20,5/ada,12,3/bo,10,2/cy,7,0 | - - 47 | 89 68 47",
+                "Student,Report (20),Style (-5)/ada,12,3/bo,10,2/cy,7,0 | - - 47 | 89 68 47",
                 "Student,Report,Style/Student,20,-5/ada,12,3/bo,10,2/cy,7,0 | - - 47 | 89 68 47",
                 "Student,Report,Penalty/Student,(20 pts),max. 5/ada,12,3/bo,10,2/cy,7,0 | - - 47 | 89 68 47",
                 "Student,A,B,Total/Student,15,5,20/ada,12,3,15/bo,10,2,12/cy,7,0,7 | 95 72 47 | 95 72 47",
@@ -189,6 +190,7 @@ class RemedyTest {
                 "student,item,points/ada,report,12/ada,demo,1/bo,demo,1/bo,report,10/-,demo,4/cy,report,7/cy,demo,0 | 93 - 47 | UNKNOWN_RECIPIENT",
                 "student,Report,Style/,points,deduction/ada,12,3/bo,10,2/cy,7,0 | - - - | INVALID_POINTS",
                 "student,item,points/ada,Penalty,0/bo,,2/cy,,3 | 80 - - | INVALID_POINTS",
+                "student,Report,Style/ada,12,3/bo,10,2/cy,7,0/Out of,20,-5 | - - - | INVALID_POINTS",
                 "student,report,demo/ada,12,A/bo,10,B+/cy,7,C | - - - | INVALID_POINTS",
                 "student,report,demo/ada,12,#REF!/bo,10,good/cy,7,good | - - - | INVALID_POINTS",
                 "student,report,demo/ada,12,/bo,10,/cy,7, | - - - | EMPTY_RUBRIC_CELL",
@@ -232,6 +234,15 @@ class RemedyTest {
         assertExported("95 72 49");
         update(RUBRIC, "'ed': {'dropped': 'Left.'}, 'cyy': {'dropped': 'Left.'}");
         assertExported("- - -", ProblemType.UNKNOWN_STUDENT);
+    }
+
+    @Test
+    void anOptionalDeductionUnderAPartOfANameWithholdsThatStudentsGrade() throws Exception {
+        write("rubric.csv", "student,item,points/ada,report,12/A. Ash,style,3/bo,report,10/bo,style,1/cy,report,7");
+        update(
+                RUBRIC + ", 'items': {'report': {'max': 20}, 'style': {'max': 5, 'deduction': true, 'optional': true}}",
+                "");
+        assertExported("- 69 47", ProblemType.UNKNOWN_RECIPIENT);
     }
 
     @ParameterizedTest

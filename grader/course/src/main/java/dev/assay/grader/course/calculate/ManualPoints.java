@@ -197,8 +197,20 @@ final class ManualPoints {
         return calculated.stream()
                 .filter(id -> similar.contains(id)
                         || differBySwap(id, row.recipient())
+                        || sharesName(id, row.recipient())
                         || (isUsual && !hasRow(id, row.item())))
                 .toList();
+    }
+
+    /** Whether a text such as "A. Ash" has a word of the student's name. */
+    private boolean sharesName(String id, String text) {
+        String name = ledger.classList()
+                .withId(id)
+                .map(person -> person.student().name())
+                .orElse("");
+        return Stream.of(text.split("\\P{L}+"))
+                .filter(word -> word.length() > 1)
+                .anyMatch(word -> Stream.of(name.split("\\P{L}+")).anyMatch(word::equalsIgnoreCase));
     }
 
     /** Whether two neighboring characters have changed places, which in a short id is too much for {@link NearName}. */

@@ -21,7 +21,7 @@ public record RubricItem(String name, Kind kind, int min, int max, boolean isOpt
     private static final Pattern DEDUCTION = Pattern.compile(
             "(?iu)deduct|penalt|malus|abz[uü]g|\\bminus\\b|(?:points|marks) (?:off|lost)\\b|\\blost (?:points|marks)"
                     + "|^late(?:ness| submission)?$|plagiar|(?:mistakes|violations|(?:style|compiler?) errors)$|^errors$"
-                    + "|^missing (?:javadoc|comments|files?|tests|readme)");
+                    + "|^missing (?:javadoc|comments|files?|tests|readme)|[(\\[](?:max\\.? |up to )?[-−]\\d");
 
     private static final Pattern MAXIMUM =
             Pattern.compile("(?i)(?:[(\\[/]|out of|max|\\b(?=\\d+ *p))\\D{0,8}\\d[^(\\[/]*$");

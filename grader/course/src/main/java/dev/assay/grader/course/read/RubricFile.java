@@ -367,8 +367,9 @@ public final class RubricFile {
                 && !NO_ITEM.matcher(title(column).replace('_', ' ')).matches();
     }
 
-    /** Adds a flaw for each deduction or weight in the rows above the first student, and removes such rows. */
+    /** Adds a flaw for each deduction or weight above the first student or in a row of maximums, and removes such rows. */
     private void doubtSubheaders(List<CsvRow> body, String labId, List<Integer> columns) {
+        boolean isBelowStudents = false;
         for (CsvRow row : table.rows().subList(1, table.rows().size())) {
             String who = cellOr(row, table.column(RECIPIENT), row.text(table.column("group", "team")));
             boolean hasWeights =
@@ -377,23 +378,31 @@ public final class RubricFile {
                     && !who.isEmpty()
                     && !hasWeights
                     && !MAXIMUM.matcher(who).matches()) {
-                return;
+                isBelowStudents = true;
+                continue;
             }
-            Place place = new Place(name, row.number());
+            if (isBelowStudents && !hasWeights && !MAXIMUM.matcher(who).find()) {
+                continue;
+            }
+            long firstRemoved = isBelowStudents ? row.number() : 0;
+            // A footer concerns all students, as the header does.
+            Place place = new Place(name, (isBelowStudents ? table.rows().getFirst() : row).number());
+            String subject = isBelowStudents ? "row " + row.number() : "it";
             for (int column : columns) {
                 int value = points(row, column).orElse(RubricItem.soundsLikeDeduction(row.text(column)) ? -1 : 100);
                 boolean isDeduction = value < 0
                         && body.stream().anyMatch(one -> points(one, column).orElse(0) > 0);
                 if (isDeduction || (hasWeights ? value != 100 : who.isEmpty() && value > 0 && value < 100)) {
                     Optional<Integer> points = isDeduction ? Optional.of(value) : Optional.empty();
-                    String text = "it may be a second header row, with \"%s\" for %s; %s, and delete the row"
+                    String text = "%s may be a second header row, with \"%s\" for %s; %s, and delete the row"
                             .formatted(
+                                    subject,
                                     row.text(column),
                                     title(column),
                                     isDeduction ? "declare the items" : "apply the weights");
                     Rubric.Row cell = new Rubric.Row(labId, "", title(column), points, "", place);
                     flaws.add(new Flaw(Flaw.Kind.INVALID, cell, text));
-                    body.removeIf(one -> one.number() <= row.number());
+                    body.removeIf(one -> one.number() >= firstRemoved && one.number() <= row.number());
                 }
             }
         }
