@@ -8,6 +8,7 @@ import java.lang.classfile.Instruction;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.constantpool.MethodHandleEntry;
+import java.lang.classfile.instruction.ArrayStoreInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
@@ -15,6 +16,7 @@ import java.lang.constant.ConstantDescs;
 import java.lang.reflect.AccessFlag;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +34,11 @@ public final class AssertingClasses {
     private static final String ERROR = "java/lang/AssertionError#<init>";
     private static final String EXPECTATION = "(junit|org)/.*#(.*(Throw|Exception).*|assertThatCode|expect|fail)";
 
+    /** Calls into libraries that change nothing which a test could see. */
+    private static final String QUERY =
+            "java/lang/(String.*|Math|Object|Integer|Long|Double|Float|Boolean|Character|.*(Exception|Error))#.*"
+                    + "|.*#(equals|deepEquals|toString|size|get|contains.*|isEmpty|compare.*|requireNonNull|makeConcat.*)";
+
     private final Map<String, ClassModel> classes = new HashMap<>();
     private final Map<String, List<String>> calls = new HashMap<>();
     private final Map<String, Boolean> checks = new HashMap<>();
@@ -48,6 +55,8 @@ public final class AssertingClasses {
         SortedSet<String> found = new TreeSet<>();
         // A class is under test, and no helper, if any test looks at its results or exceptions.
         Map<String, Boolean> isHelper = new HashMap<>();
+        Set<String> checking = new HashSet<>();
+        Set<String> observed = new HashSet<>();
         for (String name : TestList.ownClasses(tests)) {
             for (MethodModel test : all.classes.get(name).methods()) {
                 List<String> annotations = test.findAttribute(Attributes.runtimeVisibleAnnotations()).stream()
@@ -68,20 +77,48 @@ public final class AssertingClasses {
                 for (String call : used) {
                     if (expects || all.returnsValue(call) || own.stream().anyMatch(one -> one.matches(EXPECTATION))) {
                         isHelper.put(topLevel(call), false);
-                    } else if (!asserts && all.judgesAnotherClass(call, used)) {
+                    } else if (asserts && all.hasEffects(call)) {
+                        isHelper.put(topLevel(call), false);
+                        observed.add(call);
+                    } else if (all.judgesAnotherClass(call, used)) {
                         isHelper.putIfAbsent(topLevel(call), true);
+                    }
+                    if (all.isMatcher(call) && used.stream().anyMatch(all::returnsValue)) {
+                        found.add(topLevel(call));
                     }
                 }
                 // A test that expects a failed assertion tests the class that makes it.
                 if (own.stream().noneMatch(call -> call.contains("#assertThrows")) && !expects) {
                     used.stream()
                             .filter(call -> all.checks.computeIfAbsent(call + asserts, _ -> all.isCheck(call, asserts)))
-                            .forEach(call -> found.add(topLevel(call)));
+                            .forEach(checking::add);
                 }
             }
         }
+        // An `assert` statement does not make a helper of a method whose effects another test checks.
+        checking.stream()
+                .filter(call -> !observed.contains(call)
+                        || all.reached(call, _ -> true).stream().anyMatch(one -> one.matches(ASSERTION)))
+                .forEach(call -> found.add(topLevel(call)));
         isHelper.keySet().stream().filter(isHelper::get).forEach(found::add);
         return found;
+    }
+
+    /** Whether a method may change a field or an array, or call a library method that does. */
+    private boolean hasEffects(String call) {
+        Set<String> reached = reached(call, _ -> true);
+        return reached.stream().anyMatch(one -> !classes.containsKey(owner(one)) && !one.matches(QUERY))
+                || code(reached.stream().flatMap(this::methods))
+                        .anyMatch(one -> one instanceof ArrayStoreInstruction
+                                || one.opcode() == Opcode.PUTFIELD
+                                || one.opcode() == Opcode.PUTSTATIC);
+    }
+
+    private boolean isMatcher(String call) {
+        return classes.get(owner(call)) instanceof ClassModel type
+                && type.superclass()
+                        .filter(parent -> parent.asInternalName().matches("org/(hamcrest|assertj)/.*"))
+                        .isPresent();
     }
 
     private boolean returnsValue(String call) {

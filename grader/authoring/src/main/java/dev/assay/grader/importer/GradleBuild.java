@@ -185,6 +185,9 @@ final class GradleBuild {
             unread(file, text);
         } else {
             TEST_SETTING.matcher(text).results().forEach(found -> build.ignored.add(found.group()));
+            if (text.matches("(ex|in)clude\\b.*['\"].*[*/].*")) {
+                build.ignored.add(text);
+            }
             build.usesCheckstyle |= text.equals("checkstyle");
         }
     }

@@ -21,6 +21,7 @@ class AssertingClassesTest {
             class Same { static void as(int a, int b) { assertEquals(a, b); } }
             class Check { static void equal(int a, int b) { if (a != b) throw new IllegalStateException(); } }
             class Account { int sum; void add(int a) { if (a < 0) throw new IllegalArgumentException(); sum += a; } }
+            class Fill { static void with(int[] a, int b) { a[0] = b; assert a[0] == b; } }
             class CalcTest { %s }
             """;
 
@@ -30,6 +31,8 @@ class AssertingClassesTest {
             [Same]  | static IntConsumer eq = a -> Same.as(1, a); void test() { eq.accept(Calc.one()); }
             [Check] | void test() { Check.equal(1, Calc.one()); }
             [Check] | void test() { BiConsumer<Integer, Integer> eq = Check::equal; eq.accept(1, Calc.one()); }
+            [Check] | void test() { Check.equal(1, Calc.one()); assertTrue(true); }
+            []      | void test() { Fill.with(new int[1], Calc.one()); } void test2() { int[] a = {0}; Fill.with(a, 1); assertEquals(1, a[0]); }
             []      | void test() { Check.equal(1, 1); }
             []      | void test() { new Account().add(Calc.one()); }
             []      | void test() { assertDoesNotThrow(() -> Check.equal(1, Calc.one())); }
@@ -39,7 +42,7 @@ class AssertingClassesTest {
         Path file = Files.writeString(folder.resolve("CalcTest.java"), SOURCE.formatted(tests));
         assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", file.toString()));
         TreeMap<String, byte[]> solution = new TreeMap<>();
-        for (String name : new String[] {"Calc", "Same", "Check", "Account"}) {
+        for (String name : new String[] {"Calc", "Same", "Check", "Account", "Fill"}) {
             solution.put(name, Files.readAllBytes(folder.resolve(name + ".class")));
         }
         TestJar jar = new TestJar(
