@@ -411,7 +411,10 @@ public final class Grader implements AutoCloseable {
                             scorer.graded(
                                     submission, warnings, trapped, unwritten,
                                     goals.addedTo(design.judged(outcomes)), goals.results()),
-                            submission.files(),
+                            // Coverage is of the compiled program, which includes the course's copies of its files.
+                            manifest.measuresCoverage()
+                                    ? Stream.concat(classes.files().stream(), submission.tests().stream()).toList()
+                                    : submission.files(),
                             scorer.traces(outcomes),
                             run(Optional.of(submission), Optional.of(examined)));
                 }
