@@ -269,7 +269,9 @@ public final class Intake {
         if (files.isEmpty()) {
             Rejected.ifAny(notes.stream().map(note -> Diagnostic.error(note.file(), note.message())).toList());
         }
-        return SubmittedSources.of(files, found.ignored()).noting(notes);
+        boolean mayHaveHelpers = found.root().isEmpty() && !found.tests().isEmpty() && !classes.isEmpty();
+        return SubmittedSources.of(mayHaveHelpers ? TestHelpers.separated(files, classes) : files, found.ignored())
+                .noting(notes);
     }
 
     /** Tests have limits of their own, and one that cannot be read is left out, so that they never cost other points. */

@@ -105,6 +105,17 @@ class GoalTest {
     }
 
     @Test
+    void aLooseClassThatOnlyTestsUseBelongsToThem() throws Exception {
+        write("flat/Deque.java", "package d; class Deque { Node first; }");
+        write("flat/Node.java", "package d; class Node {}");
+        write("flat/Fixture.java", "package d; class Fixture { Deque deque; Node node; }");
+        write("flat/MyTest.java", TEST + "class More { Fixture fixture; }");
+
+        assertEquals(
+                List.of("Deque.java", "Node.java"), paths(read(GOALS, "flat").program()));
+    }
+
+    @Test
     void testsAloneAreASubmissionAndAnUnreadableOneIsLeftOut() throws Exception {
         write("work/src/test/java/d/MyTest.java", TEST);
         Files.write(folder.resolve("work/src/test/java/d/Bad.java"), new byte[] {(byte) 0xE9, 'x'});
