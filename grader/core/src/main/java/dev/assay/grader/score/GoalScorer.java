@@ -73,6 +73,9 @@ public record GoalScorer(TestFindings findings, List<String> supplied) {
         report.add("Your tests catch %d of %s; %d needed."
                 .formatted(caught, Wording.count(bugs.maximum(), "bug"), goal.atLeast()));
         boolean isForfeited = addInvalid(goal, report, Test::onCorrect, "a correct solution");
+        if (!findings.forbidden().isEmpty()) {
+            report.add("A test also fails if it reaches a call that is not allowed; see the warnings.");
+        }
         addNotRun(report, false);
         for (String bug : bugs.names()) {
             report.addDetail(Optional.ofNullable(findings.caught().get(bug))

@@ -176,6 +176,11 @@ class StudentTestRunsIT {
                     @Before public void setUp() { stack = new Stack(); }
                     @Test(timeout = 1) public void timed() { for (int i = 0; i < 500_000; i++) stack.push(i); }
                     @Test(expected = Stack.Empty.class) public void expected() { stack.pop(); }
+                    @Test public void matchers() {
+                        Assert.assertThat(stack.size(), org.hamcrest.CoreMatchers.is(0));
+                        org.hamcrest.MatcherAssert.assertThat(java.util.List.of(1), org.hamcrest.Matchers.contains(1));
+                        org.hamcrest.MatcherAssert.assertThat(1, org.hamcrest.Matchers.greaterThan(0));
+                    }
                     @Test public void rule() { thrown.expect(Stack.Empty.class); stack.pop(); }
                 }
                 //// stack/Five.java
