@@ -52,7 +52,7 @@ public final class AssertingClasses {
                 .map(ClassFile.of()::parse)
                 .forEach(type -> all.classes.put(type.thisClass().asInternalName(), type));
         Predicate<String> isOfTests = call -> tests.classes().containsKey(owner(call));
-        SortedSet<String> found = new TreeSet<>();
+        TreeSet<String> found = new TreeSet<>();
         // A class is under test, and no helper, if any test looks at its results or exceptions.
         Map<String, Boolean> isHelper = new HashMap<>();
         Set<String> checking = new HashSet<>();
@@ -115,7 +115,8 @@ public final class AssertingClasses {
     }
 
     private boolean isMatcher(String call) {
-        return classes.get(owner(call)) instanceof ClassModel type
+        ClassModel type = classes.get(owner(call));
+        return type != null
                 && type.superclass()
                         .filter(parent -> parent.asInternalName().matches("org/(hamcrest|assertj)/.*"))
                         .isPresent();
@@ -182,8 +183,8 @@ public final class AssertingClasses {
                                 : Stream.empty())
                         .map(target -> declared(target.owner().asInternalName(), "#" + target.name()));
             case FieldInstruction field
-            when classes.get(field.owner().asInternalName()) instanceof ClassModel type ->
-                code(type.methods().stream())
+            when classes.containsKey(field.owner().asInternalName()) ->
+                code(classes.get(field.owner().asInternalName()).methods().stream())
                         .gather(Gatherers.windowSliding(2))
                         .filter(pair -> pair.getLast() instanceof FieldInstruction put
                                 && put.name().equals(field.name())

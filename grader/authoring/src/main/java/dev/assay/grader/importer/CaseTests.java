@@ -28,29 +28,6 @@ final class CaseTests {
     private static final Pattern TEST_CLASS = Pattern.compile("cases\\.\\w*Cases(Hidden)?Test");
     private static final Pattern SEGMENT_START = Pattern.compile("(?<=^|/)[a-z]");
 
-    private static final String CLASS = """
-            package cases;
-
-            import org.junit.jupiter.api.DisplayName;
-            import org.junit.jupiter.api.Test;
-
-            /** Written by `assay new-lab --cases`. Each test names its input file, expected output and arguments. */
-            @DisplayName(%s)
-            class %s {
-                private final ConsoleCase program =
-                        new ConsoleCase(%s, new OutputComparison(%s, %s, %s), "src/%s/resources/cases/");
-            %s}
-            """;
-
-    private static final String METHOD = """
-
-                @Test
-                @DisplayName(%s)
-                void case_%s() throws Throwable {
-                    program.check(%s);
-                }
-            """;
-
     private final CaseOptions options;
     private final String mainClass;
     private final List<Case> publicCases = new ArrayList<>();
@@ -184,9 +161,19 @@ final class CaseTests {
         }
         methods.forEach((folder, text) -> {
             String name = classPrefix(folder) + (isHidden ? "CasesHiddenTest" : "CasesTest");
-            sources.add(source(
-                    name,
-                    CLASS.formatted(
+            sources.add(source(name, """
+            package cases;
+
+            import org.junit.jupiter.api.DisplayName;
+            import org.junit.jupiter.api.Test;
+
+            /** Written by `assay new-lab --cases`. Each test names its input file, expected output and arguments. */
+            @DisplayName(%s)
+            class %s {
+                private final ConsoleCase program =
+                        new ConsoleCase(%s, new OutputComparison(%s, %s, %s), "src/%s/resources/cases/");
+            %s}
+            """.formatted(
                             literal(folder.isEmpty() ? "Cases" : folder),
                             name,
                             literal(mainClass),
@@ -203,13 +190,20 @@ final class CaseTests {
 
     private static String method(Case one) {
         String files = one.input().map(CaseTests::literal).orElse("null") + ", " + literal(one.expected());
-        return METHOD.formatted(
-                literal(one.title()),
-                identifier(one.title(), one.title().matches("[A-Za-z0-9-]+")),
-                files
-                        + one.arguments().stream()
-                                .map(word -> ", " + literal(word))
-                                .collect(Collectors.joining()));
+        return """
+
+                @Test
+                @DisplayName(%s)
+                void case_%s() throws Throwable {
+                    program.check(%s);
+                }
+            """.formatted(
+                        literal(one.title()),
+                        identifier(one.title(), one.title().matches("[A-Za-z0-9-]+")),
+                        files
+                                + one.arguments().stream()
+                                        .map(word -> ", " + literal(word))
+                                        .collect(Collectors.joining()));
     }
 
     private static String classPrefix(String folder) {

@@ -14,17 +14,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AssertingClassesTest {
-    private static final String SOURCE = """
-            import static org.junit.jupiter.api.Assertions.*;
-            import java.util.function.*;
-            class Calc { static int one() { return 1; } }
-            class Same { static void as(int a, int b) { assertEquals(a, b); } }
-            class Check { static void equal(int a, int b) { if (a != b) throw new IllegalStateException(); } }
-            class Account { int sum; void add(int a) { if (a < 0) throw new IllegalArgumentException(); sum += a; } }
-            class Fill { static void with(int[] a, int b) { a[0] = b; assert a[0] == b; } }
-            class CalcTest { %s }
-            """;
-
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             [Same]  | BiConsumer<Integer, Integer> eq = Same::as; void test() { eq.accept(1, Calc.one()); }
@@ -39,7 +28,16 @@ class AssertingClassesTest {
             []      | void test() { Check.equal(1, Calc.one()); } void test2() { assertThrows(Exception.class, () -> Check.equal(1, 2)); }
             """)
     void aHelperIsToldFromCodeThatMustNotThrow(String expected, String tests, @TempDir Path folder) throws IOException {
-        Path file = Files.writeString(folder.resolve("CalcTest.java"), SOURCE.formatted(tests));
+        Path file = Files.writeString(folder.resolve("CalcTest.java"), """
+            import static org.junit.jupiter.api.Assertions.*;
+            import java.util.function.*;
+            class Calc { static int one() { return 1; } }
+            class Same { static void as(int a, int b) { assertEquals(a, b); } }
+            class Check { static void equal(int a, int b) { if (a != b) throw new IllegalStateException(); } }
+            class Account { int sum; void add(int a) { if (a < 0) throw new IllegalArgumentException(); sum += a; } }
+            class Fill { static void with(int[] a, int b) { a[0] = b; assert a[0] == b; } }
+            class CalcTest { %s }
+            """.formatted(tests));
         assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", file.toString()));
         TreeMap<String, byte[]> solution = new TreeMap<>();
         for (String name : new String[] {"Calc", "Same", "Check", "Account", "Fill"}) {

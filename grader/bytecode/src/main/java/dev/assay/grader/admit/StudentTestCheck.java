@@ -93,7 +93,7 @@ public final class StudentTestCheck {
         List<String> named = own.bytes().values().stream()
                 .flatMap(bytes -> ClassReferences.of(bytes).stream())
                 .toList();
-        SortedMap<String, byte[]> classes = new TreeMap<>(own.bytes());
+        TreeMap<String, byte[]> classes = new TreeMap<>(own.bytes());
         Map<String, String> paths = new HashMap<>(own.sources());
         ClassReferences.closure(named, helpers::get).forEach((name, bytes) -> {
             classes.put(ClassNameForms.binary(name), bytes);

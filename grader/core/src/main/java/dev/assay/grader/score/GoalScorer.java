@@ -139,8 +139,8 @@ public record GoalScorer(TestFindings findings, List<String> supplied) {
     }
 
     private static String describe(Diagnostic error) {
-        String place = error.file().isEmpty() ? "" : error.file() + (error.line() > 0 ? ":" + error.line() : "") + ": ";
-        return text(place) + text(error.message());
+        String line = error.line() > 0 ? ":" + error.line() : "";
+        return (error.file().isEmpty() ? "" : text(error.file() + line) + ": ") + text(error.message());
     }
 
     private static String text(String untrusted) {

@@ -52,9 +52,10 @@ record PublishedJUnitTests(LabManifest manifest, TestJar jar) {
 
     /** Whether a source names a resource. Cases in different folders often share a file name, such as 1.in. */
     private static boolean names(String source, String path, LabManifest lab) {
-        return lab.setup().project().allowsExit() && path.startsWith(JUnitSources.CASES)
-                ? source.contains('"' + path.substring(JUnitSources.CASES.length()) + '"')
-                        || source.contains(path + '"')
+        boolean isCase = lab.setup().project().allowsExit() && path.startsWith(JUnitSources.CASES);
+        return isCase
+                ? (source.contains('"' + path.substring(JUnitSources.CASES.length()) + '"')
+                        || source.contains(path + '"'))
                 : source.contains(path.substring(path.lastIndexOf('/') + 1) + '"');
     }
 
