@@ -93,9 +93,10 @@ public final class StudentTestCheck {
         List<String> named = own.bytes().values().stream()
                 .flatMap(bytes -> ClassReferences.of(bytes).stream())
                 .toList();
-        TreeMap<String, byte[]> classes = new TreeMap<>(own.bytes());
+        SortedMap<String, byte[]> classes = new TreeMap<>(own.bytes());
         Map<String, String> paths = new HashMap<>(own.sources());
-        ClassReferences.closure(named, helpers::get).forEach((name, bytes) -> {
+        Map<String, byte[]> used = ClassReferences.closure(named, helpers::get);
+        used.forEach((name, bytes) -> {
             classes.put(ClassNameForms.binary(name), bytes);
             paths.put(ClassNameForms.binary(name), SubmittedSources.TEST_ROOT + publicTests.sourceOf(name));
         });
