@@ -79,7 +79,7 @@ public final class StudentTestCheck {
      * the classes of the public tests that they use. Those are checked too, since a helper might use reflection.
      */
     public Compiled compile(List<SourceFile> sources, Compiled.Classes program) {
-        SortedMap<String, byte[]> helpers = new TreeMap<>(publicTests.classes());
+        TreeMap<String, byte[]> helpers = new TreeMap<>(publicTests.classes());
         helpers.keySet()
                 .removeIf(name -> linker.course().anyClassFile(name) != null
                         || program.bytes().containsKey(ClassNameForms.binary(TestLinkage.outermost(name))));
@@ -95,8 +95,7 @@ public final class StudentTestCheck {
                 .toList();
         SortedMap<String, byte[]> classes = new TreeMap<>(own.bytes());
         Map<String, String> paths = new HashMap<>(own.sources());
-        Map<String, byte[]> used = ClassReferences.closure(named, helpers::get);
-        used.forEach((name, bytes) -> {
+        ClassReferences.closure(named, helpers::get).forEach((name, bytes) -> {
             classes.put(ClassNameForms.binary(name), bytes);
             paths.put(ClassNameForms.binary(name), SubmittedSources.TEST_ROOT + publicTests.sourceOf(name));
         });

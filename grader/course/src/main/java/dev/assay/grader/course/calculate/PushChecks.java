@@ -10,6 +10,7 @@ import dev.assay.grader.course.model.Push;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.people.Person;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -181,20 +182,22 @@ final class PushChecks {
         }
     }
 
-    /** Names a branch whose work was finished on time, but did not reach the default branch on time. */
+    /** Names a branch whose work may have been finished on time, but did not reach the default branch on time. */
     private Optional<String> onTimeBranch(Mark mark) {
         List<Item> own = pushes.getOrDefault(mark.student().id(), List.of());
         return repositories.getOrDefault(mark.student().id(), List.of()).stream()
                 .flatMap(repository -> repository.branches().stream())
                 .filter(branch -> branch.pushedAt()
-                        .filter(time -> Calculation.daysLate(policy, mark, time) == 0)
-                        .isPresent())
+                        .filter(time -> Calculation.daysLate(policy, mark, time) > 0)
+                        .isEmpty())
                 .filter(branch -> own.stream()
                         .noneMatch(item -> item.push().submission().equals(branch.submission())
                                 && (item.kind() == Kind.TEMPLATE || !isLate(mark, item.push()))))
-                .max(Comparator.comparing(branch -> branch.pushedAt().orElseThrow()))
-                .map(branch -> "the branch %s was pushed on time, at %s"
-                        .formatted(branch.name(), branch.pushedAt().orElseThrow()));
+                .max(Comparator.comparing(branch -> branch.pushedAt().orElse(Instant.MIN)))
+                .map(branch -> "the branch " + branch.name()
+                        + branch.pushedAt()
+                                .map(time -> " was pushed on time, at " + time)
+                                .orElse(" may be on time, but GitHub has no record of its push"));
     }
 
     private void addPusher(ProblemType type, Mark mark, Push push) {

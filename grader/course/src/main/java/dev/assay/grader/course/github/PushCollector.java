@@ -89,6 +89,16 @@ public record PushCollector(
                     .findFirst();
         }
 
+        /** When the branch got its current sources; empty if the push before that has no record, and may have had them. */
+        Optional<Instant> unchangedSince(Map<String, String> digests) {
+            return moves.stream()
+                    .takeWhile(move -> digests.get(commit).equals(digests.get(move.after())))
+                    .reduce((_, earlier) -> earlier)
+                    .filter(first -> !BranchHistory.exists(first.before())
+                            || moves.stream().map(Move::after).anyMatch(first.before()::equals))
+                    .map(Move::time);
+        }
+
         /** The commits whose sources tell since when the branch has had its current sources. */
         List<String> commitsToRead(Push.Repository repository) {
             return moves.isEmpty()
@@ -292,6 +302,11 @@ public record PushCollector(
                 isComplete = history.pushes().stream()
                         .allMatch(one -> one.isRecorded()
                                 || one.time().plus(wait).isBefore(github.host().now()));
+                isComplete &= branches.stream().allMatch(one -> one.pushedAt().isPresent())
+                        || remote.pushedAt()
+                                .filter(time -> time.plus(RECORD_WAIT)
+                                        .isBefore(github.host().now()))
+                                .isPresent();
             } catch (GitHubException e) {
                 say.accept("cannot read %s: %s".formatted(remote.name(), e.getMessage()));
                 failure = "last push: " + remote.version();
@@ -358,11 +373,7 @@ public record PushCollector(
             }
             String digest = digests.get(tip.commit());
             Optional<Push.Branch> old = tip.storedIn(stored);
-            Optional<Instant> since = old.flatMap(Push.Branch::pushedAt)
-                    .or(() -> tip.moves().stream()
-                            .takeWhile(move -> digest.equals(digests.get(move.after())))
-                            .map(Move::time)
-                            .reduce((_, earlier) -> earlier));
+            Optional<Instant> since = old.flatMap(Push.Branch::pushedAt).or(() -> tip.unchangedSince(digests));
             boolean isPosted = old.filter(Push.Branch::isPosted).isPresent();
             branches.add(new Push.Branch(tip.name(), tip.commit(), digest, since, tip.isDeleted(), isPosted));
         }

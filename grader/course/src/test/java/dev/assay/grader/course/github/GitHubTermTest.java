@@ -124,6 +124,15 @@ class GitHubTermTest {
     }
 
     @Test
+    void aBranchWithoutARecordMayHaveBeenOnTime() throws Exception {
+        ada.push("ada", "work", "work-100");
+        ada.activity.removeLast();
+        push(12, "work-100");
+        term.run();
+        assertEquals(List.of(ProblemType.LATE_MERGE), term.problems());
+    }
+
+    @Test
     void workThatWasAlreadyLateOnItsBranchIsLate() throws Exception {
         term.configure("best", "");
         term.at(11);
