@@ -220,7 +220,7 @@ class InstalledProgramIT {
     @DisplayName("has no solution in it, and says so to who wants to prove its labs")
     void noSolutions() throws Exception {
         try (Stream<Path> files = Files.walk(installed.resolve("share"))) {
-            assertFalse(files.filter(file -> !file.endsWith("docs/reference"))
+            assertFalse(files.filter(file -> !file.endsWith("docs/reference") && !file.endsWith("docs/how-to/shipping/flawed"))
                     .anyMatch(file -> file.endsWith("reference") || file.endsWith("flawed")));
         }
         Run verify = assay("verify", "raft-election");

@@ -24,6 +24,7 @@ public final class InstallableProgram {
             "ARCHITECTURE.md",
             "CHANGELOG.md",
             "CONTRIBUTING.md",
+            "grader/bytecode/src/main/resources/dev/assay/grader/admit/allow-list-tests.txt",
             "grader/course/src/main/resources/dev/assay/grader/course/read/course-v1.schema.json",
             "grader/reports/src/main/resources/dev/assay/grader/report/run-v1.schema.json",
             "grader/reports/src/main/resources/dev/assay/grader/report/score-v1.schema.json",
