@@ -77,6 +77,7 @@ class HalfFinishedIT {
                 .allMatch(TestScore::notStarted));
     }
 
+    /** Paxos and Raft leader election are missing, because no stub of their later steps throws. */
     @Tag("nightly")
     @ParameterizedTest(name = "{0}")
     @DisplayName("with its later parts reset to the skeleton, a buggy solution's report starts with the bug")
@@ -91,7 +92,6 @@ class HalfFinishedIT {
             leaderboard, DenseRank, LiveBoard BandBoard HashBoard Answers
             map-reduce, KeepsGroupsBetweenTasks, JobCoordinator
             music-streaming, DurationsTruncated, TrackPlayer Edge FairShuffle Playlists SongIndex Plays Answers
-            paxos, AppliesOutOfOrder, PaxosServer.isLeader
             payment-gateway, FormatLosesSign, Payments Payouts Outbox Matching Sizes
             primary-backup, AnyServerAcknowledges, Server Client
             raft-key-value, EverybodyReplies, KeyValueMachine GroupClerk
