@@ -8,6 +8,7 @@ import dev.assay.grader.pack.JUnitSources.Source;
 import dev.assay.grader.pack.JUnitSources.Tests;
 import java.io.IOException;
 import java.io.InputStream;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -132,7 +133,10 @@ final class CaseTests {
                         options.mode().word(),
                         options.ignoresCase() ? " --ignore-case" : "",
                         options.tolerance().isPresent()
-                                ? " --tolerance " + options.tolerance().getAsDouble()
+                                ? " --tolerance "
+                                        + BigDecimal.valueOf(options.tolerance().getAsDouble())
+                                                .stripTrailingZeros()
+                                                .toPlainString()
                                 : "");
     }
 

@@ -1,0 +1,70 @@
+package dev.assay.grader.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.LabPack;
+import dev.assay.grader.publish.student.StudentPackage;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A lab of input and expected output, whose three folders each have a case named 1. */
+class ConsoleCasesIT {
+    private static final String PROGRAM = "void main() { IO.println(Double.parseDouble(IO.readln()) / %s); }";
+
+    @TempDir
+    static Path folder;
+
+    @BeforeAll
+    static void importLab() throws Exception {
+        JUnitProject.write(
+                folder,
+                Map.of(
+                        "half/Half.java", PROGRAM.formatted(2),
+                        "half/cases/1.in", "1\n",
+                        "half/cases/1.out", "0.5\n",
+                        "half/cases/hidden/1.in", "3\n",
+                        "half/cases/hidden/1.out", "1.5\n",
+                        "half/cases/secret/1.in", "5\n",
+                        "half/cases/secret/1.out", "2.5\n"));
+        Program.Result imported = new Program(folder)
+                .run("new-lab half --from half --cases half/cases --compare tokens --tolerance 1e-4 --dir pack"
+                        .split(" ", -1));
+        assertEquals(0, imported.exitCode(), imported.out() + imported.err());
+        Path manifest = folder.resolve("pack/labs/half/lab.json");
+        Files.writeString(manifest, Files.readString(manifest).replaceFirst("\\{", "{\"closed\": [\"C\"],"));
+        assertEquals(0, new Program(folder).run("labs", "--labs", "pack").exitCode());
+    }
+
+    @Test
+    void aNumberOutsideTheToleranceFailsAndTheMessageGivesTheTolerance() throws Exception {
+        JUnitProject.write(folder, Map.of("student/Half.java", PROGRAM.formatted("2.001")));
+
+        Program.Result graded = new Program(folder).run("grade", "half", "student", "--labs", "pack");
+
+        String text = graded.out().replaceAll("\\s+", " ");
+        assertTrue(text.contains("The tolerance is 0.0001.") && text.contains("0 of 3 tests passed"), graded.out());
+    }
+
+    @Test
+    void openTestsDoNotPublishAClosedCaseOfTheSameName() throws Exception {
+        Installation installation = Installation.fromSystemProperties()
+                .with(List.of(LabPack.in(folder.resolve("pack")).orElseThrow()));
+
+        StudentPackage published = new StudentPackage(
+                installation, installation.labFolders().lab("half"), new StudentPackage.Contents(true, true));
+
+        assertEquals(
+                List.of("src/test/resources/cases/1.out", "src/test/resources/cases/hidden/1.out"),
+                published.bundle().items().keySet().stream()
+                        .filter(path -> path.endsWith("1.out"))
+                        .sorted()
+                        .toList());
+    }
+}
