@@ -113,10 +113,11 @@ public record GoalScorer(TestFindings findings, List<String> supplied) {
                 test -> name.apply(test) + ".",
                 test -> name.apply(test) + ": "
                         + text(failure.apply(test).orElseThrow().message()));
-        report.add(
-                goal.isStrict()
-                        ? "This goal earns no points until all of your tests pass on %s.".formatted(subject)
-                        : invalid.size() == 1 ? "That test does not count." : "These tests do not count.");
+        if (goal.isStrict()) {
+            report.addFirst("This goal earns no points until all of your tests pass on %s.".formatted(subject));
+        } else {
+            report.add(invalid.size() == 1 ? "That test does not count." : "These tests do not count.");
+        }
         return goal.isStrict();
     }
 
@@ -160,6 +161,11 @@ public record GoalScorer(TestFindings findings, List<String> supplied) {
         void add(String line) {
             statement.add(line);
             message.add(line);
+        }
+
+        void addFirst(String line) {
+            statement.addFirst(line);
+            message.addFirst(line);
         }
 
         void addDetail(String line) {

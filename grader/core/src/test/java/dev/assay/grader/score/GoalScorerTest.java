@@ -63,6 +63,14 @@ class GoalScorerTest {
     @Test
     void aStrictGoalIsForfeitedOnlyByATestThatIsInvalidForItsKind() {
         assertEquals(0, score(BUGS, 1, true, true).points());
+        assertEquals(
+                "This goal earns no points until all of your tests pass on a correct solution.",
+                score(BUGS, 1, true, true)
+                        .outcome()
+                        .statement()
+                        .lines()
+                        .findFirst()
+                        .orElseThrow());
         assertEquals(10_00, score(coverage(false), 66, false, true).points());
     }
 
