@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.JsonParser;
 import dev.assay.grader.Grader;
 import dev.assay.grader.TestChoice;
 import dev.assay.grader.compile.Compiler;
@@ -24,12 +25,16 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -186,6 +191,45 @@ class GoalsIT {
         assertEquals(card.missedLines(), ScoreJson.read(ScoreJson.bytes(card)).missedLines());
         String page = new String(HtmlReport.bytes(card, graded.sources(), Map.of()), StandardCharsets.UTF_8);
         assertTrue(page.contains("1 of 2 branches") && page.contains("not run"));
+    }
+
+    @Test
+    @Tag("nightly")
+    @EnabledOnOs(OS.LINUX)
+    void goalsAreEarnedInTheGradescopePackage() throws Exception {
+        Program.Result published = new Program(folder)
+                .run("publish", "gradescope", "sign", "--labs", "pack", "--out", ".", "--no-self-test");
+        assertEquals(0, published.exitCode(), published.err());
+        // Student code may run as another user, who has to get here.
+        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Path root = JUnitProject.write(
+                folder.resolve("autograder"),
+                Map.of(
+                        "submission/Sign.java",
+                        PROGRAM,
+                        "submission/SignTest.java",
+                        testClass(INSTRUCTORS),
+                        "submission_metadata.json",
+                        "{\"id\": 1, \"created_at\": \"2026-10-01T10:00:00.000000-07:00\", \"users\": []}"));
+        Path log = Files.createDirectory(root.resolve("results")).resolve("log");
+        ProcessBuilder platform = new ProcessBuilder(
+                        "sh",
+                        "-c",
+                        "unzip -q ../gradescope-sign.zip -d source && source/setup.sh && source/run_autograder")
+                .directory(root.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
+        platform.environment().keySet().retainAll(List.of("PATH"));
+        platform.environment().put("AUTOGRADER_ROOT", root.toString());
+
+        assertEquals(0, platform.start().waitFor(), Files.readString(log));
+
+        String results = Files.readString(root.resolve("results/results.json"));
+        assertEquals(
+                100,
+                JsonParser.parseString(results).getAsJsonObject().get("score").getAsDouble(),
+                results);
+        assertFalse(results.contains("ZeroIsOne"), results);
     }
 
     @Test
