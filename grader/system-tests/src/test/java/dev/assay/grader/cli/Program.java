@@ -1,5 +1,6 @@
 package dev.assay.grader.cli;
 
+import dev.assay.grader.aot.JvmStart;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -64,6 +65,7 @@ final class Program {
                 "-Dassay.home=" + home,
                 "-Dassay.root=" + Checkout.root(),
                 "-Dassay.terminals="));
+        command.addAll(JvmStart.LATE_JIT); // as the launcher does
         if (options.stream().allMatch(option -> option.startsWith("-Dassay."))) {
             command.addAll(cacheFlags(home));
         }
