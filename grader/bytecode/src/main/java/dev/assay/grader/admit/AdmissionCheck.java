@@ -99,9 +99,18 @@ public final class AdmissionCheck {
         this(contract, AllowList.forContractLabs(), Replacements.forContractLabs(), perProcess(contract, runtime, entry));
     }
 
+    /** The same check with other tests of the same lab. It shares what this one has read of the JDK. */
+    AdmissionCheck with(JUnitLinker tests) {
+        return new AdmissionCheck(world, allowed, replacements, tests.rewriting());
+    }
+
     private AdmissionCheck(List<Path> contract, AllowList allowed, Replacements replacements, Rewriting rewriting) {
         // Both kinds of rewriting have initialised ConstantDescs by now, which JDK 25.0.3 needs to parse descriptors.
-        this.world = VisibleClasses.of(contract);
+        this(VisibleClasses.of(contract), allowed, replacements, rewriting);
+    }
+
+    private AdmissionCheck(VisibleClasses world, AllowList allowed, Replacements replacements, Rewriting rewriting) {
+        this.world = world;
         this.allowed = allowed;
         this.replacements = replacements;
         this.rewriting = rewriting;

@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -58,6 +59,12 @@ public final class JUnitLinker {
     /** Changes the submission's classes, by internal name, after they get their traps and before they are metered. */
     private final UnaryOperator<Map<String, byte[]>> instrumentation;
 
+    /** Shared by the linkers that are derived from this one, because each solution of the lab needs the same tests. */
+    private final Map<StudentTestLink, SortedMap<String, byte[]>> linkedStudentTests;
+
+    /** Everything that a student's linked tests depend on. The tests' class files are compared by identity. */
+    private record StudentTestLink(Map<String, byte[]> tests, ClassDeclarations program, Set<String> library) {}
+
     /**
      * Prepares for some tests of a lab.
      *
@@ -75,6 +82,7 @@ public final class JUnitLinker {
         this.course = new CourseCode(lab, libraries);
         this.compiler = compiler;
         this.studentTests = Set.of();
+        this.linkedStudentTests = new ConcurrentHashMap<>();
         this.instrumentation = UnaryOperator.identity();
         this.allowed = AllowList.of(setup.runtime());
         try {
@@ -102,6 +110,7 @@ public final class JUnitLinker {
         resources.keySet().retainAll(lab.publicResources);
         this.tests = new TestJar(trapped, new TreeMap<>(), resources);
         this.studentTests = trapped.keySet();
+        this.linkedStudentTests = lab.linkedStudentTests;
         this.instrumentation = instrumentation;
         this.metering = lab.metering instanceof JUnitMetering metered ? metered.forStudentTests() : lab.metering;
         this.libraries = lab.libraries;
@@ -231,11 +240,10 @@ public final class JUnitLinker {
                 SortedMap<String, byte[]> entries = AdmissionCheck.byBinaryName(
                         metering.weaveSubmission(instrumentation.apply(trapped), library, findings.unlistedTypes()));
                 Map<String, byte[]> submission = byInternalName(compiled.bytes());
-                Map<String, byte[]> fitted = fitted(submission);
-                library.forEach(fitted::putIfAbsent);
-                course.rewrittenWith(studentTests.stream().map(fitted::get).toList())
-                        .forEach(fitted::putIfAbsent);
-                entries.putAll(link(submission, fitted, fitted.keySet(), ExaminationOrder.TEST_CLASS));
+                entries.putAll(
+                        studentTests.isEmpty()
+                                ? link(submission, fitted(submission), library)
+                                : linkStudentTests(new ClassDeclarations(submission), library));
                 tests.resources()
                         .forEach((path, bytes) -> entries.put(
                                 (setup.has(Capability.PRIVATE_FOLDER) && !publicResources.contains(path)
@@ -321,6 +329,25 @@ public final class JUnitLinker {
             }
         }
         return fitted;
+    }
+
+    private SortedMap<String, byte[]> linkStudentTests(ClassDeclarations program, Map<String, byte[]> library) {
+        return linkedStudentTests.computeIfAbsent(
+                new StudentTestLink(tests.classes(), program, Set.copyOf(library.keySet())), _ -> {
+                    Map<String, byte[]> all =
+                            new HashMap<>(course.rewrittenWith(tests.classes().values()));
+                    all.putAll(library);
+                    SortedMap<String, byte[]> entries = link(program.classFiles(), tests.classes(), all);
+                    entries.putAll(StandaloneTests.entries(tests.classes().values()));
+                    return entries;
+                });
+    }
+
+    private SortedMap<String, byte[]> link(
+            Map<String, byte[]> submission, Map<String, byte[]> testClasses, Map<String, byte[]> library) {
+        Map<String, byte[]> all = new TreeMap<>(library);
+        all.putAll(testClasses);
+        return link(submission, all, all.keySet(), ExaminationOrder.TEST_CLASS);
     }
 
     private SortedMap<String, byte[]> link(

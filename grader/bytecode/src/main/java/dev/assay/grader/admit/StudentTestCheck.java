@@ -33,6 +33,7 @@ import java.util.stream.Stream;
  */
 public final class StudentTestCheck {
     private final JUnitLinker linker;
+    private final AdmissionCheck programs;
     private final TestJar publicTests;
     private final Compiler compiler;
     private final List<Path> classPath;
@@ -45,6 +46,7 @@ public final class StudentTestCheck {
     public StudentTestCheck(Lab lab, Installation installation, Compiler compiler) {
         this.publicTests = TestJar.read(lab.publicJar());
         this.linker = new JUnitLinker(lab, publicTests, TestJar.EMPTY, installation, compiler);
+        this.programs = AdmissionCheck.of(linker);
         this.compiler = compiler;
         this.release = lab.manifest().setup().release();
         this.allowed = AllowList.of(linker.runtime()).and("allow-list-tests.txt");
@@ -109,9 +111,9 @@ public final class StudentTestCheck {
      * @param taken the binary names of other classes that no test class may be named like
      * @throws AdmissionCheck.Failure if the check itself fails
      */
-    public Checked check(Compiled.Classes tests, Map<String, byte[]> program, Collection<String> taken) {
+    public Checked check(Compiled.Classes tests, ClassDeclarations program, Collection<String> taken) {
         try {
-            return WorkLimit.STANDARD.run("admission", () -> examined(tests, program, taken));
+            return WorkLimit.STANDARD.run("admission", () -> examined(tests, program.classFiles(), taken));
         } catch (WorkLimit.Exceeded e) {
             return refused(List.of(new Refusal(
                     "", 0, Refusal.Rule.SIZE, "checking the tests takes too much " + e.getMessage(), "fewer tests")));
@@ -127,7 +129,7 @@ public final class StudentTestCheck {
      * @throws AdmissionCheck.Failure if the check itself fails
      */
     public Admission link(Checked tests, Compiled.Classes program, UnaryOperator<Map<String, byte[]>> instrumentation) {
-        return AdmissionCheck.of(new JUnitLinker(linker, tests.trapped(), instrumentation))
+        return programs.with(new JUnitLinker(linker, tests.trapped(), instrumentation))
                 .admit(program);
     }
 

@@ -2,6 +2,7 @@ package dev.assay.grader.studenttests;
 
 import dev.assay.grader.admit.Admission;
 import dev.assay.grader.admit.AdmissionCheck;
+import dev.assay.grader.admit.ClassDeclarations;
 import dev.assay.grader.admit.Refusal;
 import dev.assay.grader.admit.StudentTestCheck;
 import dev.assay.grader.compile.Compiled;
@@ -25,6 +26,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -124,6 +126,7 @@ public final class StudentTestRuns {
         private final Map<TestMethod, Optional<NotRun>> submitted = new LinkedHashMap<>();
         private final Map<TestMethod, Failure> onCorrect = new HashMap<>();
         private final Map<TestMethod, Failure> onProgram = new HashMap<>();
+        private final Map<ClassDeclarations, StudentTestCheck.Checked> checks = new HashMap<>();
         private Compiled.Classes compiled = new Compiled.Classes(new TreeMap<>(), Map.of(), List.of());
 
         Run(Lab lab, Compiled.Classes program, Set<String> bugs) throws Trouble {
@@ -230,6 +233,14 @@ public final class StudentTestRuns {
             List<String> correct = versions.correct();
             List<TestMethod> valid = new ArrayList<>(tests);
             long budget = Math.max(1, lab.manifest().fuelPerTest() / BUDGET_DIVISOR);
+            // The usual explanation would name the solution's lines, and call them the student's.
+            Failure overBudget = new Failure(
+                    TestFindings.Cause.OVER_BUDGET,
+                    String.format(
+                            Locale.ROOT,
+                            "It exceeds the limit on memory or recursion depth, or that of %,d instructions. Look for an"
+                                    + " infinite loop in the test, or use smaller inputs.",
+                            budget));
             boolean hasDropped = false;
             for (int run = 0; !valid.isEmpty() && (run < correct.size() || hasDropped); run++) {
                 if (run == correct.size() + MAX_CONFIRMATIONS) {
@@ -238,8 +249,10 @@ public final class StudentTestRuns {
                     valid.forEach(test -> onCorrect.put(test, unstable));
                     return List.of();
                 }
-                onCorrect.putAll(
-                        onSolution(correct.get(run % correct.size()), budget).failures(valid, new BitSet()));
+                onSolution(correct.get(run % correct.size()), budget)
+                        .failures(valid, new BitSet())
+                        .forEach((test, failure) -> onCorrect.put(
+                                test, failure.cause() == TestFindings.Cause.OVER_BUDGET ? overBudget : failure));
                 hasDropped = valid.removeIf(onCorrect::containsKey);
             }
             return valid;
@@ -259,7 +272,8 @@ public final class StudentTestRuns {
         }
 
         private StudentTestCheck.Checked checked(Map<String, byte[]> classes) throws Unusable {
-            StudentTestCheck.Checked checked = check.check(compiled, classes, versions.classNames());
+            StudentTestCheck.Checked checked = checks.computeIfAbsent(
+                    new ClassDeclarations(classes), known -> check.check(compiled, known, versions.classNames()));
             if (checked.isRefused()) {
                 throw Unusable.refusing(checked.refusals());
             }

@@ -37,7 +37,8 @@ final class ChildFactory implements ChildProcess.Source {
 
     /** AssertJ's messages quote stack traces, and those of the JVM name fields and variables. A test can read both. */
     private static final List<String> ON_SOLUTION =
-            List.of("-Dassay.onSolution=true", "-XX:-StackTraceInThrowable", "-XX:-ShowCodeDetailsInExceptionMessages");
+            List.of("-Dassay.onSolution=true", "-XX:-StackTraceInThrowable", "-XX:-ShowCodeDetailsInExceptionMessages",
+                    "-Dassay.skipCallWatch=true");
 
     private final Installation installation;
     private final AotCaches caches;

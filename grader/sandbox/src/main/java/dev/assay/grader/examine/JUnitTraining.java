@@ -3,6 +3,7 @@ package dev.assay.grader.examine;
 import dev.assay.grader.admit.Admission;
 import dev.assay.grader.admit.AdmissionCheck;
 import dev.assay.grader.admit.JUnitLinker;
+import dev.assay.grader.admit.StandaloneTests;
 import dev.assay.grader.aot.TrainingRun;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
@@ -51,10 +52,10 @@ record JUnitTraining(Installation installation, boolean hasThreads) implements T
             Admission admission = AdmissionCheck.of(
                             new JUnitLinker(lab(classes), tests, TestJar.EMPTY, installation, compiler))
                     .admit(new Compiled.Classes(new TreeMap<>(), Map.of(), List.of()));
+            SortedMap<String, byte[]> entries = new TreeMap<>(((Admission.Admitted) admission).classes());
+            entries.putAll(StandaloneTests.entries(classes.values()));
             ChildTraining.run(
-                    process,
-                    ExaminationRequest.of(lab(classes), ((Admission.Admitted) admission).classes())
-                            .order());
+                    process, ExaminationRequest.of(lab(classes), entries).order());
         }
     }
 

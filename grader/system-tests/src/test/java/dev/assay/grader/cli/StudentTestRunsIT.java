@@ -133,6 +133,12 @@ class StudentTestRunsIT {
         assertEquals(0, lines(found).filter(TestFindings.Line::isCovered).count());
         assertEquals(
                 Map.of("fails", Cause.FAILED, "loops", Cause.OVER_BUDGET, "slow", Cause.OVER_BUDGET), invalid(found));
+        assertTrue(
+                byMethod(found, TestFindings.Test::onCorrect)
+                        .get("loops")
+                        .message()
+                        .contains("100,000,000 instructions. Look for an infinite loop in the test"),
+                found.toString());
         assertEquals(
                 Map.of("disabled", NotRun.DISABLED, "popsWhatWasPushed", NotRun.PUBLIC),
                 byMethod(found, TestFindings.Test::notRun));
@@ -218,6 +224,34 @@ class StudentTestRunsIT {
         assertEquals(List.of(), found.forbidden());
         assertEquals(Map.of(), byMethod(found, TestFindings.Test::onCorrect));
         assertEquals(Map.of("DropsSign", "Five.factory"), found.caught());
+    }
+
+    @Test
+    void aTestMayUseAnotherTestMethod() throws Exception {
+        TestFindings found = run(
+                JUnitProject.files("//// stack/Chained.java\n" + IMPORTS + """
+                class Chained {
+                    Stack stack = new Stack();
+                    @Test void pushes() { stack.push(-1); }
+                    @Test void pops() { pushes(); assertEquals(-1, stack.pop()); }
+                    @Test void alone() { assertEquals(0, stack.size()); }
+                    @Nested class Inner { @Test void inner() { pushes(); } @Test void alone() {} }
+                }
+                class Task implements Runnable {
+                    @Test public void run() {}
+                    @Test void runsThroughTheJdk() { java.util.Optional.of(this).ifPresent(Runnable::run); }
+                }
+                class Prepared {
+                    Stack stack;
+                    @Test @BeforeEach void prepares() { stack = new Stack(); }
+                    @Test void isPrepared() { stack.push(1); }
+                }
+                """), List.of(), Set.of("DropsSign"), true);
+
+        assertEquals(9, found.tests().size(), found.toString());
+        assertEquals(Map.of(), byMethod(found, TestFindings.Test::onCorrect));
+        assertEquals(Map.of(), byMethod(found, TestFindings.Test::onProgram));
+        assertEquals(Map.of("DropsSign", "Chained.pops"), found.caught());
     }
 
     @Test

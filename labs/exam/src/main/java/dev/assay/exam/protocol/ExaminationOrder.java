@@ -83,6 +83,9 @@ public record ExaminationOrder(
     /** In a JUnit lab, marks a test class that cannot be used with this submission. Its bytes say why, in UTF-8. */
     public static final String UNUSABLE_CLASS = "unusable:";
 
+    /** Marks a test class with methods that its other tests run without. Its bytes are their names, joined by slashes, in UTF-8. */
+    public static final String STANDALONE_TESTS = "standalone:";
+
     /** Copies the collections, not the class files. */
     public ExaminationOrder {
         tests = List.copyOf(tests);

@@ -49,6 +49,9 @@ public final class Fuel {
     /** A flag that the JIT treats as a constant. Its target changes with the first sample; see {@link #overdrawn}. */
     private static final MutableCallSite SAMPLING = new MutableCallSite(MethodType.methodType(void.class));
 
+    /** A {@link CallWatch} makes an endless loop several times slower, so it is off where nobody reads its result. */
+    private static final boolean WATCHES_CALLS = !Boolean.getBoolean("assay.skipCallWatch");
+
     private static final MethodHandle NOT_YET = SAMPLING.getTarget();
     private static final CostProfile STEPS = new CostProfile();
     private static final CostProfile BYTES = new CostProfile();
@@ -433,7 +436,7 @@ public final class Fuel {
             if (STEPS.due() < CostProfile.SAMPLES && steps >= 0 && SAMPLING.getTarget() == NOT_YET) {
                 SAMPLING.setTarget(MethodHandles.zero(void.class));
             }
-            if (STEPS.due() < CostProfile.SAMPLES && steps >= 0) {
+            if (WATCHES_CALLS && STEPS.due() < CostProfile.SAMPLES && steps >= 0) {
                 watch = watch == null ? new CallWatch() : watch;
                 watch = STEPS.due() < CostProfile.SAMPLES / 8 ? watch.lastStage() : watch;
                 watch.charged(steps, depth, checks);

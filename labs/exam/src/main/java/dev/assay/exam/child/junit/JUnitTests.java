@@ -62,6 +62,7 @@ public final class JUnitTests {
             List.of("junit.jupiter.testinstance.lifecycle.default", "junit.jupiter.testmethod.order.default");
 
     private final ExaminationOrder order;
+    private final TrimmedTestClasses classes;
     private final FuelBudget shared;
     private final boolean namesTimeoutAnnotation;
     private final Optional<PrivateFolder> folder;
@@ -74,6 +75,7 @@ public final class JUnitTests {
     public JUnitTests(ExaminationOrder order, Optional<PrivateFolder> folder) {
         this.folder = folder;
         this.order = order;
+        this.classes = new TrimmedTestClasses(order.submission());
         this.shared = new FuelBudget(order.fuelPerTest());
         this.namesTimeoutAnnotation =
                 order.tests().stream().anyMatch(test -> test.threads().isPresent())
@@ -107,7 +109,7 @@ public final class JUnitTests {
     }
 
     JUnitLoader loader(ExaminationOrder.Test test) {
-        return new JUnitLoader(order.submission(), test.isOwn(), folder);
+        return new JUnitLoader(classes.entriesFor(test), test.isOwn(), folder);
     }
 
     /** Runs a test's whole lifecycle once, and calls {@code onDecided} as soon as its result is certain. */
