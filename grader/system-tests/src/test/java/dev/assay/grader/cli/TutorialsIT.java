@@ -55,7 +55,7 @@ class TutorialsIT {
                 unset JDK_JAVA_OPTIONS
                 for cache in "$BUILT"/cache/grader-*.aot; do [ -r "$cache" ] || cache=''; done
                 exec "$ASSAY_JAVA_HOME/bin/java" ${cache:+"-XX:AOTCache=$cache"} -Xlog:disable \\
-                    -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \\
+                    -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10 -XX:Tier3BackEdgeThreshold=6000 \\
                     --enable-native-access=ALL-UNNAMED -Dassay.home="$BUILT" -Dassay.root="$CHECKOUT" \\
                     -Dassay.name=assay -Dassay.terminals= -cp "$BUILT/lib/*" dev.assay.grader.cli.Assay "$@"
                 """);

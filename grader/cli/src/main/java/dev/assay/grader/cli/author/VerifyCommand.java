@@ -68,6 +68,9 @@ public final class VerifyCommand extends LabCommand {
     /** From about this many buggy solutions on, the optimizing compiler pays for itself in the test process. */
     private static final int MANY_SOLUTIONS = 30;
 
+    /** The tests of built-in labs run longer, so it pays sooner there. */
+    private static final int MANY_BUILT_IN_SOLUTIONS = 15;
+
     @Mixin
     private CourseChoices course;
 
@@ -212,7 +215,8 @@ public final class VerifyCommand extends LabCommand {
     private Examiner examiner(Installation program, List<String> chosen, AotCaches caches, ProgressLine line) {
         boolean isBuiltIn = chosen.stream().anyMatch(id -> program.packOf(id).isEmpty());
         boolean hasManySolutions = only.isEmpty()
-                && (isBuiltIn || chosen.stream().anyMatch(id -> buggySolutions(program, id) >= MANY_SOLUTIONS));
+                ? isBuiltIn || chosen.stream().anyMatch(id -> buggySolutions(program, id) >= MANY_SOLUTIONS)
+                : only.size() >= (isBuiltIn ? MANY_BUILT_IN_SOLUTIONS : MANY_SOLUTIONS);
         boolean hasManyRuns = seedFactor > 1 || rootSeeds.size() > 1 || stress && runs >= StressSearch.DEFAULT_RUNS;
         if (!writeManifest && (hasManySolutions || mutants || hasManyRuns)) {
             return Examiner.forLongRuns(program, line::announce);
