@@ -77,12 +77,15 @@ public enum ProblemType {
     OTHER_SETTINGS(
             Kind.STALE,
             Reach.LAB_ATTEMPTS,
-            "the lab, the overrides or the course key have changed since grading; regrade with `assay class update` or `assay class regrade`"),
+            "the lab, the overrides or the course key have changed since grading; regrade with `assay class update` or `assay class regrade --lab LAB`"),
     MIXED_VERSIONS(
             Kind.STALE,
             Reach.LAB_ATTEMPTS,
-            "submissions were graded with different versions or settings of the lab; run `assay class" + " regrade`"),
-    CHANGED_LAB(Kind.STALE, Reach.LAB_ATTEMPTS, "the lab has changed since grading; regrade it"),
+            "submissions were graded with different versions or settings of the lab; run `assay class regrade --lab LAB`"),
+    CHANGED_LAB(
+            Kind.STALE,
+            Reach.LAB_ATTEMPTS,
+            "the lab has changed since grading; regrade it with `assay class update --regrade`"),
     UNREAD_TESTS(
             Kind.STALE,
             Reach.ATTEMPTS,
@@ -118,7 +121,7 @@ public enum ProblemType {
     CPU_TIME(
             Kind.INCOMPLETE,
             Reach.ATTEMPTS,
-            "a test exceeded the CPU time limit, which depends on the machine; run `assay class regrade`"
+            "a test exceeded the CPU time limit, which depends on the machine; run `assay class regrade --lab LAB`"
                     + " on an idle machine, or accept the problem if the code never finishes"),
     NO_RUBRIC_POINTS(
             Kind.INCOMPLETE,
@@ -271,7 +274,8 @@ public enum ProblemType {
             "dropped, but on a newer class list; if they have enrolled again, remove dropped from the course file, or undo the drop"),
     SEVERAL_SUBMITTERS(
             "members of a group have submitted work with different scores, and share one score; if it is a section, remove or rename the column group"),
-    CHANGED_UPLOAD("the code has changed, but its row has kept its time; fix the time if this is a resubmission"),
+    CHANGED_UPLOAD("the code has changed, but its row has kept its time; fix the time if this is a resubmission,"
+            + " and ignore this if the code was only read again because the lab got its first goal"),
     SIMILAR_ITEMS("two rubric items with similar names both count; check the spelling"),
     IGNORED_COLUMNS("rubric columns with numbers do not count; if one holds points, declare it in the lab's items"),
     LAB_NOT_FOUND("the lab's folder is gone, so Assay cannot tell whether it has changed; set ASSAY_LABS to its pack"),
