@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Build a practice autograder for Classroom 50.",
             "It writes one folder per lab. Copy that folder to CLASSROOM/autograders/ASSIGNMENT.",
-            "Anyone can read the autograder there, so it runs only the public tests. Each test is worth one point. Use"
+            "Anyone can read the autograder there, so it runs only the public tests. Each test is worth one point, unless the lab gives public tests points. Use"
                     + " it for practice, and grade with `assay class grade`."
         },
         exitCodeList = {

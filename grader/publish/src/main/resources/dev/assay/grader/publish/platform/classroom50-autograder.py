@@ -1,4 +1,4 @@
-"""Practice for @lab.id@: runs the public tests, for one point each.
+"""Practice for @lab.id@: runs the public tests.
 
 Classroom 50 runs this in the student's repository, with the checkout as the working directory. Students can read this
 folder, so it contains no hidden tests. The real grade is computed by the instructor.
