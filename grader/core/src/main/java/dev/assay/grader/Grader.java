@@ -14,11 +14,11 @@ import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.intake.Diagnostic;
-import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.isolate.SandboxStatus;
+import dev.assay.grader.junit.LabIntake;
 import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.junit.TestMethod;
 import dev.assay.grader.junit.TestMethods;
@@ -311,7 +311,7 @@ public final class Grader implements AutoCloseable {
         SubmittedSources intake(String path) throws Rejected {
             watcher.enters("intake");
             long start = System.nanoTime();
-            SubmittedSources submission = new Intake().forLab(stated).read(path);
+            SubmittedSources submission = LabIntake.of(new Lab(stated, lab.folder())).read(path);
             left("intake", start);
             return submission;
         }

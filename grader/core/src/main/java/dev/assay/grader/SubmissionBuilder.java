@@ -4,9 +4,9 @@ import dev.assay.grader.admit.Admission;
 import dev.assay.grader.admit.AdmissionCheck;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
-import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.junit.LabIntake;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import java.util.List;
@@ -43,7 +43,7 @@ public final class SubmissionBuilder {
      */
     public SubmissionBuild build(Lab lab, String path) throws Rejected {
         try {
-            return build(lab, new Intake().forLab(lab.manifest()).read(path), Steps.UNOBSERVED);
+            return build(lab, LabIntake.of(lab).read(path), Steps.UNOBSERVED);
         } catch (Rejected rejected) {
             if (rejected.kind() == Rejected.Kind.USAGE) {
                 throw rejected;

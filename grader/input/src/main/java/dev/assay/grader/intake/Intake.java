@@ -38,6 +38,7 @@ public final class Intake {
     private final String studentPackage;
     private final Set<String> classes;
     private final boolean takesTests;
+    private final Set<String> tested;
 
     /** An intake with the standard limits. */
     public Intake() {
@@ -46,10 +47,11 @@ public final class Intake {
 
     /** An intake with limits of one's own. */
     public Intake(IntakeLimits limits) {
-        this(limits, "", Set.of(), false);
+        this(limits, "", Set.of(), false, Set.of());
     }
 
-    private Intake(IntakeLimits limits, String studentPackage, Set<String> classes, boolean takesTests) {
+    private Intake(IntakeLimits limits, String studentPackage, Set<String> classes, boolean takesTests, Set<String> tested) {
+        this.tested = tested;
         this.takesTests = takesTests;
         this.classes = classes;
         this.limits = limits;
@@ -63,7 +65,7 @@ public final class Intake {
      * @param name the lab's student package, such as {@code raft}
      */
     public Intake forPackage(String name) {
-        return new Intake(limits, name, Set.of(), false);
+        return new Intake(limits, name, Set.of(), false, Set.of());
     }
 
     /**
@@ -71,11 +73,19 @@ public final class Intake {
      * with goals, it also takes the student's tests.
      */
     public Intake forLab(LabManifest lab) {
+        return forLab(lab, Set.of());
+    }
+
+    /**
+     * The same for a lab whose tests are known.
+     *
+     * @param tested the classes that the lab's tests name; empty if unknown. The solution's other classes are its own
+     *     business, so a student's test helpers may have their names.
+     */
+    public Intake forLab(LabManifest lab, Set<String> tested) {
+        Set<String> all = Set.copyOf(lab.junit().map(JUnitSettings::classes).orElse(List.of()));
         return new Intake(
-                limits,
-                lab.studentPackage(),
-                Set.copyOf(lab.junit().map(JUnitSettings::classes).orElse(List.of())),
-                !lab.goals().isEmpty());
+                limits, lab.studentPackage(), all, !lab.goals().isEmpty(), tested.isEmpty() ? all : Set.copyOf(tested));
     }
 
     /**
@@ -110,7 +120,7 @@ public final class Intake {
 
     private HistoryWalk.Version version(GitRepository repository, String tree) throws IOException {
         UnpackBudget budget = new UnpackBudget(limits);
-        try (SourceSearch search = new SourceSearch(limits, budget, studentPackage, classes, takesTests)) {
+        try (SourceSearch search = new SourceSearch(limits, budget, studentPackage, classes, takesTests, tested)) {
             HistoryWalk.Version version;
             try {
                 String digest = read(new GitTree(repository, tree, limits, budget), search).digest();
@@ -190,7 +200,7 @@ public final class Intake {
     private <T> T searching(String path, Search<T> work) throws Rejected {
         return contained(path, () -> {
             UnpackBudget budget = new UnpackBudget(limits);
-            try (SourceSearch search = new SourceSearch(limits, budget, studentPackage, classes, takesTests)) {
+            try (SourceSearch search = new SourceSearch(limits, budget, studentPackage, classes, takesTests, tested)) {
                 if (!path.startsWith(GitLocation.PREFIX)) {
                     try (FileTree tree = tree(path, budget)) {
                         return work.in(tree, search);
@@ -249,7 +259,7 @@ public final class Intake {
     }
 
     SubmittedSources read(FileTree tree) throws IOException, Rejected {
-        try (SourceSearch search = new SourceSearch(limits, new UnpackBudget(limits), studentPackage, classes, takesTests)) {
+        try (SourceSearch search = new SourceSearch(limits, new UnpackBudget(limits), studentPackage, classes, takesTests, tested)) {
             return read(tree, search);
         }
     }
@@ -270,7 +280,7 @@ public final class Intake {
             Rejected.ifAny(notes.stream().map(note -> Diagnostic.error(note.file(), note.message())).toList());
         }
         boolean mayHaveHelpers = found.root().isEmpty() && !found.tests().isEmpty() && !classes.isEmpty();
-        return SubmittedSources.of(mayHaveHelpers ? TestHelpers.separated(files, classes) : files, found.ignored())
+        return SubmittedSources.of(mayHaveHelpers ? TestHelpers.separated(files, tested) : files, found.ignored())
                 .noting(notes);
     }
 

@@ -41,6 +41,7 @@ final class SourceSearch implements AutoCloseable {
     private final String packageFolder;
     private final Set<String> classes;
     private final boolean takesTests;
+    private final Set<String> tested;
     private final Map<FileTree, TestSources> tests = new LinkedHashMap<>();
     private final List<Diagnostic> unreadable = new ArrayList<>();
     private final List<FileTree> opened = new ArrayList<>();
@@ -55,8 +56,11 @@ final class SourceSearch implements AutoCloseable {
      * @param studentPackage the lab's package; empty if every source counts as the lab's
      * @param classes for a JUnit lab, its classes; a project that has one of them is the lab's, with all its sources
      * @param takesTests whether the student's tests are part of the submission
+     * @param tested the classes that belong to the program even if their source has tests
      */
-    SourceSearch(IntakeLimits limits, UnpackBudget budget, String studentPackage, Set<String> classes, boolean takesTests) {
+    SourceSearch(IntakeLimits limits, UnpackBudget budget, String studentPackage, Set<String> classes, boolean takesTests,
+            Set<String> tested) {
+        this.tested = tested;
         this.takesTests = takesTests;
         this.classes = classes;
         this.limits = limits;
@@ -130,7 +134,7 @@ final class SourceSearch implements AutoCloseable {
         List<FileTree.Entry> files = entries.stream()
                 .filter(entry -> ofPacks.stream().noneMatch(entry.path()::startsWith))
                 .filter(entry -> entry.kind() == FileTree.Kind.FILE && !SubmissionPaths.isIgnored(entry.path()))
-                .filter(entry -> !(takesTests && found.take(tree, entry, classes, limits)))
+                .filter(entry -> !(takesTests && found.take(tree, entry, tested, limits)))
                 .filter(entry -> !root(entry).isEmpty() || !("/" + entry.path()).contains("/" + TEST_ROOT))
                 .toList();
         files.forEach(file -> seen.add(file.path()));

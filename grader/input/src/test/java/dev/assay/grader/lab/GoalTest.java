@@ -116,6 +116,27 @@ class GoalTest {
     }
 
     @Test
+    void looseTestsMayUseTheNamesOfTheSolutionsHelpers() throws Exception {
+        write("flat/Deque.java", PROGRAM);
+        write("flat/Util.java", "package d; class Util {}");
+        write("flat/MyTest.java", TEST + "record Node(Util util) {}");
+        lab(GOALS);
+        Path manifest = write(
+                "lab.json",
+                Files.readString(folder.resolve("lab.json"))
+                        .replace("[\"d.Deque\"],\n", "[\"d.Deque\", \"d.Node\", \"d.Util\"],\n"));
+        LabManifest lab = LabManifest.read(manifest);
+        assertEquals(3, lab.junit().orElseThrow().classes().size());
+
+        SubmittedSources sources = new Intake()
+                .forLab(lab, Set.of("d.Deque"))
+                .read(folder.resolve("flat").toString());
+
+        assertEquals(List.of("Deque.java"), paths(sources.program()));
+        assertEquals(2, sources.tests().size());
+    }
+
+    @Test
     void testsAloneAreASubmissionAndAnUnreadableOneIsLeftOut() throws Exception {
         write("work/src/test/java/d/MyTest.java", TEST);
         Files.write(folder.resolve("work/src/test/java/d/Bad.java"), new byte[] {(byte) 0xE9, 'x'});

@@ -20,8 +20,8 @@ import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.course.update.Imports;
 import dev.assay.grader.course.workflow.ClassUpdate;
-import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Wording;
+import dev.assay.grader.junit.LabIntake;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import java.io.IOException;
@@ -145,7 +145,7 @@ final class ClassGradeCommand extends LabCommand {
                 Grader grader = new Grader(program, line::announce)) {
             ClassGrading grading = new ClassGrading(lab, grader, grades.store());
             Imports imports = new Imports(
-                    grades, labId, new Intake().forLab(lab.manifest()), uploads -> grading.receive(uploads, atOnce));
+                    grades, labId, LabIntake.of(lab), uploads -> grading.receive(uploads, atOnce));
             try (UploadFinder finder = find(imports, grades, lab)) {
                 finder.requireAllRows();
                 Ledger before = grades.ledger();

@@ -12,10 +12,10 @@ import dev.assay.grader.cli.support.SandboxLevelOption;
 import dev.assay.grader.cli.support.TraceFiles;
 import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.examine.Examiner;
-import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.isolate.SandboxStatus;
+import dev.assay.grader.junit.LabIntake;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
@@ -324,7 +324,7 @@ public final class GradeCommand extends LabCommand {
 
     /** From the checkout that a platform works in, for there its paths begin; elsewhere from where we were started. */
     private String sourceRoot(Lab lab) {
-        String below = new Intake().forLab(lab.manifest()).sourceRoot(path);
+        String below = LabIntake.of(lab).sourceRoot(path);
         Path folder = Path.of(path.startsWith("git:") ? "" : path);
         if (!Files.isDirectory(folder)) {
             return below;

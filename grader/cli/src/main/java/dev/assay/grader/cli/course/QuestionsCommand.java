@@ -6,10 +6,10 @@ import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.cli.terminal.ProgressLine;
-import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.intake.Wording;
+import dev.assay.grader.junit.LabIntake;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.publish.Bundle;
@@ -87,7 +87,7 @@ public final class QuestionsCommand extends LabCommand {
         ProgressLine line = new ProgressLine(terminal, false);
         QuestionSheet sheet;
         try (Questioner questioner = new Questioner(program, lab, line::announce)) {
-            SubmittedSources submission = new Intake().forLab(lab.manifest()).read(path);
+            SubmittedSources submission = LabIntake.of(lab).read(path);
             line.show("recording the public tests");
             String key = QuestionsOption.secret(lab) + '\n' + student;
             sheet = withAllTests

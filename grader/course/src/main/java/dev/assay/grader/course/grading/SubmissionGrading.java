@@ -18,6 +18,7 @@ import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.io.Sha256;
+import dev.assay.grader.junit.LabIntake;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.report.RunReport;
 import dev.assay.grader.report.ScoreJson;
@@ -43,7 +44,7 @@ final class SubmissionGrading {
         this.grader = grader;
         this.store = store;
         this.identity = grader.identity(lab);
-        this.intake = new Intake().forLab(lab.manifest());
+        this.intake = LabIntake.of(lab);
     }
 
     /** What a grade that is made now depends on beside the submission. */

@@ -23,8 +23,8 @@ import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.course.update.Imports;
 import dev.assay.grader.course.update.UpdateReport;
-import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Wording;
+import dev.assay.grader.junit.LabIntake;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabPack;
@@ -164,11 +164,8 @@ public record ClassUpdate(
                 .forEach(one -> say.accept("regrading %s, because %s".formatted(labId, one)));
         recordSettings(Optional.of(request.course()), grades, lab, grader, program, say);
         ClassGrading grading = new ClassGrading(lab, grader, grades.store());
-        Imports imports = new Imports(
-                grades,
-                labId,
-                new Intake().forLab(lab.manifest()),
-                uploads -> grading.receive(uploads, request.threads()));
+        Imports imports =
+                new Imports(grades, labId, LabIntake.of(lab), uploads -> grading.receive(uploads, request.threads()));
         folder.submissions(labId).read(imports);
         LabRepositories repositories = request.repositories().get(labId);
         boolean isFetched = repositories == null
