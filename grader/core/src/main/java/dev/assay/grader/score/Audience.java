@@ -22,7 +22,8 @@ public enum Audience {
     STUDENT_FULL;
 
     /**
-     * The scorecard as this audience may see it. Points, statuses, titles and needs are the same for everybody.
+     * The scorecard as this audience may see it. Points, statuses, titles and needs are the same for everybody, except
+     * that students who only write tests do not see the hidden tests without points, which say nothing about their work.
      *
      * @param whole a scorecard for instructors
      * @param lab the lab's manifest, which says what students may see
@@ -31,7 +32,10 @@ public enum Audience {
         if (this == INSTRUCTOR) {
             return whole;
         }
-        return whole.withTests(whole.tests().stream().map(test -> forStudent(test, lab)).toList());
+        return whole.withTests(whole.tests().stream()
+                .filter(test -> !(test.isStretchGoal() && !test.isGoal() && lab.gradesOnlyStudentTests()))
+                .map(test -> forStudent(test, lab))
+                .toList());
     }
 
     /** @deprecated the same as {@link #of(Scorecard, LabManifest)} */

@@ -138,6 +138,11 @@ public record LabManifest(
         return goals.stream().anyMatch(goal -> goal.target() instanceof Goal.Coverage);
     }
 
+    /** Whether students only write tests for supplied code: there are goals, and no test of the lab has points. */
+    public boolean gradesOnlyStudentTests() {
+        return !goals.isEmpty() && !setup().supplied().isEmpty() && tests.stream().allMatch(test -> test.points() == 0);
+    }
+
     LabManifest withSummedParts() {
         return withParts(parts.stream()
                 .map(part -> new Part(part.id(), part.title(), testsOf(part).stream().mapToInt(Test::points).sum()))

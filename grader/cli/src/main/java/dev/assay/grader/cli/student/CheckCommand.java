@@ -143,7 +143,7 @@ public final class CheckCommand extends LabCommand {
             boolean isUnknown = card.status() == Scorecard.Status.GRADED
                     && card.tests().stream().noneMatch(test -> test.id().equals(id));
             if (isUnknown) {
-                throw usage(("--test: test %s does not exist or does not compile; the supplied tests are %s. Select one of"
+                throw usage(("--test: test %s does not exist, is hidden or does not compile; the supplied tests are %s. Select one of"
                         + " your own tests by its method, as in --test own.myMethod").formatted(
                         id, String.join(", ", lab.manifest().entries().stream().map(LabManifest.Test::id).toList())));
             }

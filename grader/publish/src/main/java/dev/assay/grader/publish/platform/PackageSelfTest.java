@@ -100,13 +100,14 @@ public final class PackageSelfTest {
     private String compare(Grader grader, Lab lab, Path solution, Scorecard packaged) {
         String id = lab.manifest().id();
         if (packaged.status() == Scorecard.Status.GRADED && notPassed(packaged).isEmpty()) {
-            return "self-test: the reference solution of %s passes all %d tests with %s"
+            return "self-test: the reference solution of %s passes all %d tests with %s%s"
                     .formatted(
                             id,
                             withoutGoals(packaged).count(),
                             bundle.items().containsKey(programFolder + "jdk/bin/java")
                                     ? "the package's own Java"
-                                    : "the package and this machine's Java");
+                                    : "the package and this machine's Java",
+                            lab.manifest().goals().isEmpty() ? "" : "; the goals were not tested");
         }
         Scorecard local = gradeHere(grader, isPublicOnly ? lab.withPublicTests() : lab, solution);
         if (packaged.status() != local.status() || !notPassed(packaged).equals(notPassed(local))) {

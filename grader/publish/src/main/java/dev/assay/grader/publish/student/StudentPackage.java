@@ -179,9 +179,13 @@ public final class StudentPackage {
         tests.jar().sources().forEach((path, text) -> bundle.add(TESTS + path, text));
         boolean hidesTests = tests.manifest().tests().stream().anyMatch(LabManifest.Test::isHidden);
         boolean hasGoals = !lab.manifest().goals().isEmpty();
+        boolean isTesting = lab.manifest().gradesOnlyStudentTests();
         bundle.add("README.md", filled(resource("junit-README.md.template")
-                .replace("@graded@", hasGoals ? "`src/main/java` and `src/test/java`" : "`src/main/java`")
-                .replace("@points@", (hidesTests ? SOME_HIDDEN : NONE_HIDDEN) + (hasGoals ? " " + GOALS : ""))) + readmeSection);
+                .replace("@contents@", isTesting ? "the code to test" : "code to complete, the tests,")
+                .replace("@run@", isTesting ? "your tests" : "them")
+                .replace("@steps@", resource(isTesting ? "testing-steps.md.template" : "junit-steps.md.template"))
+                .replace("@graded@", isTesting ? "`src/test/java`" : hasGoals ? "`src/main/java` and `src/test/java`" : "`src/main/java`")
+                .replace("@points@", isTesting ? GOALS : (hidesTests ? SOME_HIDDEN : NONE_HIDDEN) + (hasGoals ? " " + GOALS : ""))) + readmeSection);
         Bundle jar = new Bundle();
         tests.jar().entries().forEach(jar::add);
         addProgram(bundle, tests.manifest(), jar.zipped());
@@ -189,7 +193,7 @@ public final class StudentPackage {
         for (Path library : libraries) {
             bundle.add(JUnitSources.LIBRARIES + "/" + JUnitSources.libraryPath(library), Files.readAllBytes(library));
         }
-        bundle.add(WRITING_TESTS, resource("junit-writing-tests.md.template").replace("@worth@", hasGoals ? GOALS : NO_GOALS));
+        bundle.add(WRITING_TESTS, resource("junit-writing-tests.md.template").replace("@worth@", hasGoals ? GOALS + " Tests that you add to a supplied file count too." : NO_GOALS));
         Map<String, String> guides = pages(JUNIT_GUIDES, bundle);
         guides.put(JUNIT_ALLOWED, AllowedPage.markdown(lab.manifest().setup().runtime()));
         addLinked(bundle, guides);

@@ -203,7 +203,9 @@ final class Tests {
     /** The whole list. */
     Element all() {
         Element lists = Element.of("div", "lists");
-        card.parts().forEach(part -> lists.add(part(part)));
+        card.parts().stream()
+                .filter(part -> card.tests().stream().anyMatch(test -> test.part().equals(part.id())))
+                .forEach(part -> lists.add(part(part)));
         return Element.of("section")
                 .with("aria-labelledby", "all_tests")
                 .add(Element.of("h2").with("id", "all_tests").text("All tests"), lists);
