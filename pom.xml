@@ -91,6 +91,8 @@
     <snakeyaml.version>2.5</snakeyaml.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <jacoco.version>0.8.14</jacoco.version>
+    <!-- The version that JaCoCo uses. -->
+    <asm.version>9.9</asm.version>
     <xz.version>1.12</xz.version>
     <commonmark.version>0.28.0</commonmark.version>
     <axe-core.version>4.6.3</axe-core.version>
@@ -255,6 +257,11 @@
         <groupId>org.jacoco</groupId>
         <artifactId>org.jacoco.core</artifactId>
         <version>${jacoco.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm-commons</artifactId>
+        <version>${asm.version}</version>
       </dependency>
       <dependency>
         <groupId>org.tukaani</groupId>

@@ -19,10 +19,14 @@
       <groupId>dev.assay</groupId>
       <artifactId>assay-grader-rules</artifactId>
     </dependency>
-    <!-- Measures the coverage of students' tests. Only packages of labs with coverage goals contain it. -->
+    <!-- Measures the coverage of students' tests. Only packages of labs with goals contain it, and ASM. -->
     <dependency>
       <groupId>org.jacoco</groupId>
       <artifactId>org.jacoco.core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm-commons</artifactId>
     </dependency>
     <dependency>
       <groupId>io.github.java-diff-utils</groupId>

@@ -14,12 +14,15 @@ import dev.assay.grader.verify.VerifyReport.Role;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Grades the lab's own tests as if a student had written them. All of them together should reach every goal, and the
  * public ones, which students can copy, should earn nothing.
  */
 record GoalCheck(Lab lab, StudentTestRuns runs, Compiled.Classes reference, VerifyFindings findings) {
+    private static final int MAX_FORBIDDEN_CALLS = 3;
+
     /** What the lab's tests earn; empty if they could not be run. */
     Optional<Result> run() {
         try {
@@ -31,8 +34,9 @@ record GoalCheck(Lab lab, StudentTestRuns runs, Compiled.Classes reference, Veri
                 GoalResult all = ofAll.score(goal);
                 points += all.points();
                 if (!all.outcome().hasPassed()) {
-                    findings.warnings.add("the lab's own tests miss goal %s, so students may be unable to reach it\n%s"
-                            .formatted(goal.id(), all.outcome().message()));
+                    findings.warnings.add(
+                            "the lab's own tests, graded as a student's, miss goal %s; check that students can reach it\n%s%s"
+                                    .formatted(goal.id(), all.outcome().message(), forbiddenCalls(ofAll)));
                 }
                 int free = ofPublic.score(goal).points();
                 if (free > 0) {
@@ -46,6 +50,13 @@ record GoalCheck(Lab lab, StudentTestRuns runs, Compiled.Classes reference, Veri
             findings.troubles.add("the goals could not be checked: " + trouble.getMessage());
             return Optional.empty();
         }
+    }
+
+    private static String forbiddenCalls(GoalScorer scorer) {
+        return scorer.warnings().stream()
+                .limit(MAX_FORBIDDEN_CALLS)
+                .map(call -> "\n%s:%d: %s".formatted(call.file(), call.line(), call.message()))
+                .collect(Collectors.joining());
     }
 
     private GoalScorer scorer(TestJar tests) throws StudentTestRuns.Trouble {

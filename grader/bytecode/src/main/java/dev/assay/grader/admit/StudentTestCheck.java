@@ -14,7 +14,6 @@ import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -77,7 +76,7 @@ public final class StudentTestCheck {
             boolean isRefused, List<Refusal> refusals, SortedMap<String, byte[]> trapped, Set<String> blocked) {}
 
     /**
-     * Compiles tests against the student's program, so that the compiler never sees a solution. The result includes
+     * Compiles tests against a program. Its errors may be shown only if that is the student's. The result includes
      * the classes of the public tests that they use. Those are checked too, since a helper might use reflection.
      */
     public Compiled compile(List<SourceFile> sources, Compiled.Classes program) {
@@ -108,12 +107,11 @@ public final class StudentTestCheck {
      * Checks compiled tests, under limits on time and memory.
      *
      * @param program the classes that they will run on, by binary name
-     * @param taken the binary names of other classes that no test class may be named like
      * @throws AdmissionCheck.Failure if the check itself fails
      */
-    public Checked check(Compiled.Classes tests, ClassDeclarations program, Collection<String> taken) {
+    public Checked check(Compiled.Classes tests, ClassDeclarations program) {
         try {
-            return WorkLimit.STANDARD.run("admission", () -> examined(tests, program.classFiles(), taken));
+            return WorkLimit.STANDARD.run("admission", () -> examined(tests, program.classFiles()));
         } catch (WorkLimit.Exceeded e) {
             return refused(List.of(new Refusal(
                     "", 0, Refusal.Rule.SIZE, "checking the tests takes too much " + e.getMessage(), "fewer tests")));
@@ -137,7 +135,7 @@ public final class StudentTestCheck {
         return new Checked(true, refusals, new TreeMap<>(), Set.of());
     }
 
-    private Checked examined(Compiled.Classes tests, Map<String, byte[]> program, Collection<String> taken) {
+    private Checked examined(Compiled.Classes tests, Map<String, byte[]> program) {
         RefusalCollector findings = new RefusalCollector(tests.sources());
         SortedMap<String, ClassModel> models = new TreeMap<>();
         tests.bytes().forEach((name, bytes) -> models.put(name, ClassFile.of().parse(bytes)));
@@ -149,7 +147,7 @@ public final class StudentTestCheck {
             }
         });
         models.forEach((name, model) -> {
-            refuseTakenName(name, program.containsKey(name) || taken.contains(name), findings);
+            refuseTakenName(name, program.containsKey(name), findings);
             shapes.put(name, ClassOutline.of(model));
         });
         AdmissionCheck.measure(tests, models, findings);
@@ -201,8 +199,7 @@ public final class StudentTestCheck {
                     Refusal.Rule.UNLISTED,
                     "your tests may not declare the class %s: its name belongs to %s"
                             .formatted(
-                                    ClassNameForms.shown(name),
-                                    isOfProgram ? "your program or the lab's solution" : "the JDK or a library"),
+                                    ClassNameForms.shown(name), isOfProgram ? "your program" : "the JDK or a library"),
                     "another name or package");
         }
     }

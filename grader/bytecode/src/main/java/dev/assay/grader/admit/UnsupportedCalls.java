@@ -21,7 +21,8 @@ record UnsupportedCalls(AllowList allowed, JUnitRewriting rewriting, CourseCode 
             new Rule(
                     "java/io/(File|FileReader|FileWriter|File\\w+Stream|RandomAccessFile)#.*|java/nio/file/Files#.*"
                             + "|java/nio/channels/.*",
-                    "cannot use files; put test data into src/test/resources and read it with getResourceAsStream"),
+                    "cannot use files; keep test data in the source, or, if you are the lab's author, read it from"
+                            + " src/test/resources with getResourceAsStream"),
             new Rule("java/net/(\\w*Socket|Inet|http/).*|java/sql/DriverManager#.*", "cannot use the network"),
             new Rule("javax/swing/.*|javax/imageio/.*|java/awt/(?!geom/|Color#).*", "cannot use windows or graphics"),
             new Rule(

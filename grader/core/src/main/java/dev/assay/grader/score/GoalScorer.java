@@ -36,6 +36,7 @@ public record GoalScorer(TestFindings findings, List<String> supplied) {
         }
         if (findings.tests().stream().allMatch(test -> test.notRun().isPresent())) {
             report.add("No tests of your own were found. Write JUnit tests in src/test/java, and submit them.");
+            report.add("JUnit ignores test methods that are private or static.");
             addNotRun(report, true);
             return report.result(0, 1, List.of());
         }
@@ -117,6 +118,9 @@ public record GoalScorer(TestFindings findings, List<String> supplied) {
             report.addFirst("This goal earns no points until all of your tests pass on %s.".formatted(subject));
         } else {
             report.add(invalid.size() == 1 ? "That test does not count." : "These tests do not count.");
+        }
+        if (invalid.stream().anyMatch(Test::isOrdered)) {
+            report.add("Each test runs alone, with fresh static fields, so it cannot build on an earlier test.");
         }
         return goal.isStrict();
     }

@@ -39,6 +39,11 @@ record LinkedTests(
     private static final Failure FORBIDDEN_CALL =
             new Failure(Cause.FORBIDDEN_CALL, "The test uses something that is not allowed.");
 
+    /** The usual explanation blames the student's program, although the test or a solution may have done the work. */
+    private static final Failure OVER_BUDGET = new Failure(
+            Cause.OVER_BUDGET,
+            "It exceeds the limit on instructions, memory or recursion depth. Look for an infinite loop, or use smaller inputs.");
+
     /**
      * Runs all tests, and returns why some have not passed.
      *
@@ -47,7 +52,7 @@ record LinkedTests(
     Map<TestMethod, Failure> failures(List<TestMethod> tests, BitSet reached) throws Trouble {
         Map<TestMethod, Failure> failures = new HashMap<>();
         tests.stream()
-                .filter(test -> blocked.contains(test.method().replaceFirst(".*/", "")))
+                .filter(test -> blocked.contains(test.withoutParameters().replaceFirst(".*/", "")))
                 .forEach(test -> failures.put(test, FORBIDDEN_CALL));
         List<TestMethod> waiting =
                 tests.stream().filter(test -> !failures.containsKey(test)).toList();
@@ -79,8 +84,7 @@ record LinkedTests(
         if (outcome.rule().equals(FORBIDDEN)) {
             return outcome.line() > 0 ? new Failure(Cause.FORBIDDEN_CALL, outcome.message()) : FORBIDDEN_CALL;
         }
-        return new Failure(
-                outcome.status() == Outcome.Status.SPENT ? Cause.OVER_BUDGET : Cause.FAILED, outcome.message());
+        return outcome.status() == Outcome.Status.SPENT ? OVER_BUDGET : new Failure(Cause.FAILED, outcome.message());
     }
 
     /** The tests count as public, so that they get the same random numbers at home and in grading. */

@@ -51,18 +51,27 @@ public record SolutionVersions(SortedMap<String, SortedMap<String, byte[]>> clas
         return classes.keySet().stream().filter(name -> !name.startsWith(BUGGY)).toList();
     }
 
-    /** The binary names of the classes of all versions. */
-    Set<String> classNames() {
-        return classes.values().stream()
-                .flatMap(version -> version.keySet().stream())
-                .collect(Collectors.toSet());
-    }
-
-    /** One version as a program that is all the course's, so that no limit on submissions applies to it. */
-    Compiled.Classes program(String version) {
+    /**
+     * One version as a program that is all the course's, so that no limit on submissions applies to it.
+     *
+     * @param testClasses the binary names of a student's test classes, which the version's classes make way for
+     */
+    Compiled.Classes program(String version, Set<String> testClasses) {
         SortedMap<String, byte[]> files = classes.get(version);
+        Set<String> taken =
+                testClasses.stream().map(SolutionVersions::outermost).collect(Collectors.toSet());
+        Set<String> clashing = files.keySet().stream()
+                .filter(name -> taken.contains(outermost(name)))
+                .collect(Collectors.toSet());
+        if (!clashing.isEmpty()) {
+            files = ClassRenaming.outOfReach(files, clashing);
+        }
         Map<String, String> sources =
                 files.keySet().stream().collect(Collectors.toMap(Function.identity(), _ -> version));
         return new Compiled.Classes(files, sources, List.of(), Set.of(version), List.of());
+    }
+
+    private static String outermost(String name) {
+        return name.replaceFirst("\\$[^.]*$", "");
     }
 }

@@ -22,17 +22,20 @@ import dev.assay.grader.studenttests.TestFindings.Failure;
 import dev.assay.grader.studenttests.TestFindings.NotRun;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /** Compiles, checks and runs a student's tests. Safe for use by several threads. */
 public final class StudentTestRuns {
@@ -46,6 +49,9 @@ public final class StudentTestRuns {
     private static final int MAX_CONFIRMATIONS = 3;
 
     private static final int MAX_NAME_CHARS = 200;
+
+    /** What tests that build on each other declare. It only chooses the advice for a failure. */
+    private static final Pattern ORDER = Pattern.compile("TestMethodOrder|FixMethodOrder|PER_CLASS");
 
     private final Installation installation;
     private final Compiler compiler;
@@ -126,7 +132,9 @@ public final class StudentTestRuns {
         private final Map<TestMethod, Optional<NotRun>> submitted = new LinkedHashMap<>();
         private final Map<TestMethod, Failure> onCorrect = new HashMap<>();
         private final Map<TestMethod, Failure> onProgram = new HashMap<>();
+        private final Set<TestMethod> ordered = new HashSet<>();
         private final Map<ClassDeclarations, StudentTestCheck.Checked> checks = new HashMap<>();
+        private List<SourceFile> ownSources = List.of();
         private Compiled.Classes compiled = new Compiled.Classes(new TreeMap<>(), Map.of(), List.of());
 
         Run(Lab lab, Compiled.Classes program, Set<String> bugs) throws Trouble {
@@ -153,6 +161,10 @@ public final class StudentTestRuns {
                     measuresCoverage ? Optional.of(coverage(checked, tests)) : Optional.empty();
             Map<String, String> caught = new HashMap<>();
             List<TestMethod> valid = bugs.isEmpty() ? List.of() : valid(tests);
+            if (!onCorrect.isEmpty() && fitToReference()) {
+                onCorrect.clear();
+                valid = valid(tests);
+            }
             if (!valid.isEmpty()) {
                 for (String bug : bugs) {
                     onSolution(SolutionVersions.BUGGY + bug, lab.manifest().fuelPerTest())
@@ -165,7 +177,8 @@ public final class StudentTestRuns {
                     name(test),
                     notRun,
                     Optional.ofNullable(onCorrect.get(test)),
-                    Optional.ofNullable(onProgram.get(test)))));
+                    Optional.ofNullable(onProgram.get(test)),
+                    ordered.contains(test))));
             return new TestFindings(List.of(), results, checked.refusals(), caught, coverage);
         }
 
@@ -183,7 +196,8 @@ public final class StudentTestRuns {
             if (own.isEmpty()) {
                 return;
             }
-            compiled = switch (check.compile(List.copyOf(own.values()), program)) {
+            ownSources = List.copyOf(own.values());
+            compiled = switch (check.compile(ownSources, program)) {
                 case Compiled.Classes classes -> classes;
                 case Compiled.Diagnostics(List<Diagnostic> errors) ->
                     throw new Unusable(errors.stream()
@@ -193,8 +207,9 @@ public final class StudentTestRuns {
             Map<String, byte[]> classes = new TreeMap<>();
             compiled.bytes().forEach((name, bytes) -> classes.put(name.replace('.', '/'), bytes));
             Map<String, Map<String, Set<List<String>>>> methodsByPath = new HashMap<>();
+            Map<String, Boolean> orderedByPath = new HashMap<>();
             int count = 0;
-            for (TestMethod test : TestMethods.in(classes.keySet(), classes)) {
+            for (TestMethod test : TestMethods.withEachOverload(classes)) {
                 SourceFile source = own.get(compiled.sources().get(test.testClass()));
                 if (source == null || submitted.containsKey(test)) {
                     continue; // a public test class that the student's tests use
@@ -209,7 +224,34 @@ public final class StudentTestRuns {
                     notRun = Optional.of(NotRun.OVER_LIMIT);
                 }
                 submitted.put(test, notRun);
+                if (orderedByPath.computeIfAbsent(
+                        source.path(), _ -> ORDER.matcher(source.text()).find())) {
+                    ordered.add(test);
+                }
             }
+        }
+
+        /**
+         * Compiles the tests again, with the reference's declarations in place of the student's. A test that uses only
+         * the specified API then runs even if the student's methods have other types, such as a more specific result.
+         * Compile errors would reveal those declarations, so after one the tests stay as they are.
+         *
+         * @return whether the compiled tests have changed
+         */
+        private boolean fitToReference() {
+            SortedMap<String, byte[]> known = new TreeMap<>(program.bytes());
+            known.putAll(versions.classes().get(SolutionVersions.REFERENCE));
+            known.keySet().removeAll(compiled.bytes().keySet());
+            if (!(check.compile(ownSources, new Compiled.Classes(known, Map.of(), List.of()))
+                            instanceof Compiled.Classes fitted)
+                    || fitted.bytes().entrySet().stream()
+                            .allMatch(one -> Arrays.equals(
+                                    one.getValue(), compiled.bytes().get(one.getKey())))) {
+                return false;
+            }
+            compiled = fitted;
+            checks.clear();
+            return true;
         }
 
         private List<ClassCoverage> coverage(StudentTestCheck.Checked checked, List<TestMethod> tests)
@@ -233,14 +275,6 @@ public final class StudentTestRuns {
             List<String> correct = versions.correct();
             List<TestMethod> valid = new ArrayList<>(tests);
             long budget = Math.max(1, lab.manifest().fuelPerTest() / BUDGET_DIVISOR);
-            // The usual explanation would name the solution's lines, and call them the student's.
-            Failure overBudget = new Failure(
-                    TestFindings.Cause.OVER_BUDGET,
-                    String.format(
-                            Locale.ROOT,
-                            "It exceeds the limit on memory or recursion depth, or that of %,d instructions. Look for an"
-                                    + " infinite loop in the test, or use smaller inputs.",
-                            budget));
             boolean hasDropped = false;
             for (int run = 0; !valid.isEmpty() && (run < correct.size() || hasDropped); run++) {
                 if (run == correct.size() + MAX_CONFIRMATIONS) {
@@ -249,17 +283,16 @@ public final class StudentTestRuns {
                     valid.forEach(test -> onCorrect.put(test, unstable));
                     return List.of();
                 }
-                onSolution(correct.get(run % correct.size()), budget)
-                        .failures(valid, new BitSet())
-                        .forEach((test, failure) -> onCorrect.put(
-                                test, failure.cause() == TestFindings.Cause.OVER_BUDGET ? overBudget : failure));
+                onCorrect.putAll(
+                        onSolution(correct.get(run % correct.size()), budget).failures(valid, new BitSet()));
                 hasDropped = valid.removeIf(onCorrect::containsKey);
             }
             return valid;
         }
 
         private LinkedTests onSolution(String version, long fuelPerTest) throws Trouble, Unusable {
-            Compiled.Classes solution = versions.program(version);
+            Compiled.Classes solution =
+                    versions.program(version, compiled.bytes().keySet());
             // A class that only the student has stays known, so that the linker reports it as missing.
             Map<String, byte[]> known = new HashMap<>(program.bytes());
             known.putAll(solution.bytes());
@@ -272,8 +305,8 @@ public final class StudentTestRuns {
         }
 
         private StudentTestCheck.Checked checked(Map<String, byte[]> classes) throws Unusable {
-            StudentTestCheck.Checked checked = checks.computeIfAbsent(
-                    new ClassDeclarations(classes), known -> check.check(compiled, known, versions.classNames()));
+            StudentTestCheck.Checked checked =
+                    checks.computeIfAbsent(new ClassDeclarations(classes), known -> check.check(compiled, known));
             if (checked.isRefused()) {
                 throw Unusable.refusing(checked.refusals());
             }

@@ -40,9 +40,14 @@ public record TestFindings(
      *     run, or no bug was tried
      * @param onProgram its failure on the student's program; empty if it passed, did not run, or coverage was not
      *     measured
+     * @param isOrdered whether its source declares an order of tests or a shared instance, which do not apply
      */
     public record Test(
-            String name, Optional<NotRun> notRun, Optional<Failure> onCorrect, Optional<Failure> onProgram) {}
+            String name,
+            Optional<NotRun> notRun,
+            Optional<Failure> onCorrect,
+            Optional<Failure> onProgram,
+            boolean isOrdered) {}
 
     /** Why a test did not run. */
     public enum NotRun {

@@ -23,12 +23,14 @@ class GoalScorerTest {
             new TestFindings(
                     List.of(),
                     List.of(
-                            new TestFindings.Test("T.good", Optional.empty(), Optional.empty(), Optional.empty()),
+                            new TestFindings.Test(
+                                    "T.good", Optional.empty(), Optional.empty(), Optional.empty(), false),
                             new TestFindings.Test(
                                     "T.wrong",
                                     Optional.empty(),
                                     Optional.of(new Failure(Cause.FAILED, "expected 1 but was 42")),
-                                    Optional.empty())),
+                                    Optional.empty(),
+                                    true)),
                     List.of(),
                     Map.of("Loses", "T.good", "Wraps", "T.good"),
                     Optional.of(List.of(
@@ -81,7 +83,8 @@ class GoalScorerTest {
         assertEquals("""
             Your tests catch 2 of 3 bugs; 2 needed.
             T.wrong fails on a correct solution.
-            That test does not count.""", result.outcome().statement());
+            That test does not count.
+            Each test runs alone, with fresh static fields, so it cannot build on an earlier test.""", result.outcome().statement());
         assertTrue(result.outcome().message().contains("expected 1 but was 42"));
         assertTrue(result.outcome().message().contains("Wraps is caught by T.good.\nLeaks is not caught."));
     }

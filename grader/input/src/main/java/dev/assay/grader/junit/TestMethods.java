@@ -9,6 +9,7 @@ import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.attribute.InnerClassInfo;
 import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.constant.ClassDesc;
 import java.lang.reflect.AccessFlag;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the tests of JUnit 5, 4 and 3 in class files, without loading them. */
@@ -43,7 +45,10 @@ public final class TestMethods {
     private final Map<String, ClassModel> classes = new TreeMap<>();
     private final List<TestMethod> found = new ArrayList<>();
 
-    private TestMethods(Map<String, byte[]> classFiles) {
+    private final boolean separatesOverloads;
+
+    private TestMethods(Map<String, byte[]> classFiles, boolean separatesOverloads) {
+        this.separatesOverloads = separatesOverloads;
         classFiles.forEach((name, bytes) -> classes.put(name, ClassFile.of().parse(bytes)));
     }
 
@@ -54,13 +59,21 @@ public final class TestMethods {
      * @param classFiles those classes and their superclasses and annotations, by internal name
      */
     public static List<TestMethod> in(Collection<String> searched, Map<String, byte[]> classFiles) {
-        TestMethods search = new TestMethods(classFiles);
-        search.classes.forEach((name, type) -> {
+        return new TestMethods(classFiles, false).search(searched);
+    }
+
+    /** The tests in all of these classes, in the same order, but with a test for each overload of a method. */
+    public static List<TestMethod> withEachOverload(Map<String, byte[]> classFiles) {
+        return new TestMethods(classFiles, true).search(classFiles.keySet());
+    }
+
+    private List<TestMethod> search(Collection<String> searched) {
+        classes.forEach((name, type) -> {
             if (searched.contains(name) && isConcrete(type) && !isInner(type)) {
-                search.add(type, type, binary(name), false);
+                add(type, type, binary(name), false);
             }
         });
-        return List.copyOf(search.found);
+        return List.copyOf(found);
     }
 
     private void add(ClassModel top, ClassModel type, String path, boolean isInDisabled) {
@@ -78,13 +91,17 @@ public final class TestMethods {
                 boolean counts =
                         !isOverridden || annotation(method, "Lorg/junit/Test;").isPresent();
                 if (counts && isTest(method, isJUnit3)) {
-                    tests.putIfAbsent(method.methodName().stringValue(), method);
+                    tests.putIfAbsent(method.methodName() + (separatesOverloads ? parameters(method) : ""), method);
                 }
             }
         }
-        tests.values().stream()
-                .sorted(Comparator.comparingInt(this::order))
-                .forEach(method -> found.add(test(top, type, path, method, isDisabled)));
+        Map<String, Long> overloads = tests.values().stream()
+                .collect(Collectors.groupingBy(method -> method.methodName().stringValue(), Collectors.counting()));
+        tests.values().stream().sorted(Comparator.comparingInt(this::order)).forEach(method -> {
+            String name = method.methodName().stringValue();
+            String selector = path + "#" + name + (overloads.get(name) > 1 ? parameters(method) : "");
+            found.add(test(top, type, selector, method, isDisabled));
+        });
         for (ClassModel each : ancestry) {
             for (ClassModel nested : nestedIn(each)) {
                 String name = binary(name(nested));
@@ -96,7 +113,13 @@ public final class TestMethods {
         }
     }
 
-    private TestMethod test(ClassModel top, ClassModel type, String path, MethodModel method, boolean isDisabled) {
+    private static String parameters(MethodModel method) {
+        return method.methodTypeSymbol().parameterList().stream()
+                .map(ClassDesc::displayName)
+                .collect(Collectors.joining(",", "(", ")"));
+    }
+
+    private TestMethod test(ClassModel top, ClassModel type, String selector, MethodModel method, boolean isDisabled) {
         Optional<Annotation> graded = annotations(method)
                 .filter(one -> one.classSymbol().displayName().equals(GRADED))
                 .findFirst();
@@ -111,7 +134,7 @@ public final class TestMethods {
                         .orElse(1.0))
                 .findFirst();
         return new TestMethod(
-                path + "#" + method.methodName(),
+                selector,
                 type.equals(top) ? title : title(type) + ": " + title,
                 binary(name(top)),
                 title(top),

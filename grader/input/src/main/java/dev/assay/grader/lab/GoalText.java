@@ -15,9 +15,12 @@ final class GoalText {
 
                 ## Your tests
 
-                Write your own JUnit tests in `src/test/java`, and submit them with your code. The tests that came with the
+                Write your own JUnit tests in `src/test/java`, and include them in your submission. The tests that came with the
                 lab do not count. `assay check` measures coverage exactly as grading does, and reports calls that tests may
                 not make. Only grading tries your tests against bugs.
+
+                Each test runs alone, with fresh static fields, so it cannot build on an earlier test. Keep test data in the
+                tests' sources, because other files are not submitted.
 
                 """);
         for (Goal goal : lab.goals()) {
@@ -39,7 +42,7 @@ final class GoalText {
                 "Catch %d of %d buggy solutions. A test counts only if it passes on the course's correct solutions."
                         .formatted(goal.atLeast(), bugs.maximum());
             case Goal.Coverage coverage ->
-                "Cover %d%% of the %s of %s. A test counts only if it passes on your program."
+                "Cover %d%% of the %s of %s. A test counts only if it passes on the program."
                         .formatted(
                                 goal.atLeast(),
                                 coverage.countsBranches() ? "branches" : "lines",

@@ -40,7 +40,7 @@ public record ProgramFiles(Bundle bundle, String prefix) {
     private static final List<String> UNPACKS =
             List.of("commons-compress", "commons-io", "commons-lang3", "java-diff-utils", "xz");
 
-    private static final List<String> MEASURES_COVERAGE = List.of("org.jacoco.core", "asm", "asm-commons", "asm-tree");
+    private static final List<String> FOR_GOALS = List.of("org.jacoco.core", "asm", "asm-commons", "asm-tree");
 
     /** Adds the jars of the grader and of the child, and who has written those that are not ours. */
     public void addJars(Installation installation) throws IOException {
@@ -57,12 +57,12 @@ public record ProgramFiles(Bundle bundle, String prefix) {
                 installation.childJars().stream().filter(isNeeded).toList());
     }
 
-    /** Adds the test libraries and JaCoCo, if these labs need them. Call it before the jars are added, for the notices. */
+    /** Adds the test libraries, JaCoCo and ASM, if these labs need them. Call it before the jars are added, for the notices. */
     public void addTestLibraries(Installation installation, List<Lab> labs) throws IOException {
         addTestLibraries(labs.stream()
                 .flatMap(lab -> TestLibraries.withThoseForStudentTests(lab, installation).stream()).distinct().toList());
-        if (labs.stream().anyMatch(lab -> lab.stated().measuresCoverage())) {
-            for (Path jar : named(installation, MEASURES_COVERAGE)) {
+        if (labs.stream().anyMatch(lab -> !lab.stated().goals().isEmpty())) {
+            for (Path jar : named(installation, FOR_GOALS)) {
                 bundle.add(prefix + "lib/" + jar.getFileName(), Files.readAllBytes(jar));
             }
         }

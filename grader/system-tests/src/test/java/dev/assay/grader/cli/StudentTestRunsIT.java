@@ -137,7 +137,7 @@ class StudentTestRunsIT {
                 byMethod(found, TestFindings.Test::onCorrect)
                         .get("loops")
                         .message()
-                        .contains("100,000,000 instructions. Look for an infinite loop in the test"),
+                        .contains("Look for an infinite loop, or use smaller inputs"),
                 found.toString());
         assertEquals(
                 Map.of("disabled", NotRun.DISABLED, "popsWhatWasPushed", NotRun.PUBLIC),
@@ -252,6 +252,76 @@ class StudentTestRunsIT {
         assertEquals(Map.of(), byMethod(found, TestFindings.Test::onCorrect));
         assertEquals(Map.of(), byMethod(found, TestFindings.Test::onProgram));
         assertEquals(Map.of("DropsSign", "Chained.pops"), found.caught());
+    }
+
+    @Test
+    void testsAreValidAlthoughTheStudentsMethodHasAnotherResultType() throws Exception {
+        TestFindings found = run(
+                JUnitProject.files("//// stack/Wide.java\n" + IMPORTS + """
+                class Wide {
+                    @Test void pops() { Stack stack = new Stack(); stack.push(-1); assertEquals(-1, stack.pop()); }
+                    @Test void wrong() { fail(); }
+                }
+                """),
+                List.of("int pop() => long pop()"),
+                Set.of("DropsSign"),
+                true);
+
+        assertEquals(Map.of("wrong", Cause.FAILED), invalid(found));
+        assertEquals(Map.of("DropsSign", "Wide.pops"), found.caught());
+    }
+
+    @Test
+    void anInvalidOverloadIsDroppedAlone() throws Exception {
+        TestFindings found = run(
+                JUnitProject.files("//// stack/Over.java\n" + IMPORTS + """
+                import java.util.List;
+                import org.junit.jupiter.params.ParameterizedTest;
+                import org.junit.jupiter.params.provider.*;
+                class Over {
+                    static List<Arguments> cases() { return List.of(Arguments.of(List.of(-1), new int[0])); }
+                    @Test void holds() { fail(); }
+                    @ParameterizedTest @MethodSource("cases") void holds(List<Integer> values, int[] unused) {
+                        Stack stack = new Stack();
+                        stack.push(values.getFirst());
+                        assertEquals(-1, stack.pop());
+                    }
+                }
+                """), List.of(), Set.of("DropsSign"), false);
+
+        assertEquals(Map.of("holds()", Cause.FAILED), invalid(found));
+        assertEquals(Map.of("DropsSign", "Over.holds(List,int[])"), found.caught());
+    }
+
+    @Test
+    void failuresAreExplainedByWhatTheTestReliesOn() throws Exception {
+        TestFindings found = run(
+                JUnitProject.files("//// stack/Story.java\n" + IMPORTS + """
+                @TestMethodOrder(MethodOrderer.MethodName.class)
+                class Story {
+                    static Stack stack = new Stack();
+                    @Test void first() { stack.push(1); }
+                    @Test void second() { assertEquals(1, stack.size()); }
+                }
+                //// stack/Inside.java
+                package stack;
+                import org.junit.jupiter.api.Test;
+                class Inside { @Test void checks() { Stack stack = new Stack(); stack.push(1); stack.secretCheck(); } }
+                """),
+                List.of("private void => void"),
+                Set.of("DropsSign"),
+                false);
+
+        assertEquals(Set.of("second", "checks"), invalid(found).keySet());
+        assertEquals(
+                List.of("Story.first", "Story.second"),
+                found.tests().stream()
+                        .filter(TestFindings.Test::isOrdered)
+                        .map(TestFindings.Test::name)
+                        .toList());
+        String message =
+                byMethod(found, TestFindings.Test::onCorrect).get("checks").message();
+        assertTrue(message.startsWith("It uses a class or member that the solution does not offer."), message);
     }
 
     @Test

@@ -190,8 +190,7 @@ public final class JUnitTests {
         Class<?> type = types.removeLast();
         List<Method> methods = ReflectionSupport.findMethods(
                 type,
-                method -> method.getName().equals(typesAndName[1])
-                        && AnnotationSupport.isAnnotated(method, Testable.class),
+                method -> isSelected(method, typesAndName[1]) && AnnotationSupport.isAnnotated(method, Testable.class),
                 HierarchyTraversalMode.TOP_DOWN);
         boolean isProperty = methods.stream()
                 .flatMap(method -> Stream.of(method.getAnnotations()))
@@ -203,6 +202,16 @@ public final class JUnitTests {
                 .execute(
                         request(test, selectors(test, isProperty ? List.of() : types, type, methods, typesAndName[1])),
                         listener);
+    }
+
+    /** A name selects all overloads, unless parameters follow it. They have no package, which metering can change. */
+    private static boolean isSelected(Method method, String selector) {
+        if (!selector.startsWith(method.getName() + "(")) {
+            return selector.equals(method.getName());
+        }
+        return selector.equals(Stream.of(method.getParameterTypes())
+                .map(type -> type.getTypeName().substring(type.getTypeName().lastIndexOf('.') + 1))
+                .collect(Collectors.joining(",", method.getName() + "(", ")")));
     }
 
     private LauncherDiscoveryRequest request(ExaminationOrder.Test test, List<? extends DiscoverySelector> selectors)
@@ -247,7 +256,7 @@ public final class JUnitTests {
             return List.of(DiscoverySelectors.selectClass(enclosing.isEmpty() ? type : enclosing.getFirst()));
         }
         if (methods.isEmpty()) {
-            return List.of(DiscoverySelectors.selectMethod(type, name));
+            return List.of(DiscoverySelectors.selectMethod(type, name.replace("()", "")));
         }
         return methods.stream()
                 .map(method -> enclosing.isEmpty()

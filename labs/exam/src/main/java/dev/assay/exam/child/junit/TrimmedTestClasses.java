@@ -32,7 +32,7 @@ final class TrimmedTestClasses {
             return entries;
         }
         Set<String> standalone = Set.of(new String(names, StandardCharsets.UTF_8).split("/", -1));
-        String wanted = test.method().substring(hash + 1);
+        String wanted = test.method().substring(hash + 1).split("\\(", 2)[0];
         ClassModel whole = parsed.computeIfAbsent(key, _ -> ClassFile.of().parse(entries.get(key)));
         ClassTransform withoutOthers = ClassTransform.dropping(element -> element instanceof MethodModel method
                 && standalone.contains(method.methodName().stringValue())

@@ -14,6 +14,9 @@ public final class RunningTest {
     /** Whether this process runs a student's tests on one of the lab's solutions, which they must not inspect. */
     public static final boolean IS_ON_SOLUTION = Boolean.getBoolean("assay.onSolution");
 
+    private static final String NOT_IN_SOLUTION =
+            "It uses a class or member that the solution does not offer. Test only what the handout specifies.";
+
     private static ClassLoader loader;
     private static Set<String> submitted = Set.of();
     private static Obstacle obstacle;
@@ -68,7 +71,8 @@ public final class RunningTest {
      * @return never; the test cannot catch what is thrown
      */
     public static Exhausted stop(String reason) {
-        throw trap(new Obstacle(reason, Rule.API));
+        // The reason would describe the solution's declarations, and call them the student's.
+        throw trap(new Obstacle(IS_ON_SOLUTION ? NOT_IN_SOLUTION : reason, Rule.API));
     }
 
     /** As {@link #stop}, for an instruction that uses something that the runtime lacks. */
