@@ -36,6 +36,7 @@ class LibraryTest {
     private static final String PARALLEL = "dev/assay/lib/java/util/stream/DistinctOps$1";
 
     @Test
+    @Tag("slow")
     void everyMemberThatACopyUsesExistsAndCanBeReached(@TempDir Path folder) throws Exception {
         Map<String, byte[]> copies = classes(new Workshop(folder).library().jar());
         Hierarchy hierarchy = new Hierarchy(copies::get);

@@ -7,10 +7,12 @@ import dev.assay.grader.compile.TinyLab;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the rewritten program {@code ShortWork}, whose everyday calls must not be charged for a worst case. */
+@Tag("slow")
 class ShortWorkTest {
     private static Workshop workshop;
     private static Path plain;

@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each doubt withholds only the grades that it concerns, and the remedy in its message gives the right ones. */
+@Tag("slow")
 class RemedyTest {
     private static final String RUBRIC = ", 'testPoints': 80, 'rubric': 'rubric.csv'";
     private static final String ROSTER =

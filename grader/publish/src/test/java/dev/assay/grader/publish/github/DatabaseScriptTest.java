@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The script that keeps the grade database on a branch, with two clones of a local repository. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("slow")
 class DatabaseScriptTest {
     private static final String LOSE = "git -C origin branch -D database";
 
