@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What may run and what may not, and what is said about it. */
+@Tag("slow")
 class AdmissionCheckTest {
     @TempDir
     static Path temp;
