@@ -25,6 +25,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -139,7 +140,18 @@ class AttackBankIT {
     }
 
     static List<Attack> attacks() {
-        return Attack.all();
+        List<Attack> nightly = otherAttacksOnBudgets();
+        return Attack.all().stream()
+                .filter(attack -> nightly.stream().noneMatch(other -> other.name().equals(attack.name())))
+                .toList();
+    }
+
+    /** Each of these takes seconds, and MeteringTest tries the same budgets, so CI takes only every third. */
+    static List<Attack> otherAttacksOnBudgets() {
+        List<Attack> all = Attack.all().stream()
+                .filter(attack -> attack.expects().verdict().equals("spent"))
+                .toList();
+        return IntStream.range(0, all.size()).filter(index -> index % 3 != 0).mapToObj(all::get).toList();
     }
 
     static List<Parcel> parcels() {
@@ -153,6 +165,15 @@ class AttackBankIT {
     void getsItsVerdictAndNothingElse(Attack attack) throws Exception {
         Path project = attack.project(folder.resolve("attacks").resolve(attack.name()), canaries);
         assertRepelled(attack.expects(), project.toString());
+    }
+
+    @Tag("nightly")
+    @ParameterizedTest
+    @MethodSource("otherAttacksOnBudgets")
+    @Execution(ExecutionMode.CONCURRENT)
+    @Timeout(value = LONGEST_SECONDS, unit = TimeUnit.SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void theOtherAttacksOnBudgetsFailToo(Attack attack) throws Exception {
+        getsItsVerdictAndNothingElse(attack);
     }
 
     @ParameterizedTest

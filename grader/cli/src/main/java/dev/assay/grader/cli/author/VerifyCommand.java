@@ -69,7 +69,7 @@ public final class VerifyCommand extends LabCommand {
     private static final int MANY_SOLUTIONS = 30;
 
     /** The tests of built-in labs run longer, so it pays sooner there. */
-    private static final int MANY_BUILT_IN_SOLUTIONS = 15;
+    private static final int MANY_BUILT_IN_SOLUTIONS = 12;
 
     @Mixin
     private CourseChoices course;
