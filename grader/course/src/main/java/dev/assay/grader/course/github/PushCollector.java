@@ -399,7 +399,10 @@ public record PushCollector(
                         .orElse(move.time());
                 history.add(new Activity(move.before(), time, false, ""));
             }
-            history.add(new Activity(move.after(), move.time(), true, move.pusher()));
+            // A record that leaves the branch where it was must not stand in for the lost record of that commit.
+            if (!move.after().equals(move.before())) {
+                history.add(new Activity(move.after(), move.time(), true, move.pusher()));
+            }
         }
         if (head.isPresent() && !endsAt(history, head.get())) {
             Optional<Instant> time =

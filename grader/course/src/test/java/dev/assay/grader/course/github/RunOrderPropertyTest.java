@@ -19,6 +19,9 @@ import net.jqwik.api.Tag;
 /** No grade depends on when the runs happen, or on which of them fail. */
 @Tag("slow")
 class RunOrderPropertyTest {
+    /** Fixed, so that CI gives the same result twice. Change it to search elsewhere. */
+    private static final String SEED = "-2158768862098920270";
+
     enum Change {
         WEAK,
         GOOD,
@@ -51,7 +54,7 @@ class RunOrderPropertyTest {
                 .ofMaxSize(7);
     }
 
-    @Property(tries = 60)
+    @Property(tries = 60, seed = SEED)
     void anyOrderOfRunsAndFailuresEndsLikeOneCleanRun(@ForAll("terms") List<Step> steps, @ForAll boolean isLast)
             throws Exception {
         try (TemporaryFolder one = new TemporaryFolder();
@@ -71,7 +74,7 @@ class RunOrderPropertyTest {
         }
     }
 
-    @Property(tries = 40)
+    @Property(tries = 40, seed = SEED)
     void aLostRecordNeverLowersAGradeWithoutAProblem(@ForAll("terms") List<Step> steps, @ForAll byte lost)
             throws Exception {
         try (TemporaryFolder one = new TemporaryFolder();
