@@ -399,7 +399,7 @@ public record PushCollector(
                         .orElse(move.time());
                 history.add(new Activity(move.before(), time, false, ""));
             }
-            // A record that leaves the branch where it was must not stand in for the lost record of that commit.
+            // A record that does not move the branch is no evidence of when that commit was pushed.
             if (!move.after().equals(move.before())) {
                 history.add(new Activity(move.after(), move.time(), true, move.pusher()));
             }
