@@ -34,7 +34,7 @@ class ApiTest {
     private static final String INTERNAL = "Internal: not part of the supported API.";
 
     @ParameterizedTest
-    @ValueSource(strings = {"f74a0db8", "23966d66", "57025fe6", "dc7988af", "a1fb2b8c"})
+    @ValueSource(strings = {"f74a0db8", "23966d66", "57025fe6", "dc7988af", "a1fb2b8c", "2eccdd9c"})
     @DisplayName("code compiled against the API of a release still links")
     void compatible(String release, @TempDir Path scratch) throws IOException {
         Path released = Checkout.root().resolve("grader/system-tests/src/test/resources/api/" + release + ".jar");
