@@ -29,6 +29,7 @@ class ReleasedFilesIT {
     private static final String VERSION_1 = "57025fe6";
     private static final String VERSION_2 = "dc7988af";
     private static final String VERSION_3 = "a1fb2b8c";
+    private static final String VERSION_4 = "2eccdd9c";
     private static final String LAB = "key-value-server";
 
     @TempDir
@@ -80,6 +81,30 @@ class ReleasedFilesIT {
 
         assertEquals(1, result.exitCode(), result.err());
         assertContains("REPRODUCED: it fails in the same way", result.out());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"raft-election, X1", "raft-election, E3", "file-storage, X5", "file-storage, C2"})
+    @DisplayName("the trace of a stress workload reproduces its failure, also from inside a graded test")
+    void stressTrace(String lab, String test) throws Exception {
+        unpack(VERSION_4, "traces");
+
+        Program.Result result = new Program(folder).run("replay", lab + "-" + test + ".json", lab);
+
+        assertEquals(1, result.exitCode(), result.out() + result.err());
+        assertContains("REPRODUCED: it fails in the same way", result.out());
+    }
+
+    @Test
+    @DisplayName("a pack with steps, goals and cases passes its own CI, and scores as in its release")
+    void packWithStepsGoalsAndCases() throws Exception {
+        unpack(VERSION_4, "packs");
+
+        run("verify", "box", "shipping", "sum", "--labs", "pack", "--check");
+        for (String lab : List.of("box", "shipping", "sum")) {
+            run("grade", lab, "submissions/" + lab + "/ada", "--labs", "built-labs", "--audience", "instructor");
+            assertEquals(verdicts(file(VERSION_4, lab + ".json")), verdicts(folder.resolve("assay-out/score.json")));
+        }
     }
 
     @Test
@@ -197,7 +222,7 @@ class ReleasedFilesIT {
     }
 
     @ParameterizedTest
-    @CsvSource({VERSION_2, VERSION_3})
+    @CsvSource({VERSION_2, VERSION_3, VERSION_4})
     @DisplayName("a published project whose pom names an earlier version works with check and with Maven")
     void publishedProject(String release) throws Exception {
         unpack(release, "student");
@@ -243,15 +268,16 @@ class ReleasedFilesIT {
         assertEquals(verdicts(file(VERSION_3, "score.json")), verdicts(folder.resolve("graded/score.json")));
     }
 
-    @Test
-    @DisplayName("a grade database with pushes exports the grades that its release exported")
-    void databaseWithPushes() throws Exception {
-        unpack(VERSION_3, "class");
+    @ParameterizedTest
+    @CsvSource({VERSION_3 + ", stack", VERSION_4 + ", sum"})
+    @DisplayName("a grade database of a pack's lab exports the grades that its release exported")
+    void databaseOfPack(String release, String lab) throws Exception {
+        unpack(release, "class");
 
         for (String format : List.of("csv", "json")) {
             assertEquals(
-                    Files.readAllLines(file(VERSION_3, "grades." + format)),
-                    run("class", "export", "--lab", "stack", "--format", format)
+                    Files.readAllLines(file(release, "grades." + format)),
+                    run("class", "export", "--lab", lab, "--format", format)
                             .lines()
                             .toList());
         }
