@@ -10,6 +10,7 @@ import java.lang.annotation.Target;
 /**
  * Makes a graded test run a stress test after its own schedules, under the course's seeds. The grade then uses the same
  * generator and rules as {@code assay stress}. It applies to {@code @Test} methods, not to properties.
+ * To give a workload its own title and points, annotate an empty test whose {@link Check} has {@code schedules = 0}.
  * If the stress test checks rules of several parts, divide them with {@link GradedIn}.
  */
 @Documented
@@ -20,7 +21,7 @@ public @interface AlsoRuns {
     /** The stress test as {@code Class#method}. The class is in the package {@code stress} beside this test's package. */
     String stress();
 
-    /** How many of its schedules are run, at least 1. */
+    /** How many of its schedules are run. With 0, it is not graded, but traces of earlier grades still replay. */
     int schedules();
 
     /**

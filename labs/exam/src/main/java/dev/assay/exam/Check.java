@@ -35,8 +35,8 @@ public @interface Check {
     int points() default 0;
 
     /**
-     * How many schedules it runs, at least 1. For a property: how many tries, in place of those that {@code @Property}
-     * states; 1 leaves these as they are.
+     * How many schedules it runs: at least 1, or 0 for an empty test that only has {@link AlsoRuns}. For a property: how
+     * many tries, in place of those that {@code @Property} states; 1 leaves these as they are.
      */
     int schedules() default 1;
 

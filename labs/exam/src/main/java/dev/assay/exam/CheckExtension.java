@@ -102,9 +102,11 @@ final class CheckExtension implements ParameterResolver, InvocationInterceptor {
             TestContext testContext = Submission.testContext();
             Optional<Schedule> replayed = testContext.repeated();
             // A replay has one run, which is either the test's own or that of one workload.
-            List<StressWorkload> workloads = StressWorkload.of(what.getExecutable(), testContext).stream()
-                    .filter(one -> replayed.isEmpty() || replayed.get().trial().isGiven(one.marker()))
-                    .toList();
+            List<StressWorkload> workloads = replayed.isPresent()
+                    ? StressWorkload.replayedBy(replayed.get().trial(), what.getExecutable(), testContext).stream().toList()
+                    : StressWorkload.of(what.getExecutable(), testContext).stream()
+                            .filter(one -> one.use().schedules() > 0)
+                            .toList();
             if (replayed.isPresent() && !workloads.isEmpty()) {
                 invocation.skip();
             } else {

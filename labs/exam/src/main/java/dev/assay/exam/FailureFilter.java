@@ -4,7 +4,9 @@ import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.fuel.Fuel;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Lets a stress workload fail a graded test only with the failures of that test's part; see {@link GradedIn}. */
@@ -14,11 +16,22 @@ final class FailureFilter {
     /** The blocks that the current schedule's failure has left, innermost first. */
     private final List<String> blocks = new ArrayList<>();
 
+    private final Set<String> failedOthers = new HashSet<>();
     private boolean isExhausted;
 
     FailureFilter(List<GradedIn> parts, String ownPart) {
         this.parts = parts;
         this.ownPart = ownPart;
+    }
+
+    /** Whether the workload with this result has no failure for this filter's test. */
+    boolean passes(WorkloadResults.Result result) {
+        return !result.failed().contains(ownPart);
+    }
+
+    /** The result of a workload that has ended without a failure for this filter's test. */
+    WorkloadResults.Result result(int schedules) {
+        return new WorkloadResults.Result(schedules, Set.copyOf(failedOthers));
     }
 
     void failedIn(String part) {
@@ -38,6 +51,7 @@ final class FailureFilter {
             if (partOf(failure).equals(ownPart)) {
                 throw failure;
             }
+            failedOthers.add(partOf(failure));
             // An endless loop would use up a whole budget again in each of the remaining schedules.
             isExhausted = Fuel.tripped();
             Fuel.renew();

@@ -21,7 +21,7 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 public @interface GradedIn {
-    /** The id of the part. */
+    /** The id of the part. To divide failures among the tests of one part, give the id of a test instead. */
     String part();
 
     /** The rules that belong to this part, wherever they are violated. No other part may list them. */

@@ -2,12 +2,14 @@ package dev.assay.exam;
 
 import dev.assay.simulator.Mix;
 import dev.assay.simulator.Portfolio;
+import dev.assay.simulator.Trial;
 import java.lang.classfile.ClassFile;
 import java.lang.constant.ClassDesc;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -16,7 +18,17 @@ import java.util.stream.Stream;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /** A stress test as a part of a graded test; see {@link AlsoRuns}. */
-record StressWorkload(Method method, AlsoRuns use, Class<?> owner) {
+record StressWorkload(Method method, AlsoRuns use, Method test) {
+    /** The workload that a trace was recorded in. It may since have moved to another test of the same class. */
+    static Optional<StressWorkload> replayedBy(Trial trial, Method test, TestContext context) {
+        Stream<Method> siblings =
+                Stream.of(test.getDeclaringClass().getDeclaredMethods()).sorted(Comparator.comparing(Method::getName));
+        return Stream.concat(Stream.of(test), siblings)
+                .flatMap(one -> of(one, context).stream())
+                .filter(one -> trial.isGiven(one.marker()))
+                .findFirst();
+    }
+
     /** The workloads of a test. A student's copy of the graded tests may come without the stress tests. */
     static List<StressWorkload> of(Method test, TestContext context) {
         List<StressWorkload> workloads = new ArrayList<>();
@@ -36,7 +48,7 @@ record StressWorkload(Method method, AlsoRuns use, Class<?> owner) {
                                 .orElseThrow(() ->
                                         new IllegalStateException("@AlsoRuns names no stress test: " + use.stress())),
                         use,
-                        owner));
+                        test));
             }
         }
         return workloads;
@@ -49,11 +61,13 @@ record StressWorkload(Method method, AlsoRuns use, Class<?> owner) {
     /** A new filter for the graded test's part; empty if every failure counts. */
     Optional<FailureFilter> filter() {
         List<GradedIn> parts = List.of(method.getAnnotationsByType(GradedIn.class));
-        return Stream.<Class<?>>iterate(owner, Objects::nonNull, Class::getEnclosingClass)
+        String testId = test.getAnnotation(Check.class).id();
+        boolean isListed = parts.stream().anyMatch(one -> one.part().equals(testId));
+        return Stream.<Class<?>>iterate(test.getDeclaringClass(), Objects::nonNull, Class::getEnclosingClass)
                 .map(type -> type.getAnnotation(Part.class))
                 .filter(part -> part != null && !parts.isEmpty())
                 .findFirst()
-                .map(part -> new FailureFilter(parts, part.id()));
+                .map(part -> new FailureFilter(parts, isListed ? testId : part.id()));
     }
 
     /** The act that marks a recorded run as one of this workload. */
@@ -64,6 +78,9 @@ record StressWorkload(Method method, AlsoRuns use, Class<?> owner) {
     /** The stated number of schedules, spread over the stress test's strategies. */
     Portfolio portfolio() {
         List<Portfolio.Stretch> all = StatedSchedules.portfolio(method, check()).stretches();
+        if (use.schedules() == 0) {
+            return new Portfolio(all); // only a replay gets here, and it brings its own schedule
+        }
         return new Portfolio(IntStream.range(0, Math.min(all.size(), use.schedules()))
                 .mapToObj(i ->
                         new Portfolio.Stretch(all.get(i).strategy(), Math.ceilDiv(use.schedules() - i, all.size())))
@@ -71,7 +88,10 @@ record StressWorkload(Method method, AlsoRuns use, Class<?> owner) {
     }
 
     void run(TestContext context) {
-        Schedules schedules = context.begin(this);
+        context.run(this, schedules -> invoke(schedules, context));
+    }
+
+    private void invoke(Schedules schedules, TestContext context) {
         Object[] arguments = Stream.of(method.getParameterTypes())
                 .map(type -> type == Schedules.class ? schedules : solution(type, context))
                 .toArray();

@@ -1,10 +1,12 @@
 package dev.assay.exam;
 
 import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.exam.protocol.Reach;
 import dev.assay.kit.Entry;
 import dev.assay.simulator.Mix;
 import dev.assay.simulator.ProcessProxy;
 import dev.assay.simulator.Schedule;
+import dev.assay.simulator.SituationLog;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.text.PrintLog;
@@ -12,9 +14,11 @@ import dev.assay.simulator.text.TextTail;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /**
  * The context of a test: where the solution comes from, what chance is derived from, and what has come of the
@@ -35,6 +39,11 @@ public final class TestContext {
     private final int only;
     private final Optional<Schedule> repeated;
 
+    private final List<Reach.Situation> situations = new ArrayList<>();
+
+    /** Null in an IDE, where every test runs its workloads itself. */
+    private WorkloadResults results;
+    private long budget;
     private TestProgress progress = new TestProgress();
     private Optional<StressWorkload> workload = Optional.empty();
     private Optional<FailureFilter> failureFilter = Optional.empty();
@@ -307,8 +316,43 @@ public final class TestContext {
         return reference.equals(Optional.of(solution));
     }
 
+    /** Lets this test, which has this instruction budget, share results with others. For the grader's child only. */
+    public void share(WorkloadResults shared, long testBudget) {
+        results = shared;
+        budget = testBudget;
+    }
+
+    /** Runs a workload, unless an earlier test has shown that none of its failures belongs to this one. */
+    void run(StressWorkload next, Consumer<Schedules> body) {
+        Schedules schedules = begin(next);
+        if (results == null || failureFilter.isEmpty() || repeated.isPresent()) {
+            body.accept(schedules);
+            return;
+        }
+        WorkloadResults.Key key = new WorkloadResults.Key(next.use(), rootSeed, budget);
+        results.of(key).filter(failureFilter.get()::passes).ifPresentOrElse(known -> progress.skip(known.schedules()), () -> {
+            int before = progress.begun();
+            body.accept(schedules);
+            Fuel.check();
+            results.add(key, failureFilter.get().result(progress.begun() - before));
+        });
+    }
+
+    /** The dangerous situations that the test has reached so far. For the grader's child only. */
+    public List<Reach.Situation> situations() {
+        collectSituations();
+        return situations.stream().limit(Reach.MAX_SITUATIONS).toList();
+    }
+
+    private void collectSituations() {
+        String source = workload().map(Check::id).orElse("");
+        SituationLog.drain().forEach((id, count) ->
+                situations.add(new Reach.Situation(id, source, count.schedules(), count.isExhaustive())));
+    }
+
     /** The schedules of a workload, which are numbered after those that have run. */
-    Schedules begin(StressWorkload next) {
+    private Schedules begin(StressWorkload next) {
+        collectSituations();
         workload = Optional.of(next);
         failureFilter = next.filter();
         progress.continueNumbering();

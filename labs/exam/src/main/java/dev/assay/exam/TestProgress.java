@@ -1,5 +1,6 @@
 package dev.assay.exam;
 
+import dev.assay.simulator.SituationLog;
 import dev.assay.simulator.fuel.Chance;
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.ObjectMethods;
@@ -18,6 +19,7 @@ final class TestProgress {
         current = first + index;
         begun++;
         PrintLog.beginRun();
+        SituationLog.beginSchedule();
         Chance.restart(index);
         Statics.restart();
         ObjectMethods.restart();
@@ -42,5 +44,10 @@ final class TestProgress {
     /** The following schedules are numbered after those that have begun. */
     void continueNumbering() {
         first = begun;
+    }
+
+    /** Counts schedules that an earlier test has run in this one's place. */
+    void skip(int schedules) {
+        begun += schedules;
     }
 }

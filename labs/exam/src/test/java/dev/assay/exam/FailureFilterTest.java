@@ -14,18 +14,27 @@ import org.junit.jupiter.api.Test;
 /** Which part's test fails when a shared stress workload fails. */
 class FailureFilterTest {
     @Part(id = "A", title = "First")
-    private static final class First {}
+    static final class First {
+        @Check(id = "A1", title = "Test")
+        void test() {}
+    }
 
     @Part(id = "B", title = "Second")
-    private static final class Second {}
+    static final class Second {
+        @Check(id = "B1", title = "Test")
+        void test() {}
+    }
 
     @Part(id = "C", title = "Last")
-    private static final class Last {}
+    static final class Last {
+        @Check(id = "C1", title = "Test")
+        void test() {}
+    }
 
     @Check(id = "X1", title = "Stress")
     @GradedIn(part = "A", rules = "hold")
     @GradedIn(part = "B")
-    @GradedIn(part = "C", others = true)
+    @GradedIn(part = "C1", others = true)
     @AlsoRuns(stress = "Stress#workload", schedules = 3)
     void workload() {}
 
@@ -78,17 +87,27 @@ class FailureFilterTest {
         }));
     }
 
+    @Test
+    void aWorkloadWithoutFailuresRunsOnceForAllParts() throws Exception {
+        List<Long> seeds = new ArrayList<>();
+        assertEquals(List.of(), failingParts(schedule -> seeds.add(schedule.seed())));
+        assertEquals(3, seeds.size());
+        assertEquals(3, Submission.testContext().schedulesBegun());
+    }
+
     private static List<String> failingParts(Schedules.ScheduleBody body) throws NoSuchMethodException {
         Method stress = FailureFilterTest.class.getDeclaredMethod("workload");
         List<String> failing = new ArrayList<>();
+        WorkloadResults results = new WorkloadResults();
         for (Class<?> owner : List.of(First.class, Second.class, Last.class)) {
             Fuel.renew();
             TestContext context = TestContext.onClassPath();
             Submission.begin(context);
-            Schedules schedules =
-                    context.begin(new StressWorkload(stress, stress.getAnnotation(AlsoRuns.class), owner));
+            context.share(results, 1);
+            var workload =
+                    new StressWorkload(stress, stress.getAnnotation(AlsoRuns.class), owner.getDeclaredMethod("test"));
             try {
-                schedules.forEach(body);
+                context.run(workload, schedules -> schedules.forEach(body));
             } catch (RuntimeException | Error failure) {
                 failing.add(owner.getAnnotation(Part.class).id());
             }

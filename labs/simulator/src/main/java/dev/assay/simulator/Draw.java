@@ -3,6 +3,9 @@ package dev.assay.simulator;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /** Generators for the inputs of randomized tests. */
 public final class Draw {
@@ -62,5 +65,56 @@ public final class Draw {
             Collections.swap(shuffled, i, random.nextInt(i + 1));
         }
         return shuffled;
+    }
+
+    /**
+     * Different texts that careless code confuses with this one: extensions that sort right beside it or after all ASCII
+     * text, a prefix, other case, blanks, and a text with the same hash code. Filter out those that a contract forbids.
+     *
+     * @param text not empty
+     * @param separators characters with which a solution might join ids into a key, such as {@code "/:"}
+     */
+    public static List<String> confusables(String text, String separators) {
+        int last = text.length() - 1;
+        String sameHash = last == 0 || text.charAt(last) < '@'
+                ? text
+                : text.substring(0, last - 1) + (char) (text.charAt(last - 1) + 1) + (char) (text.charAt(last) - 31);
+        Stream<String> plain = Stream.of(
+                text + "0",
+                text + "2",
+                text + "-",
+                text + "~",
+                text + "é",
+                text + " ",
+                " " + text,
+                " ",
+                text.substring(0, last),
+                text.toUpperCase(Locale.ROOT),
+                text.toLowerCase(Locale.ROOT),
+                sameHash);
+        Stream<String> joined =
+                separators.chars().mapToObj(c -> text + (char) c).flatMap(start -> Stream.of(start, start + text));
+        return Stream.concat(plain, joined)
+                .filter(other -> !other.isEmpty() && !other.equals(text))
+                .distinct()
+                .toList();
+    }
+
+    /** The text itself in half of the draws, and otherwise one of its {@link #confusables}. */
+    public static String confusable(RandomStream random, String text, String separators) {
+        return random.chance(500) ? text : from(random, confusables(text, separators));
+    }
+
+    /**
+     * One long streak within a workload, which independent draws would never produce. The result tells whether the step
+     * with a given index belongs to it.
+     *
+     * @param maxStart the latest index at which it starts, at least 0
+     * @param minLength its least length, at least 1; it is up to a quarter longer
+     */
+    public static IntPredicate streak(RandomStream random, int maxStart, int minLength) {
+        int start = random.nextInt(maxStart + 1);
+        int length = minLength + random.nextInt(minLength / 4 + 1);
+        return step -> step >= start && step - start < length;
     }
 }

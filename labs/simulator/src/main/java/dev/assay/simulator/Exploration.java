@@ -38,7 +38,7 @@ public final class Exploration {
                 Search search = new Search(seeds.applyAsLong(first), exhaustive);
                 for (int index = first; index < end && !search.isDone(); index++) {
                     begin.test(index);
-                    search.runNext(body);
+                    SituationLog.exhaustively(() -> search.runNext(body));
                 }
             } else {
                 for (int index = first; index < end; index++) {

@@ -107,6 +107,17 @@ public final class Schedule {
     }
 
     /**
+     * Whether an optional part of a test runs. It always does, unless a shrunk failure does not need it, or a trace is
+     * replayed that was recorded without it. Guard each change to a published test with this, so that older traces still
+     * replay. The test must be valid for both answers.
+     *
+     * @param label names the part; the same label and keys give the same answer in the whole run
+     */
+    public boolean includes(String label, long... keys) {
+        return trial.isPlain() || trial.allows(Mix.of(0, "includes " + label, keys), Trial.Kind.TEST);
+    }
+
+    /**
      * Whether something happens that happens rarely.
      *
      * @param act its number: 64 random bits

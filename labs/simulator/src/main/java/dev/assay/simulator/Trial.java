@@ -200,7 +200,7 @@ public final class Trial {
     }
 
     /** Whether acts are left out, so that choices are not drawn but looked up. */
-    boolean isRestricted() {
+    public boolean isRestricted() {
         return only != null;
     }
 
@@ -344,5 +344,18 @@ public final class Trial {
     /** Whether the run is restricted to some acts, and this is one of them. */
     public boolean isGiven(long act) {
         return only != null && only.contains(act);
+    }
+
+    /** Runs one case of a search. Unless it throws, its acts, events and worlds do not count as part of this execution. */
+    public void forgetIfPassed(Runnable run) {
+        Set<Long> actsBefore = Set.copyOf(happened());
+        long eventsBefore = events;
+        int worldsBefore = worlds;
+        run.run();
+        events = eventsBefore;
+        worlds = worldsBefore;
+        if (happened != null) {
+            happened.keySet().retainAll(actsBefore);
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.assay.grader.verify;
 
+import dev.assay.exam.protocol.Discovered;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.design.Review.Style;
@@ -38,6 +39,11 @@ sealed interface KindChecks {
 
     /** Compares the manifest with the tests. Returns why the solutions cannot be examined; empty if they can. */
     List<String> checkManifest(VerifyFindings findings);
+
+    /** The dangerous situations that {@link #checkManifest} has found. */
+    default List<Discovered.Situation> situations() {
+        return List.of();
+    }
 
     SolutionExaminer examiner(VerifyOptions options);
 
@@ -112,6 +118,7 @@ sealed interface KindChecks {
         private final Compiler compiler;
         private final Verifier.Exam exam;
         private Map<String, String> reasonsToKeep = Map.of();
+        private List<Discovered.Situation> situations = List.of();
 
         private OfContractLab(Lab lab, Installation installation, Compiler compiler, Verifier.Exam exam) {
             this.lab = lab;
@@ -130,6 +137,7 @@ sealed interface KindChecks {
             try {
                 DiscoveredTests discovery = exam.discover(lab);
                 reasonsToKeep = discovery.keeps();
+                situations = discovery.situations();
                 findings.problems.addAll(ManifestCheck.differences(lab.stated(), discovery));
                 if (ManifestCheck.listsMissingTest(lab.manifest(), discovery)) {
                     return findings.problems;
@@ -148,6 +156,11 @@ sealed interface KindChecks {
                             compiler,
                             request -> exam.examine(options.hasOpenTests() ? opened(request) : request))
                     .refusingTraps();
+        }
+
+        @Override
+        public List<Discovered.Situation> situations() {
+            return situations;
         }
 
         /** The request as {@code check} makes it in a project with open tests, which has no reference solution. */

@@ -39,6 +39,7 @@ final class SolutionCheck {
     private final Map<String, Set<String>> inWorkload = new TreeMap<>();
     private final Map<KnownSolution, List<Outcome>> buggyOutcomes = new LinkedHashMap<>();
     private final Map<Long, SolutionExaminer> examiners = new ConcurrentHashMap<>();
+    private final List<List<Outcome>> referenceOutcomes = new ArrayList<>();
     private Optional<SolutionResult> referenceResult = Optional.empty();
     private int done;
 
@@ -76,6 +77,11 @@ final class SolutionCheck {
     /** The outcomes of each buggy solution under the first seed. */
     Map<KnownSolution, List<Outcome>> buggyOutcomes() {
         return buggyOutcomes;
+    }
+
+    /** For each seed, the reference's outcomes of the tests that can cost points. */
+    List<List<Outcome>> referenceOutcomes() {
+        return referenceOutcomes;
     }
 
     /** The examiner that {@link #run} used for the first seed, which may know what each test reaches. */
@@ -157,6 +163,11 @@ final class SolutionCheck {
                         new OutcomeCheck(lab, options.isMatrix(), problems).check(candidate, marked.outcomes());
                 results.merge(candidate, result, (earlier, later) -> earlier.holds() ? later : earlier);
                 problems.forEach(problem -> findings.problems.add(where + problem));
+                if (candidate.role() == Role.REFERENCE) {
+                    referenceOutcomes.add(marked.outcomes().stream()
+                            .filter(one -> lab.manifest().canCostPoints(lab.manifest().test(one.testId()).orElseThrow()))
+                            .toList());
+                }
                 if (candidate.role() == Role.FLAWED) {
                     buggyOutcomes.putIfAbsent(candidate, marked.outcomes());
                     marked.outcomes().stream()

@@ -129,7 +129,7 @@ public final class Verifier {
             return new VerifyReport(
                     manifest.id(), manifest.title(), List.of(), Optional.empty(), Optional.empty(), findings.uncaught,
                     findings.problems, findings.troubles, (System.nanoTime() - begin) / 1_000_000, line,
-                    findings.advice, findings.warnings);
+                    findings.advice, findings.warnings, SituationCounts.NONE);
         }
         SortedMap<String, byte[]> reference = solutions.reference().map(examiner::classes).orElseGet(TreeMap::new);
 
@@ -158,6 +158,13 @@ public final class Verifier {
                 && solutions.reference().map(examiner::compile).orElse(null) instanceof Compiled.Classes classes) {
             new GoalCheck(withGoals, studentTests.orElseThrow(), classes, findings).run().ifPresent(results::add);
         }
+        SituationCounts situations = isProven(results) && options.seedFactor() == 1
+                ? SituationCounts.of(kind.situations(), check.referenceOutcomes())
+                : SituationCounts.NONE;
+        // The minimum is a margin for other seeds, and an instructor's overrides may turn tests off on purpose.
+        boolean isAsWritten = lab.overrides().isEmpty() && lab.courseKey().isEmpty()
+                && options.rootSeeds().equals(VerifyOptions.QUICK.rootSeeds());
+        (isAsWritten ? findings.advice : findings.warnings).addAll(situations.shortfalls());
         Map<String, Set<String>> killers = check.killers();
 
         List<KnownSolution> flawed = solutions.all().stream().filter(one -> one.role() == Role.FLAWED).toList();
@@ -182,7 +189,7 @@ public final class Verifier {
         return new VerifyReport(
                 manifest.id(), manifest.title(), results, matrix, mutants, findings.uncaught, findings.problems,
                 findings.troubles, (System.nanoTime() - begin) / 1_000_000, Optional.empty(), findings.advice,
-                findings.warnings);
+                findings.warnings, situations);
     }
 
     private static Solutions read(Path checkout, Lab lab, VerifyOptions options, VerifyFindings findings) {

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param stress how many flawed solutions students can find by themselves, if that was asked
  * @param advice what the author could improve; it does not fail the lab
  * @param warnings like advice, but they do not fail a strict verification either
+ * @param situations how often the graded tests reach the lab's dangerous situations
  */
 public record VerifyReport(
         String labId,
@@ -34,7 +35,8 @@ public record VerifyReport(
         long wallMillis,
         Optional<String> stress,
         List<String> advice,
-        List<String> warnings) {
+        List<String> warnings,
+        SituationCounts situations) {
     /** A report without stress runs and advice. */
     public VerifyReport(
             String labId, String labTitle, List<Result> results, Optional<KillMatrix> matrix,
@@ -42,7 +44,7 @@ public record VerifyReport(
             long wallMillis) {
         this(
                 labId, labTitle, results, matrix, mutants, uncaught, problems, troubles, wallMillis, Optional.empty(),
-                List.of(), List.of());
+                List.of(), List.of(), SituationCounts.NONE);
     }
 
     /** A report on a lab whose solutions could not be run because of these problems. */
@@ -56,7 +58,7 @@ public record VerifyReport(
         return new VerifyReport(
                 labId, labTitle, results, matrix, mutants, uncaught,
                 Stream.concat(problems.stream(), moreProblems.stream()).toList(), troubles, wallMillis, stress,
-                Stream.concat(advice.stream(), moreAdvice.stream()).toList(), warnings);
+                Stream.concat(advice.stream(), moreAdvice.stream()).toList(), warnings, situations);
     }
 
     /** Copies the lists. */
@@ -130,6 +132,9 @@ public record VerifyReport(
             if (!of.isEmpty()) {
                 text.append("  %-12s %s\n".formatted(label(role), summary(role, of)));
             }
+        }
+        if (!situations.rows().isEmpty()) {
+            text.append("  %-12s %s\n".formatted("situations", situations.summary()));
         }
         mutants.ifPresent(counts -> text.append("  %-12s %s\n".formatted("mutants", summary(counts))));
         stress.ifPresent(line -> text.append("  %-12s %s\n".formatted("stress", line)));

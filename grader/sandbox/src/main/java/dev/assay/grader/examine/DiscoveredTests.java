@@ -16,12 +16,14 @@ import java.util.TreeMap;
  * @param partTitles the title of each part, by its id
  * @param keeps why a test stays although another one catches all that it catches, by the test's id; only where stated
  * @param problems what is wrong with the annotations, one sentence each; empty if all is well
+ * @param situations the dangerous situations that the lab lists
  */
 public record DiscoveredTests(
         List<LabManifest.Test> tests,
         Map<String, String> partTitles,
         Map<String, String> keeps,
-        List<String> problems) {
+        List<String> problems,
+        List<Discovered.Situation> situations) {
 
     /** Copies the collections. */
     public DiscoveredTests {
@@ -29,6 +31,13 @@ public record DiscoveredTests(
         partTitles = Map.copyOf(partTitles);
         keeps = Map.copyOf(keeps);
         problems = List.copyOf(problems);
+        situations = List.copyOf(situations);
+    }
+
+    /** The tests of a lab that lists no situations. */
+    public DiscoveredTests(
+            List<LabManifest.Test> tests, Map<String, String> partTitles, Map<String, String> keeps, List<String> problems) {
+        this(tests, partTitles, keeps, problems, List.of());
     }
 
     static DiscoveredTests of(Discovered discovered) {
@@ -60,6 +69,6 @@ public record DiscoveredTests(
                     test.method(),
                     test.hintFor()));
         }
-        return new DiscoveredTests(tests, partTitles, keeps, problems);
+        return new DiscoveredTests(tests, partTitles, keeps, problems, discovered.situations());
     }
 }

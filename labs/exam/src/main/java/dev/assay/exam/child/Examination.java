@@ -5,6 +5,7 @@ import dev.assay.exam.FailedSchedule;
 import dev.assay.exam.Submission;
 import dev.assay.exam.TestContext;
 import dev.assay.exam.Verdict;
+import dev.assay.exam.WorkloadResults;
 import dev.assay.exam.child.io.Channel;
 import dev.assay.exam.child.io.TestOutputs;
 import dev.assay.exam.child.junit.JUnitTests;
@@ -21,6 +22,7 @@ import dev.assay.exam.child.verdict.ReachedStubs;
 import dev.assay.exam.child.verdict.TestResult;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Finished;
+import dev.assay.exam.protocol.Reach;
 import dev.assay.exam.protocol.ReplayOrder;
 import dev.assay.exam.protocol.Skipped;
 import dev.assay.exam.protocol.Started;
@@ -29,9 +31,11 @@ import dev.assay.exam.protocol.Tracing;
 import dev.assay.exam.protocol.Working;
 import dev.assay.kit.Entry;
 import dev.assay.simulator.Schedule;
+import dev.assay.simulator.SituationLog;
 import dev.assay.simulator.Trial;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.fuel.CallPath;
+import dev.assay.simulator.fuel.CountedWork;
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.StubLog;
 import dev.assay.simulator.text.PrintLog;
@@ -51,6 +55,7 @@ final class Examination {
     private final Channel channel;
     private final SolutionLoaders loaders;
     private final TestRun tests = new TestRun();
+    private final WorkloadResults workloads = new WorkloadResults();
     private final FuelBudget ofTests;
     /** Apart from that of the tests: whether failures are recorded must not change how any test ends. */
     private final FuelBudget ofTraces;
@@ -178,7 +183,11 @@ final class Examination {
         Submission.begin(testContext);
         long budget = budgets.next();
         Fuel.refill(budget);
-        Optional<Verdict> around = initialized(submission, reference, attribution).or(() -> {
+        testContext.share(workloads, budget);
+        SituationLog.drain(); // what tracing an earlier failure has reached
+        Optional<Verdict> uninitialized = initialized(submission, reference, attribution);
+        long workBefore = CountedWork.steps();
+        Optional<Verdict> around = uninitialized.or(() -> {
             // A test must cost the same whether or not it was the first to use these classes.
             Fuel.refill(budget);
             return around(test, submission, attribution);
@@ -187,7 +196,9 @@ final class Examination {
         // code has swallowed the error that told it to stop has not passed.
         Optional<Verdict> verdict = testContext.verdict()
                 .or(() -> Fuel.tripped() ? Optional.of(FaultAttribution.spent()) : around);
-        Finished finished = finished(test, testContext, verdict.map(one -> budgets.explain(one, budget)));
+        Reach reach = new Reach(CountedWork.steps() - workBefore, testContext.situations());
+        Finished finished = finished(test, testContext, verdict.map(one -> budgets.explain(one, budget)))
+                .observing(seen -> seen.exploring(reach));
         budgets.spent(finished.fuelSpent());
         return new Execution(finished.printing(TestOutputs.of(testContext.output())), testContext);
     }

@@ -27,6 +27,7 @@ final class TestDiscovery {
     private final Map<String, String> placeById = new HashMap<>();
     private final Map<String, String> titleByPart = new HashMap<>();
     private final WorkloadUses workloads = new WorkloadUses();
+    private final SituationList situations = new SituationList();
 
     /**
      * @param loader has the jars on its class path
@@ -50,7 +51,7 @@ final class TestDiscovery {
         tests.sort(Comparator.comparing(Discovered.Test::isHidden)
                 .thenComparing(Discovered.Test::part, NATURAL)
                 .thenComparing(Discovered.Test::id, NATURAL));
-        return new Discovered(tests, problems);
+        return new Discovered(tests, problems, situations.all());
     }
 
     private void jar(String path, boolean isHidden) {
@@ -79,6 +80,7 @@ final class TestDiscovery {
     }
 
     private void type(Class<?> type, boolean isHidden) {
+        situations.add(type, problems);
         List<Method> checks = new ArrayList<>();
         for (Method method : type.getDeclaredMethods()) {
             if (method.isAnnotationPresent(Check.class) && !method.isSynthetic()) {
@@ -117,7 +119,7 @@ final class TestDiscovery {
             problems.add("%s: part \"%s\" is called \"%s\" here and \"%s\" elsewhere; choose one".formatted(
                     place, part.id(), part.title(), title));
         }
-        workloads.add(method, part.id());
+        workloads.add(method, check.id(), part.id());
         int schedules = 1;
         try {
             schedules = StatedSchedules.count(method, check);

@@ -12,18 +12,20 @@ import java.util.stream.Stream;
 
 /** Checks that each failure of a stress test with {@link GradedIn} costs points in exactly one part. */
 final class WorkloadUses {
-    private record Use(String part, AlsoRuns annotation) {}
+    private record Use(String testId, String part, AlsoRuns annotation) {}
 
     private final Map<String, List<GradedIn>> partsByStressTest = new TreeMap<>();
     private final List<Use> uses = new ArrayList<>();
 
     /** Notes a test of this part, which may be a stress test or run some. */
-    void add(Method test, String part) {
+    void add(Method test, String id, String part) {
         List<GradedIn> parts = List.of(test.getAnnotationsByType(GradedIn.class));
         if (!parts.isEmpty()) {
             partsByStressTest.put(test.getDeclaringClass().getSimpleName() + "#" + test.getName(), parts);
         }
-        Stream.of(test.getAnnotationsByType(AlsoRuns.class)).forEach(use -> uses.add(new Use(part, use)));
+        Stream.of(test.getAnnotationsByType(AlsoRuns.class))
+                .filter(use -> use.schedules() > 0)
+                .forEach(use -> uses.add(new Use(id, part, use)));
     }
 
     /** One message for each mistake in the declarations. */
@@ -34,7 +36,10 @@ final class WorkloadUses {
                     .filter(use -> use.annotation().stress().equals(name))
                     .toList();
             List<String> listed = parts.stream().map(GradedIn::part).sorted().toList();
-            List<String> running = runs.stream().map(Use::part).sorted().toList();
+            List<String> running = runs.stream()
+                    .map(use -> listed.contains(use.testId()) ? use.testId() : use.part())
+                    .sorted()
+                    .toList();
             List<String> rules =
                     parts.stream().flatMap(part -> Stream.of(part.rules())).toList();
             if (parts.stream().filter(GradedIn::others).count() != 1) {

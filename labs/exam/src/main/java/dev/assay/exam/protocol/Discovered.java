@@ -7,13 +7,23 @@ import java.util.List;
  *
  * @param tests all tests: public before hidden ones, then by part and id in natural order (A2 before A10)
  * @param problems what is wrong with the annotations, one sentence each; empty if all is well
+ * @param situations the dangerous situations that the lab lists
  */
-public record Discovered(List<Test> tests, List<String> problems) implements Frame {
+public record Discovered(List<Test> tests, List<String> problems, List<Situation> situations) implements Frame {
     /** Copies the lists. */
     public Discovered {
         tests = List.copyOf(tests);
         problems = List.copyOf(problems);
+        situations = List.copyOf(situations);
     }
+
+    /** The tests of a lab that lists no situations. */
+    public Discovered(List<Test> tests, List<String> problems) {
+        this(tests, problems, List.of());
+    }
+
+    /** A dangerous situation, with the id that {@link Reach} uses and a description. */
+    public record Situation(String id, String text) {}
 
     /**
      * A test of the lab.

@@ -150,6 +150,12 @@ public final class FrameCodec {
                         .flag(one.isStopped()));
         output(sink, finished.observations().output());
         sink.block(finished.observations().probes().toByteArray());
+        Reach reach = finished.observations().reach();
+        sink.number(reach.work()).list(reach.situations(), Reach.MAX_SITUATIONS, "situations", (into, one) -> into
+                .text(one.id(), MOST_NAME_CHARS)
+                .text(one.workload(), MOST_NAME_CHARS)
+                .count(one.schedules())
+                .flag(one.isExhaustive()));
     }
 
     private static void output(FrameWriter sink, TestOutput output) {
@@ -171,7 +177,9 @@ public final class FrameCodec {
                         .text(test.keeps(), MOST_MESSAGE_CHARS)
                         .text(test.method(), MOST_NAME_CHARS)
                         .texts(test.hintFor(), MOST_TESTS, MOST_NAME_CHARS))
-                .texts(discovered.problems(), MOST_TESTS, MOST_MESSAGE_CHARS);
+                .texts(discovered.problems(), MOST_TESTS, MOST_MESSAGE_CHARS)
+                .list(discovered.situations(), Reach.MAX_SITUATIONS, "situations",
+                        (into, one) -> into.text(one.id(), MOST_NAME_CHARS).text(one.text(), MOST_TITLE_CHARS));
     }
 
     // ------------------------------------------------------------------------------------------------------ reading
@@ -285,7 +293,9 @@ public final class FrameCodec {
                         source.list(1, source::count).stream().mapToInt(Integer::intValue).findFirst(),
                         source.list(1, () -> measurement(source)).stream().findFirst(),
                         output(source),
-                        BitSet.valueOf(source.block(Bounds.MAX_PROBE_BYTES))));
+                        BitSet.valueOf(source.block(Bounds.MAX_PROBE_BYTES)),
+                        new Reach(source.number(), source.list(Reach.MAX_SITUATIONS, () -> new Reach.Situation(
+                                source.text(MOST_NAME_CHARS), source.text(MOST_NAME_CHARS), source.count(), source.flag())))));
     }
 
     private static TestOutput output(FrameReader source) throws MalformedFrame {
@@ -320,7 +330,9 @@ public final class FrameCodec {
                         source.text(MOST_MESSAGE_CHARS),
                         source.text(MOST_NAME_CHARS),
                         source.texts(MOST_TESTS, MOST_NAME_CHARS))),
-                source.texts(MOST_TESTS, MOST_MESSAGE_CHARS));
+                source.texts(MOST_TESTS, MOST_MESSAGE_CHARS),
+                source.list(Reach.MAX_SITUATIONS,
+                        () -> new Discovered.Situation(source.text(MOST_NAME_CHARS), source.text(MOST_TITLE_CHARS))));
     }
 
     private static Traced traced(FrameReader source) throws MalformedFrame {

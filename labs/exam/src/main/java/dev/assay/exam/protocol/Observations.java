@@ -17,6 +17,7 @@ import java.util.OptionalInt;
  * @param measurement the counts with which an efficiency assertion has failed
  * @param output what the reported run has printed; for a test that has passed, only on request
  * @param probes the coverage probes that a test has reached, if it passed and the program has probes
+ * @param reach how much a test of a lab with a contract has explored
  */
 public record Observations(
         long elapsedNanos,
@@ -27,7 +28,8 @@ public record Observations(
         OptionalInt timeoutPercent,
         Optional<Measurement> measurement,
         TestOutput output,
-        BitSet probes) {
+        BitSet probes,
+        Reach reach) {
     /** Nothing was noticed. */
     public static final Observations NONE = new Observations(
             0,
@@ -38,7 +40,8 @@ public record Observations(
             OptionalInt.empty(),
             Optional.empty(),
             TestOutput.NONE,
-            new BitSet());
+            new BitSet(),
+            Reach.NONE);
 
     /** Copies the collections. */
     public Observations {
@@ -48,17 +51,44 @@ public record Observations(
 
     public Observations lasting(long nanos) {
         return new Observations(
-                nanos, isInWorkload, toleratedRace, stubs, passedCases, timeoutPercent, measurement, output, probes);
+                nanos,
+                isInWorkload,
+                toleratedRace,
+                stubs,
+                passedCases,
+                timeoutPercent,
+                measurement,
+                output,
+                probes,
+                reach);
     }
 
     public Observations inWorkload(boolean isIn) {
         return new Observations(
-                elapsedNanos, isIn, toleratedRace, stubs, passedCases, timeoutPercent, measurement, output, probes);
+                elapsedNanos,
+                isIn,
+                toleratedRace,
+                stubs,
+                passedCases,
+                timeoutPercent,
+                measurement,
+                output,
+                probes,
+                reach);
     }
 
     public Observations tolerating(Optional<String> race) {
         return new Observations(
-                elapsedNanos, isInWorkload, race, stubs, passedCases, timeoutPercent, measurement, output, probes);
+                elapsedNanos,
+                isInWorkload,
+                race,
+                stubs,
+                passedCases,
+                timeoutPercent,
+                measurement,
+                output,
+                probes,
+                reach);
     }
 
     public Observations reaching(List<String> reached) {
@@ -71,17 +101,36 @@ public record Observations(
                 timeoutPercent,
                 measurement,
                 output,
-                probes);
+                probes,
+                reach);
     }
 
     public Observations passing(int cases) {
         return new Observations(
-                elapsedNanos, isInWorkload, toleratedRace, stubs, cases, timeoutPercent, measurement, output, probes);
+                elapsedNanos,
+                isInWorkload,
+                toleratedRace,
+                stubs,
+                cases,
+                timeoutPercent,
+                measurement,
+                output,
+                probes,
+                reach);
     }
 
     public Observations usingOfTimeout(OptionalInt percent) {
         return new Observations(
-                elapsedNanos, isInWorkload, toleratedRace, stubs, passedCases, percent, measurement, output, probes);
+                elapsedNanos,
+                isInWorkload,
+                toleratedRace,
+                stubs,
+                passedCases,
+                percent,
+                measurement,
+                output,
+                probes,
+                reach);
     }
 
     public Observations printing(TestOutput printed) {
@@ -94,12 +143,22 @@ public record Observations(
                 timeoutPercent,
                 measurement,
                 printed,
-                probes);
+                probes,
+                reach);
     }
 
     public Observations measuring(Optional<Measurement> counts) {
         return new Observations(
-                elapsedNanos, isInWorkload, toleratedRace, stubs, passedCases, timeoutPercent, counts, output, probes);
+                elapsedNanos,
+                isInWorkload,
+                toleratedRace,
+                stubs,
+                passedCases,
+                timeoutPercent,
+                counts,
+                output,
+                probes,
+                reach);
     }
 
     public Observations covering(BitSet reached) {
@@ -112,6 +171,21 @@ public record Observations(
                 timeoutPercent,
                 measurement,
                 output,
-                reached);
+                reached,
+                reach);
+    }
+
+    public Observations exploring(Reach explored) {
+        return new Observations(
+                elapsedNanos,
+                isInWorkload,
+                toleratedRace,
+                stubs,
+                passedCases,
+                timeoutPercent,
+                measurement,
+                output,
+                probes,
+                explored);
     }
 }

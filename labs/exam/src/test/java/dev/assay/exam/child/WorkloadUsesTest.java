@@ -49,9 +49,9 @@ class WorkloadUsesTest {
 
     private static List<String> problems(String stress, Map<String, String> testByPart) throws Exception {
         WorkloadUses uses = new WorkloadUses();
-        uses.add(Lab.class.getMethod(stress), "STRESS");
+        uses.add(Lab.class.getMethod(stress), "X1", "STRESS");
         for (Map.Entry<String, String> test : testByPart.entrySet()) {
-            uses.add(Lab.class.getMethod(test.getValue()), test.getKey());
+            uses.add(Lab.class.getMethod(test.getValue()), test.getKey() + "1", test.getKey());
         }
         return uses.problems();
     }

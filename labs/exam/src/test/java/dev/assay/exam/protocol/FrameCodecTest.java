@@ -87,7 +87,8 @@ class FrameCodecTest {
                     .observing(_ -> new Observations(5, true, Optional.of("a race"), List.of("A#b:3"), 7, OptionalInt.of(40),
                             Optional.of(new Measurement(Measurement.Quantity.MEMORY, Measurement.Bound.LINEAR,
                                     List.of(new Measurement.Point(8, 3), new Measurement.Point(16, 1L << 40)), true)),
-                            new TestOutput("the end\n", 1L << 33), BitSet.valueOf(new long[] {5, 1}))),
+                            new TestOutput("the end\n", 1L << 33), BitSet.valueOf(new long[] {5, 1}),
+                            new Reach(1L << 35, List.of(new Reach.Situation("EXPIRY/SLOW", "X1", 3, true))))),
             new Skipped("A2", "A1"),
             new Printed("hello\n", 17),
             new Discovered(

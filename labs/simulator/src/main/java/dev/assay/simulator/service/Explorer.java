@@ -1,6 +1,7 @@
 package dev.assay.simulator.service;
 
 import dev.assay.simulator.Schedule;
+import dev.assay.simulator.SituationLog;
 import dev.assay.simulator.Violation;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,6 +124,23 @@ public final class Explorer {
     }
 
     /**
+     * Combines two disturbances, such as a pause of one request and a failure of its rival, or a failure and a second
+     * one during the recovery. Tries the first at each call that it selects. In each of those runs, it then tries the
+     * second at each later call that it selects, including calls that only the first has caused. The setup's own faults
+     * apply to all other calls. The scenario must also pass without the second disturbance, and without both.
+     *
+     * @param maxRuns at least 3; if more are needed, the schedule draws a sample, so a submission that makes many calls
+     *     does not take longer
+     * @return the number of runs
+     */
+    public int everyPair(int maxRuns, Disturbance first, Disturbance second, Scenario scenario) {
+        if (maxRuns < 3) {
+            throw new IllegalArgumentException("maxRuns is %d; it must be at least 3".formatted(maxRuns));
+        }
+        return new PairSearch(setup, List.of(first, second), scenario).run(maxRuns);
+    }
+
+    /**
      * All orders in which what happens at the same moment can happen. Port calls should take no time, so that
      * everything does.
      *
@@ -134,7 +152,8 @@ public final class Explorer {
         int runs = 0;
         do {
             runs++;
-            run(setup.withChooser(choices), "in one of the possible orders of the requests", scenario);
+            SituationLog.exhaustively(
+                    () -> run(setup.withChooser(choices), "in one of the possible orders of the requests", scenario));
         } while (runs < mostRuns && choices.next());
         return runs;
     }
@@ -167,7 +186,7 @@ public final class Explorer {
      */
     public static void tryOne(Schedule schedule, Runnable run) {
         if (schedule.trial().entersWorld()) {
-            run.run();
+            SituationLog.exhaustively(run);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.assay.simulator.service;
 
+import dev.assay.simulator.CallOutcome;
 import dev.assay.simulator.FixedText;
 import java.util.Collection;
 import java.util.List;
@@ -59,6 +60,20 @@ public sealed interface Fault {
      * @param mostMillis after this it goes on anyway: the other may be waiting for it
      */
     record PauseFor(Supplier<Request<?>> other, long mostMillis) implements Fault {}
+
+    /** How a call with this fault ends, if its service is up. */
+    default CallOutcome outcome() {
+        return switch (this) {
+            case None _ -> CallOutcome.ANSWERED;
+            case CrashBefore _, CrashAfter _ -> CallOutcome.CRASH;
+            case LostRequest _, Dropped _ -> CallOutcome.LOST_REQUEST;
+            case LostReply _ -> CallOutcome.LOST_REPLY;
+            case LateEffect _ -> CallOutcome.LATE_EFFECT;
+            case Damaged _ -> CallOutcome.DAMAGED;
+            case Refused _ -> CallOutcome.REFUSED;
+            case Pause _, PauseFor _ -> CallOutcome.SLOW;
+        };
+    }
 
     /** Its kind as fixed text, without the call that it strikes; empty for {@link None}. */
     default String kind() {

@@ -4,6 +4,8 @@ import dev.assay.simulator.Mix;
 import dev.assay.simulator.Schedule;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 
 /** Decides what goes wrong: one decision for every port call, before it leaves. */
 @FunctionalInterface
@@ -42,5 +44,16 @@ public interface Faults {
             schedule.trial().faultIsDrawn(call);
             return kept.get((int) Mix.bounded(Mix.mix(draw), kept.size()));
         };
+    }
+
+    /**
+     * One fault at many calls in a row. The result counts calls, so create it for each world.
+     *
+     * @param calls the calls that are counted, from 0
+     * @param streak which of them fail; see {@link dev.assay.simulator.Draw#streak}
+     */
+    static Faults streak(Predicate<PortCall> calls, IntPredicate streak, Fault fault) {
+        int[] seen = {0};
+        return call -> calls.test(call) && streak.test(seen[0]++) ? fault : NONE;
     }
 }

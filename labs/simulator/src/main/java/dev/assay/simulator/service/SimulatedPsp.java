@@ -12,6 +12,7 @@ import dev.assay.kit.port.TransferStatus;
 import dev.assay.kit.port.Unavailable;
 import dev.assay.simulator.Schedule;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,7 @@ public final class SimulatedPsp implements Psp {
     private final Service service = new Service("psp");
     private final Map<String, Used> keys = new LinkedHashMap<>();
     private final Map<String, Payment> payments = new LinkedHashMap<>();
+    private final Map<String, List<Payment>> byReference = new HashMap<>();
     private final Map<String, Transfer> transfers = new LinkedHashMap<>();
     private final List<Asked> asked = new ArrayList<>();
     private final List<Settled> settled = new ArrayList<>();
@@ -116,7 +118,10 @@ public final class SimulatedPsp implements Psp {
 
     /** The payments with a reference, oldest first. */
     public List<PspPayment> payments(String reference) {
-        return payments().stream().filter(payment -> payment.reference().equals(reference)).toList();
+        if (world.isRecorded()) {
+            payments.values().forEach(payment -> world.reads(service.name(), payment.now.reference()));
+        }
+        return byReference.getOrDefault(reference, List.of()).stream().map(payment -> payment.now).toList();
     }
 
     /** All transfers, oldest first. */
@@ -283,6 +288,7 @@ public final class SimulatedPsp implements Psp {
         payment.now = new PspPayment(id, request.reference(), course.first(), request.amount(), 0,
                 isHosted ? "https://psp.example/page/" + id : "", "");
         payments.put(id, payment);
+        byReference.computeIfAbsent(request.reference(), _ -> new ArrayList<>()).add(payment);
         turn(payment, reached(request, course.first()), true);
         if (course.lastAfterMillis() > 0) {
             world.after(course.lastAfterMillis(), () -> {

@@ -3,6 +3,7 @@ package dev.assay.simulator.service;
 import dev.assay.kit.port.PortException;
 import dev.assay.kit.port.TxAborted;
 import dev.assay.simulator.Blame;
+import dev.assay.simulator.CallOutcome;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.LabCrash;
 import dev.assay.simulator.Schedule;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -81,6 +83,7 @@ public final class World {
     private final List<PortCall> calls = new ArrayList<>();
     private final List<Fault> injected = new ArrayList<>();
     private final List<Watcher> watchers = new ArrayList<>();
+    private final List<BiConsumer<PortCall, CallOutcome>> callObservers = new ArrayList<>();
     private final Trial trial;
     private final FaultInjector injector;
     private final Chronicle chronicle;
@@ -191,6 +194,22 @@ public final class World {
     /** The faults that have struck so far, in their order; see {@link Fault#kinds}. */
     public List<Fault> injectedFaults() {
         return List.copyOf(injected);
+    }
+
+    /**
+     * Tells an observer of each port call before it leaves, with the outcome that its fault or an outage gives it. The
+     * observer is meant to report {@link dev.assay.simulator.DangerousSituation}s, so it must not throw or change anything.
+     * It is not called while a run is recorded, because what it reads would appear in the trace.
+     */
+    public void onCall(BiConsumer<PortCall, CallOutcome> observer) {
+        if (!isRecorded()) {
+            callObservers.add(observer);
+        }
+    }
+
+    /** Which of its trial's worlds this is. */
+    int number() {
+        return injector.number();
     }
 
     /** Has this done after so long. */
@@ -452,6 +471,9 @@ public final class World {
         Fault fault = injector.faultAt(task, port, call, timeoutMillis);
         if (!(fault instanceof Fault.None)) {
             injected.add(fault);
+        }
+        for (BiConsumer<PortCall, CallOutcome> observer : callObservers) {
+            observer.accept(call, port.isDownAt(nowNanos) ? CallOutcome.LOST_REQUEST : fault.outcome());
         }
         pauseBefore(task, fault);
         return new RoundTrip<>(

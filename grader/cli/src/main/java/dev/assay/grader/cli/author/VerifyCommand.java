@@ -126,7 +126,8 @@ public final class VerifyCommand extends LabCommand {
     @Option(
             names = "--strict",
             description = "Treat the advice that this command prints as a failure. It prints advice when a failure of a"
-                    + " hidden test has no statement for students, when no public test covers a class, and"
+                    + " hidden test has no statement for students, when no public test covers a class,"
+                    + " when the graded tests reach a dangerous situation too rarely, and"
                     + " when no buggy solution of a lab in a pack targets a test.")
     private boolean strict;
 
@@ -159,7 +160,10 @@ public final class VerifyCommand extends LabCommand {
     @Mixin
     private SandboxLevelOption level;
 
-    @Option(names = "--verbose", description = "Print each solution on standard error as it is checked.")
+    @Option(
+            names = "--verbose",
+            description = "Print each solution on standard error as it is checked, and list how many schedules of which"
+                    + " tests reach each dangerous situation.")
     private boolean verbose;
 
     @Override
@@ -273,6 +277,9 @@ public final class VerifyCommand extends LabCommand {
                     // With --strict, advice is a problem, and the last line has to say so.
                     boolean failsOnAdvice = strict && report.holds() && !report.advice().isEmpty();
                     print((failsOnAdvice ? report.with(List.of("--strict allows no advice"), List.of()) : report).text());
+                    if (verbose) {
+                        print(report.situations().table());
+                    }
                     writeMatrix(report);
                     reports.add(report);
                 } catch (InvalidLab | DiscoveryFailed e) {
