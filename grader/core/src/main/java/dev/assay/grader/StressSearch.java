@@ -28,7 +28,7 @@ public record StressSearch(long seed, int runs, int atOnce) {
     /** The seed of a search for which none is given. */
     public static final long DEFAULT_SEED = 1;
 
-    /** Up to about 30 seconds on two cores in the labs that come with Assay. */
+    /** The most runs of a search for which no number is given. */
     public static final int DEFAULT_RUNS = 100;
 
     /**
@@ -54,19 +54,21 @@ public record StressSearch(long seed, int runs, int atOnce) {
      */
     public Optional<Stop> search(
             ExaminationRequest request, Function<ExaminationRequest, ExaminationResult> examine, IntConsumer progress) {
-        return search(0, request, examine, progress);
+        return search(0, WorkLimit.none(), request, examine, progress);
     }
 
     /**
      * Searches for the bug to fix first. After a failure, the search continues with the tests of earlier steps, because
      * their code may be the cause. A test that needs unwritten code does not end the search for the others.
      *
+     * @param limit may end the search early, and tells afterwards how many runs were made
      * @return the run that found the earliest step's bug, or else the first run that met unwritten code, with the
      *     failures of all runs as its outcomes; empty if all runs pass
      */
     public Optional<Stop> searchInOrder(
             ExaminationRequest request,
             WorkOrder order,
+            WorkLimit limit,
             Function<ExaminationRequest, ExaminationResult> examine,
             IntConsumer progress) {
         Map<String, Outcome> outcomes = new LinkedHashMap<>();
@@ -74,7 +76,7 @@ public record StressSearch(long seed, int runs, int atOnce) {
         List<LabManifest.Test> tests = request.tests();
         int runsDone = 0;
         while (!tests.isEmpty()) {
-            Optional<Stop> next = search(runsDone, request.withTests(tests), examine, progress);
+            Optional<Stop> next = search(runsDone, limit, request.withTests(tests), examine, progress);
             if (next.isEmpty()) {
                 break;
             }
@@ -104,21 +106,24 @@ public record StressSearch(long seed, int runs, int atOnce) {
         return found;
     }
 
-    private Optional<Stop> search(
+    Optional<Stop> search(
             int runsDone,
+            WorkLimit limit,
             ExaminationRequest request,
             Function<ExaminationRequest, ExaminationResult> examine,
             IntConsumer progress) {
+        limit.discardFrom(runsDone);
         List<Long> seeds = rootSeeds();
         AtomicInteger firstStop = new AtomicInteger(runs);
         AtomicInteger passed = new AtomicInteger(runsDone);
         List<Optional<Stop>> results =
                 Parallel.map(IntStream.range(runsDone, runs).boxed().toList(), atOnce, index -> {
-                    if (index > firstStop.get()) {
+                    if (index > firstStop.get() || index >= limit.allowed(runs)) {
                         return Optional.empty();
                     }
                     ExaminationRequest seeded = request.withSeed(seeds.get(index), 1);
                     ExaminationResult result = examine.apply(seeded);
+                    limit.add(index, result);
                     if (result instanceof ExaminationResult.Outcomes all
                             && all.outcomes().stream().allMatch(Outcome::hasPassed)) {
                         progress.accept(passed.incrementAndGet());
@@ -127,6 +132,6 @@ public record StressSearch(long seed, int runs, int atOnce) {
                     firstStop.accumulateAndGet(index, Math::min);
                     return Optional.of(new Stop(index + 1, seeded, result));
                 });
-        return results.stream().flatMap(Optional::stream).findFirst();
+        return results.stream().flatMap(Optional::stream).findFirst().filter(stop -> stop.run() <= limit.allowed(runs));
     }
 }

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.exam.protocol.Observations;
+import dev.assay.exam.protocol.Reach;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Outcome;
@@ -12,6 +14,7 @@ import dev.assay.grader.lab.SampleLab;
 import dev.assay.grader.score.SampleOutcomes;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -56,5 +59,41 @@ class StressSearchTest {
                         passed -> {})
                 .isEmpty());
         assertEquals(50, seeds.size());
+    }
+
+    @Test
+    void countedWorkEndsTheSearchAtTheSameRunWithAnyNumberOfThreads() {
+        Outcome passed = new Outcome(
+                "P1",
+                Outcome.Status.PASSED,
+                "",
+                "",
+                "",
+                0,
+                -1,
+                1,
+                0,
+                "",
+                Optional.empty(),
+                "",
+                "",
+                Observations.NONE.exploring(new Reach(10, List.of())));
+        Outcome failed = new Outcome("P1", Outcome.Status.FAILED, "M1", "Wrong.", "", 0, 0, 1, 5, "");
+        for (int atOnce : List.of(1, 8)) {
+            StressSearch search = new StressSearch(1, 100, atOnce);
+            long eighth = search.rootSeeds().get(7);
+            for (int work : List.of(70, 71)) {
+                WorkLimit limit = new WorkLimit(work);
+                Optional<StressSearch.Stop> stop = search.search(
+                        0,
+                        limit,
+                        REQUEST,
+                        request -> SampleOutcomes.outcomes(request.rootSeed() == eighth ? failed : passed),
+                        _ -> {});
+                assertEquals(work == 71, stop.isPresent());
+                assertEquals(
+                        work == 71 ? 8 : 7, stop.map(StressSearch.Stop::run).orElse(limit.allowed(100)));
+            }
+        }
     }
 }

@@ -3,6 +3,7 @@ package dev.assay.grader.cli.student;
 import dev.assay.grader.StressSearch;
 import dev.assay.grader.SubmissionBuild;
 import dev.assay.grader.SubmissionBuilder;
+import dev.assay.grader.WorkLimit;
 import dev.assay.grader.admit.Refusal;
 import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.cli.support.ExitCode;
@@ -93,8 +94,9 @@ public final class StressCommand extends LabCommand {
     @Option(
             names = "--runs",
             paramLabel = "N",
-            description = "Number of runs (default: ${DEFAULT-VALUE}). Each run executes all stress tests with new"
-                    + " random choices.")
+            description =
+                    "Number of runs. Each run executes all stress tests with new random choices. By default, the"
+                            + " search ends after ${DEFAULT-VALUE} runs or a fixed amount of counted work, whichever comes first.")
     private int runs = StressSearch.DEFAULT_RUNS;
 
     @Option(
@@ -134,7 +136,10 @@ public final class StressCommand extends LabCommand {
             SubmissionBuild build = new SubmissionBuilder(program, compiler).build(lab, named.path());
             if (build instanceof SubmissionBuild.Ready(var sources, var classes, var fit)) {
                 UnwrittenCode unwritten = UnwrittenCode.in(lab, classes, sources.files());
-                line.show("starting %d runs".formatted(runs));
+                WorkLimit limit = spec.commandLine().getParseResult().hasMatchedOption("--runs")
+                        ? WorkLimit.none()
+                        : WorkLimit.standard();
+                line.show("starting up to %d runs".formatted(runs));
                 Optional<StressSearch.Stop> stop = new StressSearch(
                                 seed, runs, Runtime.getRuntime().availableProcessors())
                         .searchInOrder(
@@ -142,11 +147,12 @@ public final class StressCommand extends LabCommand {
                                         .withTests(selected.tests())
                                         .tracing(),
                                 new WorkOrder(selected, unwritten),
+                                limit,
                                 request -> examiner.examine(request, ExaminationProgress.NONE),
-                                passed -> line.show("%d of %d runs have passed".formatted(passed, runs)));
+                                passed -> line.show("%d of up to %d runs have passed".formatted(passed, runs)));
                 line.clear();
                 return stop.isEmpty()
-                        ? reportNothing(selected, named.path(), page)
+                        ? reportNothing(limit.allowed(runs), selected, named.path(), page)
                         : report(
                                 stop.get(),
                                 scorer(program, lab, selected),
@@ -184,12 +190,17 @@ public final class StressCommand extends LabCommand {
                         .toList());
     }
 
-    private int reportNothing(LabManifest lab, String path, FailurePage page) {
+    private int reportNothing(int runsMade, LabManifest lab, String path, FailurePage page) {
         page.clear(lab.tests().stream().map(LabManifest.Test::id).toList());
         terminal.out()
-                .println(("No bug found in %d runs with seed %d. There may still be bugs: --seed %d tries different"
+                .println(("No bug found in %d %s with seed %d. There may still be bugs: --seed %d tries different"
                                 + " runs.")
-                        .formatted(runs, seed, seed + 1));
+                        .formatted(runsMade, runsMade == 1 ? "run" : "runs", seed, seed + 1));
+        if (runsMade < runs) {
+            terminal.out()
+                    .println("The search ended after its default amount of work. --runs %d searches longer."
+                            .formatted(runs));
+        }
         new AfterPassing(lab, selection.step(lab), style().of(path, out.toString()))
                 .nextStep()
                 .ifPresent(terminal.out()::println);

@@ -54,7 +54,7 @@ public final class StudentPackage {
             RandomStream random = schedule.stream("input");
                         int size = 1 + random.nextInt(20);
                         // Build an input of this size, pass it to `solution`, and check the result with Require.""";
-    private static final String STRESS = "`./assay stress` searches for bugs that the tests miss, in about 30 seconds. ";
+    private static final String STRESS = "`./assay stress` searches for bugs that the tests miss, usually within a minute. ";
     private static final String HIDDEN_TESTS =
             "The tests here give no points. Your score comes from hidden tests, which check more.";
     private static final String OPEN_TESTS = "`./assay check` runs the graded tests and shows a practice score."
