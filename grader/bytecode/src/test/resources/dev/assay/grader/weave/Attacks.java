@@ -160,4 +160,6 @@ public class Attacks {
     static void f142_oneBufferSearchBack() { n += new StringBuffer("a".repeat(1 << 17)).lastIndexOf("b" + "a".repeat(1 << 16)); }
     static void f143_hashOfCopies() { String s = "a".repeat(1 << 20); for (int i = 0; i < 2_000; i++) n += new String(s).hashCode(); }
     static void f144_failingScan() { String s = "\u0100".repeat(1 << 20); for (int i = 0; i < 1_000; i++) try { s.offsetByCodePoints(0, 1 << 21); } catch (IndexOutOfBoundsException e) { n++; } }
+    static void f145_nearMatches() { n += "a".repeat(1 << 15).indexOf("a".repeat(1 << 13) + "b", 0, 1 << 15); }
+    static void f146_printAsStream() throws Exception { java.io.OutputStream out = new java.io.PrintStream(java.io.OutputStream.nullOutputStream()); for (int i = 0; i < 750_000; i++) { out.write(1); out.write(2); out.write(3); out.write(4); } }
 }

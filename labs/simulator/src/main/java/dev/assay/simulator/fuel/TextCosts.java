@@ -47,11 +47,15 @@ public final class TextCosts {
         int last = Math.clamp(end, 0, Bulk.length(text)) - Bulk.length(part);
         for (int at = Math.max(from, 0); at <= last && Bulk.length(part) > 0; at++) {
             int found = candidate(text, part.charAt(0), at, last + 1);
-            if (found < 0
-                    || found > last
-                    || commonPrefix(text, false, found, part, 0, part.length()) == part.length()) {
+            if (found < 0 || found > last) {
                 return;
             }
+            int same = commonPrefix(text, false, found, part, 0, part.length());
+            if (same == part.length()) {
+                return;
+            }
+            // The JDK reads a near match one character at a time, so the bulk rate is too low for a long one.
+            Fuel.charge(same < SHORT ? 0 : 2 * same);
             at = found;
         }
     }

@@ -113,6 +113,7 @@ public record CallPrices(ClassOwnership ownership) {
             case "java/lang/StringBuilder", "java/lang/StringBuffer" -> List.of("BuilderCosts", "TextCosts");
             case "java/lang/Double", "java/lang/Float" -> List.of("NumberCosts$Decimal");
             case "java/text/DecimalFormat" -> List.of("NumberCosts$Format");
+            case "java/io/OutputStream", "java/io/FilterOutputStream" -> List.of("StreamCosts");
             case "java/lang/Boolean" -> List.of("NumberCosts$Truth");
             case "java/lang/AssertionError" -> List.of("ExceptionCosts$Assertion", "ExceptionCosts");
             case String _ when WHOLE_NUMBERS.contains(owner) -> List.of("NumberCosts");

@@ -1,0 +1,25 @@
+package dev.assay.simulator.fuel;
+
+import java.io.PrintStream;
+
+/** What writing to an {@code OutputStream} costs. It may be {@code System.out}, which is slow and not metered. */
+public final class StreamCosts {
+    private static final int PRINT_STEPS = 100;
+
+    private StreamCosts() {}
+
+    public static void write(Object stream, int octet) {
+        if (stream instanceof PrintStream) {
+            Fuel.charge(PRINT_STEPS);
+        }
+    }
+
+    public static void write(Object stream, Object array) {
+        write(stream, array, 0, Integer.MAX_VALUE);
+    }
+
+    public static void write(Object stream, Object array, int start, int length) {
+        write(stream, 0);
+        RangeCosts.write(stream, array, start, length);
+    }
+}
