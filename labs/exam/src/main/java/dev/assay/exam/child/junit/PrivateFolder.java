@@ -102,19 +102,34 @@ public final class PrivateFolder {
         }
     }
 
+    /** Watches the disk from now on. A file system that reports no size, such as ramfs, has no limit. */
+    DiskWatch watchDisk() throws InterruptedException {
+        File disk = root.toFile();
+        return new DiskWatch(
+                root, Stream.concat(folders.stream(), files.keySet().stream()).toList(), () -> {
+                    long free = disk.getTotalSpace() == 0 ? MAX_BYTES : disk.getUsableSpace();
+                    return free >= MAX_BYTES ? free : free + usedBytes();
+                });
+    }
+
     /** Whether the folder has too many bytes or files. They may change while they are counted. */
     boolean isFull() {
+        return usedBytes() >= MAX_BYTES;
+    }
+
+    /** Too many files count as {@link #MAX_BYTES}. */
+    private long usedBytes() {
         Deque<File> open = new ArrayDeque<>(List.of(root.toFile()));
         long bytes = 0;
         for (int count = 0; !open.isEmpty(); count++) {
             File next = open.pop();
             bytes += next.length();
             if (bytes >= MAX_BYTES || count > MAX_FILES + files.size()) {
-                return true;
+                return MAX_BYTES;
             }
             Stream.ofNullable(next.listFiles()).flatMap(Stream::of).forEach(open::push);
         }
-        return false;
+        return bytes;
     }
 
     /** A message without the folder's name, which differs between runs. */

@@ -88,19 +88,16 @@ public final class StandardTests {
         }
     }
 
-    private Finished run(JUnitTests junit, ExaminationOrder.Test test) {
+    private Finished run(JUnitTests junit, ExaminationOrder.Test test) throws IOException, InterruptedException {
         long start = System.nanoTime();
         try (var watchdog = new TestWatchdog(test, order.fuelPerTest() + test.minFuel(), ownThreads, channel, folder)) {
             Finished done = junit.run(test);
             var _ = Thread.interrupted();
-            if (folder.isFull()) {
-                return TestWatchdog.full(test.id());
-            }
-            return TimeLimits.exceeded()
+            return watchdog.confirm(TimeLimits.exceeded()
                     .filter(_ -> done.status() == Finished.Status.PASSED)
                     .map(limit -> watchdog.timedOut(limit, Optional.empty()))
                     .orElse(done.saying(folder.withoutName(done.message())))
-                    .observing(seen -> seen.lasting(System.nanoTime() - start));
+                    .observing(seen -> seen.lasting(System.nanoTime() - start)));
         }
     }
 

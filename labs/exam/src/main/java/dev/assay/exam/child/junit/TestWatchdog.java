@@ -4,6 +4,7 @@ import com.sun.management.OperatingSystemMXBean;
 import dev.assay.exam.child.io.Channel;
 import dev.assay.exam.child.io.TestOutputs;
 import dev.assay.exam.child.verdict.FaultAttribution;
+import dev.assay.exam.protocol.ChildFailed;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Finished;
 import dev.assay.exam.protocol.Frame;
@@ -37,6 +38,7 @@ final class TestWatchdog implements AutoCloseable {
     private final PrivateFolder folder;
     private final Thread watchdog;
     private final Thread onExit = new Thread(this::exiting);
+    private final DiskWatch disk;
     private boolean isClosed;
 
     /**
@@ -45,16 +47,14 @@ final class TestWatchdog implements AutoCloseable {
      * @param ownThreads those that are not the test's, apart from the calling thread; the watchdog adds its own
      */
     TestWatchdog(
-            ExaminationOrder.Test test,
-            long limitNanos,
-            Set<Thread> ownThreads,
-            Channel channel,
-            PrivateFolder folder) {
+            ExaminationOrder.Test test, long limitNanos, Set<Thread> ownThreads, Channel channel, PrivateFolder folder)
+            throws InterruptedException {
         this.testId = test.id();
         this.limitNanos = limitNanos;
         this.ownThreads = ownThreads;
         this.channel = channel;
         this.folder = folder;
+        this.disk = folder.watchDisk();
         // Most tests end before the first look, and never load the management classes.
         Duration firstLook = INTERVAL.multipliedBy(test.timeoutFactor() > 0 ? 1 : 5);
         watchdog = Thread.ofPlatform().daemon().name("test watchdog").unstarted(() -> watch(firstLook));
@@ -80,14 +80,11 @@ final class TestWatchdog implements AutoCloseable {
                 waitedNanos += (isComputing ? INTERVAL.toNanos() / 20 : INTERVAL.toNanos()) / extension;
                 CpuStopwatch.waited(isComputing ? 0 : INTERVAL.toNanos());
                 Optional<Duration> exceeded = TimeLimits.exceeded();
+                disk.sample();
                 if (folder.isFull()) {
                     stop(full(testId));
                 } else if (threads.size() > MAX_THREADS) {
-                    stop(spent(
-                            testId,
-                            "THREADS",
-                            "Your code ran more than %d threads at once.".formatted(MAX_THREADS),
-                            Optional.empty()));
+                    stop(tooManyThreads());
                 } else if (exceeded.isPresent()) {
                     stop(timedOut(exceeded.get(), studentFrame()));
                 } else if (cpuNanos > limitNanos) {
@@ -155,13 +152,42 @@ final class TestWatchdog implements AutoCloseable {
         return Arrays.asList(threads).subList(0, all.enumerate(threads));
     }
 
-    static Finished full(String testId) {
+    private static Finished full(String testId) {
         return spent(
                 testId,
                 "DISK",
                 "Your code filled the test's folder. The limits are %d MB and %d files."
                         .formatted(PrivateFolder.MAX_BYTES >> 20, PrivateFolder.MAX_FILES),
                 Optional.empty());
+    }
+
+    private Finished tooManyThreads() {
+        return spent(
+                testId,
+                "THREADS",
+                "Your code ran more than %d threads at once.".formatted(MAX_THREADS),
+                Optional.empty());
+    }
+
+    /**
+     * Checks the limits that a test can exceed between two looks, and then the machine.
+     *
+     * @return the verdict; the process ends instead after too many threads, or if the disk may have caused a failure
+     */
+    Finished confirm(Finished verdict) throws IOException, InterruptedException {
+        if (verdict.rule().equals("DISK") || folder.isFull()) {
+            return full(testId);
+        }
+        // Thread ids are consecutive, which saves most tests from loading the management classes.
+        if (new Thread(null, () -> {}, "probe", 0, false).threadId() > MAX_THREADS
+                && ManagementFactory.getThreadMXBean().getPeakThreadCount() > MAX_THREADS) {
+            halt(tooManyThreads().printing(TestOutputs.current()));
+        }
+        Optional<String> shortage = verdict.status() == Finished.Status.PASSED ? Optional.empty() : disk.shortage();
+        if (shortage.isPresent()) {
+            halt(new ChildFailed(shortage.get()));
+        }
+        return verdict;
     }
 
     private void timeOut(String message) throws IOException, InterruptedException {
@@ -185,8 +211,12 @@ final class TestWatchdog implements AutoCloseable {
     }
 
     private void stop(Finished verdict) throws IOException, InterruptedException {
+        halt(confirm(verdict).printing(TestOutputs.current()));
+    }
+
+    private void halt(Frame last) throws IOException, InterruptedException {
         synchronized (channel) {
-            send(verdict.printing(TestOutputs.current()));
+            send(last);
             Runtime.getRuntime().halt(0);
         }
     }
