@@ -1,5 +1,6 @@
 package dev.assay.grader;
 
+import dev.assay.exam.protocol.Tracing;
 import dev.assay.grader.admit.Admission;
 import dev.assay.grader.admit.AdmissionCheck;
 import dev.assay.grader.admit.ReferenceSolution;
@@ -8,6 +9,7 @@ import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.checkstyle.CheckstyleRun;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.compile.WorkLimit;
 import dev.assay.grader.design.Review;
 import dev.assay.grader.examine.ExaminationProgress;
 import dev.assay.grader.examine.ExaminationRequest;
@@ -27,6 +29,7 @@ import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.report.RunReport;
+import dev.assay.grader.score.Audience;
 import dev.assay.grader.score.GradeInputs;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorer;
@@ -55,6 +58,9 @@ import java.util.stream.Stream;
 public final class Grader implements AutoCloseable {
     private static final int SEED_FACTOR = 1;
 
+    /** From about this many submissions, building the start-up caches takes less time than they save. */
+    private static final int MIN_SUBMISSIONS_FOR_CACHES = 16;
+
     private final Installation installation;
     private final AotCaches caches;
     private final Compiler compiler;
@@ -66,6 +72,8 @@ public final class Grader implements AutoCloseable {
     private final List<Thread> preparations = new ArrayList<>();
     private final Object versionLock = new Object();
     private String version;
+    private Optional<Lab> latestLab = Optional.empty();
+    private Consumer<Lab> afterClose = _ -> {};
     private Optional<RepeatedChecks> repeatedChecks = Optional.empty();
 
     /**
@@ -112,6 +120,18 @@ public final class Grader implements AutoCloseable {
         compiler.cacheUse();
         examiner.cacheUse(lab);
         lab.manifest().checkstyle().ifPresent(_ -> checkstyle.cacheUse(lab));
+    }
+
+    /** Announces submissions that will be graded. If they are many, start-up caches are no longer postponed. */
+    public void expect(Stream<?> submissions) {
+        if (!caches.buildsMissing() && submissions.skip(MIN_SUBMISSIONS_FOR_CACHES - 1).findAny().isPresent()) {
+            caches.stopPostponing();
+        }
+    }
+
+    /** Sets what {@link #close} does last, with the lab that was graded last. It does not run if nothing was graded. */
+    public synchronized void afterClose(Consumer<Lab> action) {
+        afterClose = action;
     }
 
     /** Whether a process had to start without a cache that can be built. */
@@ -173,7 +193,17 @@ public final class Grader implements AutoCloseable {
      * @throws Rejected if there is no such thing; a thing that cannot be graded gets a verdict that says so
      */
     public Graded grade(Lab lab, String path, Watcher watcher) throws Rejected {
-        return grade(new Walk(lab, watcher), path, Optional.empty());
+        return grade(lab, path, Audience.INSTRUCTOR, watcher);
+    }
+
+    /** The same, but it may skip the traces that this audience does not see. */
+    public Graded grade(Lab lab, String path, Audience audience, Watcher watcher) throws Rejected {
+        Walk walk = new Walk(lab, watcher);
+        // Students see the whole message of a test with a design rule, and shrinking changes that message.
+        if (audience == Audience.STUDENT && lab.manifest().design().stream().allMatch(rule -> rule.test().isEmpty())) {
+            walk.traces = Tracing.PUBLIC_FAILURES;
+        }
+        return grade(walk, path, Optional.empty());
     }
 
     /**
@@ -241,10 +271,12 @@ public final class Grader implements AutoCloseable {
         }
         repeatedChecks.ifPresent(RepeatedChecks::endProcess);
         compiler.close();
+        latestLab.ifPresent(afterClose);
     }
 
     /** Does meanwhile, once, what the first submission would have to wait for in one step after the other. */
     private synchronized void getReady(Lab lab) {
+        latestLab = Optional.of(lab);
         if (preparations.isEmpty()) {
             prepare("starting the compiler", compiler::getReady);
             prepare("testing the sandbox", examiner::sandboxStatus);
@@ -284,6 +316,7 @@ public final class Grader implements AutoCloseable {
         private EarlierSolution.Built earlier = EarlierSolution.Built.NOTHING;
         private LabManifest stated;
         private boolean isOwnCode;
+        private Tracing traces = Tracing.FAILURES;
         private TestChoice choice = TestChoice.ALL;
         private Optional<RepeatedChecks> keptProcess = Optional.empty();
 
@@ -351,7 +384,7 @@ public final class Grader implements AutoCloseable {
             SubmissionBuild build;
             try {
                 build = builder.build(lab, submission, this);
-            } catch (AdmissionCheck.Failure failure) {
+            } catch (AdmissionCheck.Failure | WorkLimit.HeapFull failure) {
                 return new Graded.Trouble(failure.getMessage(), run(Optional.of(submission), Optional.empty()));
             }
             return switch (build) {
@@ -365,7 +398,7 @@ public final class Grader implements AutoCloseable {
                             unwritten,
                             ExaminationRequest.of(lab, StubMarks.addedTo(earlier.with(admitted), unwritten.stubs()))
                                     .withReference(reference(lab))
-                                    .tracing());
+                                    .tracing(traces));
                 }
             };
         }

@@ -1,8 +1,8 @@
 package dev.assay.grader.aot;
 
+import dev.assay.grader.io.CacheFiles;
 import dev.assay.grader.io.Sha256;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -10,14 +10,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.zip.CRC32;
 
 /**
  * The caches of one folder. The name of each says what it is for ({@code javac}), a digest of all that it depends on,
@@ -39,7 +37,7 @@ public final class AotCaches {
     private final Optional<Path> folder;
     private final Consumer<String> announce;
     private final Map<String, CacheUse> known = new HashMap<>();
-    private final boolean postpones;
+    private volatile boolean postpones;
     private boolean hasMissing;
 
     private AotCaches(Optional<Path> folder, Consumer<String> announce, boolean postpones) {
@@ -77,7 +75,7 @@ public final class AotCaches {
      * @param rehearsal the work by which it is made
      */
     public synchronized CacheUse use(String name, JvmStart start, TrainingRun rehearsal) {
-        if (folder.isEmpty() || OFF.equals(System.getProperty(SWITCH))) {
+        if (isOff()) {
             return CacheUse.none("switched off");
         }
         try {
@@ -105,27 +103,45 @@ public final class AotCaches {
             return earlier.get();
         }
         Missing cache = new Missing(folder, name, start, rehearsal);
-        if (postpones) {
-            hasMissing = true;
-            return CacheUse.none("not built yet");
-        }
-        return make(stem, cache);
+        return postpones ? postponed() : make(stem, cache);
     }
 
     /** The finished cache, or the recorded reason why it cannot be built. Empty if there is neither. */
     private Optional<CacheUse> earlierResult(Path folder, String stem) throws IOException {
-        for (Path file : filesOf(folder, stem)) {
-            if (isWhole(file)) {
-                return Optional.of(CacheUse.of(file));
-            }
-            announce.accept("%s is damaged and will be rebuilt".formatted(file));
-            Files.deleteIfExists(file);
+        Optional<Path> file = CacheFiles.find(folder, stem, SUFFIX, announce);
+        if (file.isPresent()) {
+            return file.map(CacheUse::of);
         }
         Path failure = failureOf(folder, stem);
         List<String> reasons = Files.exists(failure) ? Files.readAllLines(failure) : List.of();
         return reasons.size() >= MAX_ATTEMPTS
                 ? Optional.of(CacheUse.none("%s (delete %s to retry)".formatted(reasons.getLast(), failure)))
                 : Optional.empty();
+    }
+
+    /** Whether a missing cache is built when it is requested. */
+    public boolean buildsMissing() {
+        return folder.isPresent() && !postpones;
+    }
+
+    /** From now on, builds a missing cache when it is requested. */
+    public synchronized void stopPostponing() {
+        postpones = false;
+        hasMissing = false;
+        known.clear();
+    }
+
+    /** The answer for a cache whose creation is postponed. */
+    public synchronized CacheUse postponed() {
+        if (isOff()) {
+            return CacheUse.none("switched off");
+        }
+        hasMissing = true;
+        return CacheUse.none("not built yet");
+    }
+
+    private boolean isOff() {
+        return folder.isEmpty() || OFF.equals(System.getProperty(SWITCH));
     }
 
     /** Whether a cache was requested whose creation is postponed. */
@@ -146,8 +162,7 @@ public final class AotCaches {
         announce.accept("building a start-up cache (once per machine): " + name);
         try {
             Path made = new CacheTraining(drafts, cache.start()).make(stem, cache.rehearsal());
-            Path file = folder.resolve("%s-%s%s".formatted(stem, checksum(made), SUFFIX));
-            CacheTraining.publish(made, file);
+            Path file = CacheFiles.publish(made, folder, stem, SUFFIX, announce);
             Files.deleteIfExists(failureOf(folder, stem));
             deleteOutdated(folder, name, stem);
             return CacheUse.of(file);
@@ -179,15 +194,6 @@ public final class AotCaches {
         }
     }
 
-    private static List<Path> filesOf(Path folder, String stem) throws IOException {
-        List<Path> files = new ArrayList<>();
-        try (DirectoryStream<Path> all = Files.newDirectoryStream(folder, stem + "-*" + SUFFIX)) {
-            all.forEach(files::add);
-        }
-        files.sort(null);
-        return files;
-    }
-
     /**
      * What was made for jars, flags or a JDK that are no longer these. Who still runs with one does not need a name.
      */
@@ -204,21 +210,6 @@ public final class AotCaches {
         }
     }
 
-    private static boolean isWhole(Path file) throws IOException {
-        return file.getFileName().toString().endsWith("-" + checksum(file) + SUFFIX);
-    }
-
-    private static String checksum(Path file) throws IOException {
-        CRC32 crc = new CRC32();
-        byte[] buffer = new byte[1 << 18];
-        try (InputStream in = Files.newInputStream(file)) {
-            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-                crc.update(buffer, 0, count);
-            }
-        }
-        return HexFormat.of().toHexDigits((int) crc.getValue());
-    }
-
     /**
      * Digest of all that a cache depends on: the JDK's build and place, the options, every jar's path, size and time.
      */
@@ -227,12 +218,14 @@ public final class AotCaches {
         add(digest, System.getProperty("java.runtime.version"));
         add(digest, System.getProperty("java.vm.vendor"));
         add(digest, System.getProperty("os.arch"));
-        List<Path> files = new ArrayList<>(start.classPath());
-        files.add(Path.of(System.getProperty("java.home"), "lib", "modules").toAbsolutePath());
-        for (Path file : files) {
+        add(digest, CacheTraining.NO_MACHINE_CODE);
+        // The JVM itself checks no more: not the time of its modules, and that of a jar in seconds, as tar keeps it.
+        Path modules = Path.of(System.getProperty("java.home"), "lib", "modules").toAbsolutePath();
+        add(digest, modules + " " + Files.size(modules));
+        for (Path file : start.classPath()) {
             BasicFileAttributes facts = Files.readAttributes(file, BasicFileAttributes.class);
             add(digest, file.toString());
-            add(digest, facts.size() + " " + facts.lastModifiedTime().toMillis());
+            add(digest, facts.size() + " " + facts.lastModifiedTime().toInstant().getEpochSecond());
         }
         start.flags().forEach(flag -> add(digest, flag));
         add(digest, start.main());

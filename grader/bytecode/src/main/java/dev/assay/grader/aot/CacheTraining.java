@@ -6,8 +6,6 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,6 +17,9 @@ import java.util.concurrent.TimeUnit;
  * start a program; so a rehearsal never runs what somebody has handed in.
  */
 final class CacheTraining {
+    /** By default, a cache includes adapters that are compiled for this processor, and crash the JVM on an older one. */
+    static final String NO_MACHINE_CODE = "-XX:-AOTAdapterCaching";
+
     private static final int PATIENCE_SECONDS = 120;
     private static final int PATIENCE_WITH_CHECK_SECONDS = 30;
 
@@ -64,20 +65,9 @@ final class CacheTraining {
         }
     }
 
-    /** Puts a cache into its place, where everybody can read it: children may have another user. */
-    static void publish(Path draft, Path file) throws IOException {
-        try {
-            if (Files.getFileStore(draft).supportsFileAttributeView("posix")) {
-                Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("r--r--r--"));
-            }
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        } finally {
-            Files.deleteIfExists(draft);
-        }
-    }
-
     private void record(Path scratch, Path cache, TrainingRun rehearsal) throws IOException, Failed {
-        Process process = start(scratch, start.command(List.of("-XX:AOTCacheOutput=" + cache)));
+        Process process = start(scratch, start.command(List.of(
+                "-XX:+UnlockDiagnosticVMOptions", NO_MACHINE_CODE, "-XX:AOTCacheOutput=" + cache)));
         try {
             rehearsal.with(process);
             finish(process, scratch, PATIENCE_SECONDS);
@@ -102,8 +92,8 @@ final class CacheTraining {
         ProcessBuilder java = new ProcessBuilder(command)
                 .directory(scratch.toFile())
                 .redirectError(ProcessBuilder.Redirect.appendTo(errors(scratch).toFile()));
-        // Windows cannot start a process without this one.
-        java.environment().keySet().retainAll(Set.of("SystemRoot"));
+        // Windows cannot start a process without the first. The second decides which caches a trained grader uses.
+        java.environment().keySet().retainAll(Set.of("SystemRoot", "CI"));
         // In the locale C, which is what remains, Java cannot open files whose names are not ASCII.
         java.environment().put("LC_ALL", "C.UTF-8");
         return java.start();

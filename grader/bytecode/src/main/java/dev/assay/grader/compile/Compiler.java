@@ -97,6 +97,15 @@ public final class Compiler implements AutoCloseable {
         }
     }
 
+    /** Takes over the running process of another compiler, which has warmed up. */
+    public synchronized void takeProcessOf(Compiler other) {
+        close();
+        synchronized (other) {
+            worker = other.worker;
+            other.worker = null;
+        }
+    }
+
     /** How its process is started; makes the cache when there is none, which takes some seconds. */
     public CacheUse cacheUse() {
         return caches.use("javac", START, CompilerTraining::with);
@@ -230,7 +239,7 @@ public final class Compiler implements AutoCloseable {
                     return new Compiled.Diagnostics(List.of(TOO_MUCH_TIME));
                 }
                 if (isSecondTry) {
-                    throw new UncheckedIOException("the compiler process crashed twice", e);
+                    throw new UncheckedIOException("the compiler process crashed twice; check that the machine has free memory", e);
                 }
             }
         }

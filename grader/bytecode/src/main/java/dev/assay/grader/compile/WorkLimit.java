@@ -11,7 +11,7 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * Runs work on a submission's class files on a thread of its own, under limits on processor time, allocation and stack.
- * Whatever the work throws, errors included, reaches the caller as a checked exception. Work that exceeds a limit is
+ * Unless the heap is full, whatever the work throws reaches the caller as a checked exception. Work that exceeds a limit is
  * interrupted. Waiting for a busy machine does not count.
  *
  * @param processorTime how long the thread may compute
@@ -38,11 +38,21 @@ public record WorkLimit(Duration processorTime, long allocatedBytes) {
         }
     }
 
+    /** No fault of the submission: the heap's size depends on the machine, and other submissions share it. */
+    public static final class HeapFull extends IllegalStateException {
+        private static final long serialVersionUID = 1;
+
+        HeapFull(Throwable cause) {
+            super("Assay ran out of memory. Use fewer --jobs, or a machine with more memory.", cause);
+        }
+    }
+
     /**
      * Does the work and waits for its result.
      *
      * @param name of the thread
-     * @throws Exceeded if the work exceeds a limit, or runs out of stack or heap
+     * @throws Exceeded if the work exceeds a limit, or runs out of stack
+     * @throws HeapFull if the heap is full
      * @throws ExecutionException if it throws anything else
      */
     public <T> T run(String name, Callable<T> work) throws Exceeded, ExecutionException {
@@ -58,7 +68,10 @@ public record WorkLimit(Duration processorTime, long allocatedBytes) {
                 }
             }
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof StackOverflowError || e.getCause() instanceof OutOfMemoryError) {
+            if (e.getCause() instanceof OutOfMemoryError) {
+                throw new HeapFull(e.getCause());
+            }
+            if (e.getCause() instanceof StackOverflowError) {
                 throw new Exceeded("memory");
             }
             throw e;

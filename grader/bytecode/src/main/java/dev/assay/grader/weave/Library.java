@@ -1,20 +1,24 @@
 package dev.assay.grader.weave;
 
+import dev.assay.grader.io.CacheFiles;
 import dev.assay.grader.io.JarDigest;
 import dev.assay.grader.io.Sha256;
 import dev.assay.grader.weave.classes.ClassPath;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
+import java.time.Instant;
 import java.time.LocalDateTime;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.jar.JarEntry;
@@ -47,13 +51,24 @@ public record Library(Path jar, List<String> exports) {
 
     /** The same, optionally for a lab with threads. Its copies have the same names, but report to the scheduler. */
     public static Library in(Path cache, Path runtime, boolean hasThreads, Consumer<String> announce) throws IOException {
-        Files.createDirectories(cache);
-        Path jar = cache.resolve((hasThreads ? "threads-" : "library-") + key(runtime) + ".jar");
-        if (!Files.exists(jar)) {
-            announce.accept("preparing the JDK's classes for the sandbox (needed only once)");
-            write(jar, new LibraryRelocator(ClassPath.of(List.of(runtime)), hasThreads).relocate());
+        Optional<Library> existing = find(cache, runtime, hasThreads, announce);
+        if (existing.isPresent()) {
+            return existing.get();
         }
-        return open(jar);
+        announce.accept("preparing the JDK's classes for the sandbox (needed only once)");
+        return open(write(Files.createDirectories(cache), stem(runtime, hasThreads),
+                new LibraryRelocator(ClassPath.of(List.of(runtime)), hasThreads).relocate(), announce));
+    }
+
+    /** Like {@link #in}, but empty if the jar is missing or damaged. */
+    public static Optional<Library> find(Path cache, Path runtime, boolean hasThreads, Consumer<String> announce)
+            throws IOException {
+        Optional<Path> jar = CacheFiles.find(cache, stem(runtime, hasThreads), ".jar", announce);
+        return jar.isPresent() ? Optional.of(open(jar.get())) : Optional.empty();
+    }
+
+    private static String stem(Path runtime, boolean hasThreads) throws IOException {
+        return (hasThreads ? "threads-" : "library-") + key(runtime);
     }
 
     private static Library open(Path jar) throws IOException {
@@ -65,15 +80,19 @@ public record Library(Path jar, List<String> exports) {
 
     /** Options for the child's command line. */
     public List<String> flags() {
+        return flags(exports);
+    }
+
+    static List<String> flags(List<String> exports) {
         return exports.stream().map(name -> "--add-exports=java.base/" + name + "=ALL-UNNAMED").toList();
     }
 
     /** Written beside and then moved, for others may be looking. */
-    private static void write(Path jar, Map<String, byte[]> classes) throws IOException {
-        // Not a temporary file, which only its owner could read.
-        Path draft = jar.resolveSibling("%s.%d.draft".formatted(jar.getFileName(), ProcessHandle.current().pid()));
+    private static Path write(Path cache, String stem, Map<String, byte[]> classes, Consumer<String> announce)
+            throws IOException {
+        Path draft = Files.createTempFile(cache, stem, ".draft");
         try {
-            try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(draft))) {
+            try (JarOutputStream out = new JarOutputStream(new BufferedOutputStream(Files.newOutputStream(draft)))) {
                 out.setLevel(1);
                 Map<String, byte[]> entries = new TreeMap<>();
                 classes.forEach((name, bytes) -> entries.put(name + ".class", bytes));
@@ -87,7 +106,9 @@ public record Library(Path jar, List<String> exports) {
                     out.closeEntry();
                 }
             }
-            Files.move(draft, jar, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            // A fixed time keeps the start-up caches valid if another process writes the same jar.
+            Files.setLastModifiedTime(draft, FileTime.from(Instant.parse("2000-01-01T00:00:00Z")));
+            return CacheFiles.publish(draft, cache, stem, ".jar", announce);
         } finally {
             Files.deleteIfExists(draft);
         }

@@ -19,12 +19,16 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Copies classes of the local JDK's library, rewritten like student code: what may be used directly, and everything
@@ -69,16 +73,23 @@ final class LibraryRelocator {
     private final Hierarchy hierarchy;
     private final Relocation relocation;
     private final Weaver weaver;
-    private final List<String> roots = new ArrayList<>(ROOTS);
+    /** The originals that are known to belong to the library: the roots, and what the copies so far mention. */
+    private final Set<String> reached;
+
+    private final Set<String> read = new HashSet<>();
+    private final Map<String, Supplier<byte[]>> unwritten = new HashMap<>();
+    private final Map<String, byte[]> copies = new HashMap<>();
 
     /** @param runtime where the joining classes are */
     LibraryRelocator(ClassPath runtime, boolean hasThreads) {
+        List<String> roots = new ArrayList<>(ROOTS);
         roots.addAll(new TreeSet<>(Relocation.singles()));
         roots.addAll(runtime.names(Relocation.JOINING));
         if (hasThreads) {
             roots.removeIf(ThreadClasses::isSingleThreaded);
             roots.addAll(ThreadClasses.roots());
         }
+        reached = new LinkedHashSet<>(roots);
         hierarchy = new Hierarchy(runtime::bytes);
         Pipeline pipeline = new Pipeline(CodeOwner.LIBRARY, hasThreads, false);
         ClassOwnership ownership = pipeline.ownership(hierarchy, substitutes(runtime), Set.of());
@@ -96,22 +107,44 @@ final class LibraryRelocator {
 
     /** All copies, by their new internal names. */
     Map<String, byte[]> relocate() {
-        Map<String, byte[]> copies = new LinkedHashMap<>();
-        Set<String> seen = new HashSet<>();
-        Deque<String> waiting = new ArrayDeque<>(roots);
-        while (!waiting.isEmpty()) {
-            String name = waiting.remove();
-            if (seen.contains(name) || name.contains(Lambdas.SUFFIX) || hierarchy.type(name) == null) {
-                continue;
+        while (!unwritten.isEmpty() || !read.containsAll(reached)) {
+            for (String name : List.copyOf(reached)) {
+                readNest(name);
+                List.copyOf(unwritten.keySet()).forEach(this::write);
             }
-            List<ClassModel> nest = nest(name);
-            nest.forEach(model -> seen.add(model.thisClass().asInternalName()));
-            weaver.weave(nest).forEach((copy, bytes) -> {
-                copies.put(copy, bytes);
-                waiting.addAll(mentioned(bytes));
-            });
         }
         return copies;
+    }
+
+    /** What {@link #relocate} has under a name, or null. It usually writes only that class. The name is untrusted. */
+    byte[] copy(String name) {
+        String original = Relocation.original(name);
+        int lambda = original.indexOf(Lambdas.SUFFIX);
+        String host = lambda < 0 ? original : original.substring(0, lambda);
+        Stream.of(host, host.split("\\$", 2)[0]).filter(reached::contains).forEach(this::readNest);
+        if (unwritten.containsKey(name)) {
+            write(name);
+        }
+        // Only the complete library shows whether some other class leads to this one.
+        boolean isUndecided = !copies.containsKey(name) && !read.contains(host) && host.matches("[\\w/$]+")
+                && hierarchy.bytes(host) != null && (relocation.moves(host) || relocation.isShared(host));
+        return (isUndecided ? relocate() : copies).get(name);
+    }
+
+    private void readNest(String name) {
+        if (!read.contains(name) && !name.contains(Lambdas.SUFFIX) && hierarchy.type(name) != null) {
+            List<ClassModel> nest = nest(name);
+            unwritten.putAll(weaver.prepare(nest));
+            nest.forEach(model -> read.add(model.thisClass().asInternalName()));
+        }
+        read.add(name);
+    }
+
+    private void write(String name) {
+        byte[] bytes = unwritten.get(name).get();
+        reached.addAll(mentioned(bytes));
+        copies.put(name, bytes);
+        unwritten.remove(name);
     }
 
     /** Classes that see each other's private members are rewritten together. */

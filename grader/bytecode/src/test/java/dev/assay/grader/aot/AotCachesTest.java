@@ -176,6 +176,22 @@ class AotCachesTest {
         assertEquals(List.of(third.getFileName().toString()), files());
     }
 
+    @Test
+    @DisplayName("survives an archive that keeps only the seconds of file times, and holds no machine code")
+    void portable() throws IOException {
+        Path file = madeBefore();
+        Files.setLastModifiedTime(jar, FileTime.fromMillis(BUILT.toMillis() / 1_000 * 1_000 + 321));
+        assertEquals(file, use(start()).file().orElseThrow());
+        assertEquals(List.of(), said);
+
+        Process java = new ProcessBuilder(
+                start().idle(List.of("-XX:AOTMode=on", "-XX:AOTCache=" + file, "-Xlog:aot+codecache*=debug")))
+                .redirectErrorStream(true).start();
+        String log = new String(java.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, java.onExit().join().exitValue(), log);
+        assertFalse(log.contains("AOT code entries"), log);
+    }
+
     @AfterEach
     void sameJarAgain() throws IOException {
         Files.setLastModifiedTime(jar, BUILT);

@@ -43,6 +43,15 @@ class WorkLimitTest {
     }
 
     @Test
+    void a_full_heap_is_not_blamed_on_the_submission() {
+        assertThrows(
+                WorkLimit.HeapFull.class,
+                () -> WorkLimit.STANDARD.run("work", () -> {
+                    throw new OutOfMemoryError();
+                }));
+    }
+
+    @Test
     void errors_reach_the_caller_as_checked_exceptions() {
         assertEquals("memory", exceeded(WorkLimit.STANDARD, () -> {
             throw new StackOverflowError();

@@ -1,11 +1,13 @@
 package dev.assay.grader.weave;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.assay.grader.compile.TinyLab;
 import dev.assay.grader.weave.classes.Hierarchy;
 import dev.assay.grader.weave.classes.Type;
 import dev.assay.grader.weave.classes.Type.Method;
+import dev.assay.grader.weave.relocation.Relocation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.classfile.ClassFile;
@@ -99,6 +101,29 @@ class LibraryTest {
         assertEquals(one.getFileName(), two.getFileName());
         assertEquals(-1, Files.mismatch(one, two));
         assertEquals(List.of(one.getFileName()), files(one.getParent()), "nothing else is left behind");
+    }
+
+    @Test
+    @Tag("slow")
+    void classesOnDemandAreThoseOfTheJarInAnyOrder() throws Exception {
+        for (boolean hasThreads : List.of(false, true)) {
+            Library jar = Library.in(
+                    Path.of(System.getProperty("java.io.tmpdir"), "assay-test-library"), TinyLab.runtime(), hasThreads, _ -> {});
+            Map<String, byte[]> copies = classes(jar.jar());
+            OnDemandLibrary library = new OnDemandLibrary(TinyLab.runtime(), hasThreads);
+            assertEquals(List.of(), jar.exports().stream().filter(one -> !OnDemandLibrary.EXPORTS.contains(one)).toList());
+            for (String name : List.of("", "$", "Inventory", "java/lang/String", "java/util/../../x", "java/util/List$$Lambda$99")) {
+                assertEquals(0, library.classFile(Relocation.PREFIX + name).length, name);
+            }
+            // The nests of roots come first, because most other classes would complete the library.
+            for (String names : List.of(".*/util/(TreeMap|Collections|Comparator|stream/Collectors)(\\$.*)?", hasThreads ? "" : ".*")) {
+                for (String name : new TreeSet<>(copies.keySet()).reversed()) {
+                    if (name.matches(names)) {
+                        assertArrayEquals(copies.get(name), library.classFile(name), name);
+                    }
+                }
+            }
+        }
     }
 
     private static List<Path> files(Path folder) throws Exception {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -42,12 +43,17 @@ public final class PackBuild {
      * @throws InvalidLab if the pack's files cannot be read or written
      */
     public void update(LabPack pack) {
+        update(pack, Set.of());
+    }
+
+    /** The same for the labs with these ids. If the pack has none of them, all are built, so that messages can list them. */
+    public void update(LabPack pack, Set<String> wanted) {
         if (pack.sources().isEmpty()) {
             return;
         }
         Path project = pack.sources().get();
         try {
-            update(project, pack.built());
+            update(project, pack.built(), wanted);
         } catch (IOException e) {
             throw new InvalidLab(List.of(("%s: the labs cannot be built (%s). Make the folder writable, or pass a"
                             + " folder of built labs, such as target/labs, to --labs")
@@ -55,7 +61,7 @@ public final class PackBuild {
         }
     }
 
-    private void update(Path project, Path built) throws IOException {
+    private void update(Path project, Path built, Set<String> wanted) throws IOException {
         LabReplacement.complete(project);
         PackPoms poms = PackPoms.read(project);
         Checksums checksums = new Checksums();
@@ -69,7 +75,8 @@ public final class PackBuild {
             }
         }
         List<LabBuild> stale = new ArrayList<>();
-        for (String id : ids) {
+        List<String> named = ids.stream().filter(wanted::contains).toList();
+        for (String id : named.isEmpty() ? ids : named) {
             LabBuild lab = new LabBuild(program, project, id, built.resolve(id), poms, checksums);
             if (lab.isStale()) {
                 stale.add(lab);

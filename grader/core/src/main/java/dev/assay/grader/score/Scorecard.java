@@ -110,7 +110,7 @@ public record Scorecard(
     public record MissedLine(String file, int line, boolean wasRun, int coveredBranches, int branches) {}
 
     /**
-     * Whether the CPU-time backstop ended the grading. Such a grade is not a pure function of its inputs: it must not be
+     * Whether the CPU-time backstop stopped a test. Such a grade is not a pure function of its inputs: it must not be
      * reused from a cache, and the instructor should review it.
      */
     public boolean dependsOnMachine() {

@@ -30,9 +30,6 @@ record LinkedTests(
         Admission.Admitted admitted,
         Set<String> blocked,
         Function<ExaminationRequest, ExaminationResult> examiner) {
-    /** The CPU-time backstop ends a process after many seconds, so the tests behind it get only so many new ones. */
-    private static final int MAX_PROCESSES = 3;
-
     /** The rule of a test that has reached a trap. */
     private static final String FORBIDDEN = "FORBIDDEN";
 
@@ -56,20 +53,14 @@ record LinkedTests(
                 .forEach(test -> failures.put(test, FORBIDDEN_CALL));
         List<TestMethod> waiting =
                 tests.stream().filter(test -> !failures.containsKey(test)).toList();
-        for (int process = 1; !waiting.isEmpty(); process++) {
-            List<Outcome> outcomes = run(waiting, false);
-            List<TestMethod> notStarted = new ArrayList<>();
-            for (int i = 0; i < outcomes.size(); i++) {
-                Outcome outcome = outcomes.get(i);
-                if (outcome.hasPassed()) {
-                    reached.or(outcome.observations().probes());
-                } else if (outcome.schedulesRun() == 0 && process < MAX_PROCESSES) {
-                    notStarted.add(waiting.get(i));
-                } else {
-                    failures.put(waiting.get(i), failure(outcome));
-                }
+        List<Outcome> outcomes = waiting.isEmpty() ? List.of() : run(waiting, false);
+        for (int i = 0; i < outcomes.size(); i++) {
+            Outcome outcome = outcomes.get(i);
+            if (outcome.hasPassed()) {
+                reached.or(outcome.observations().probes());
+            } else {
+                failures.put(waiting.get(i), failure(outcome));
             }
-            waiting = notStarted;
         }
         return failures;
     }

@@ -1,5 +1,6 @@
 package dev.assay.grader.examine;
 
+import dev.assay.exam.protocol.ClassTransfer;
 import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.aot.CacheUse;
 import dev.assay.grader.aot.JvmStart;
@@ -10,6 +11,7 @@ import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.weave.Library;
+import dev.assay.grader.weave.OnDemandLibrary;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,12 +22,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Where the children of an installation come from. What all of them need and what is made from the local JDK, the
- * metered library, is made before the first of them.
+ * Where the children of an installation come from. They get the metered library as a jar, or class by class until
+ * that jar is built together with the start-up caches.
  */
 final class ChildFactory implements ChildProcess.Source {
     private static final String MAIN = "dev.assay.exam.child.ChildMain";
@@ -40,6 +43,9 @@ final class ChildFactory implements ChildProcess.Source {
             List.of("-Dassay.onSolution=true", "-XX:-StackTraceInThrowable", "-XX:-ShowCodeDetailsInExceptionMessages",
                     "-Dassay.skipCallWatch=true");
 
+    private static final List<String> WITHOUT_JAR =
+            List.of("-D" + ClassTransfer.PROPERTY, "--add-opens=java.base/jdk.internal.loader=ALL-UNNAMED");
+
     private final Installation installation;
     private final AotCaches caches;
     private final List<String> tuning;
@@ -47,7 +53,9 @@ final class ChildFactory implements ChildProcess.Source {
     private final boolean isSingleUse = Boolean.getBoolean(Examiner.SINGLE_USE_PROPERTY);
     private final SandboxDetection sandbox = SandboxDetection.around(this::files);
     private boolean sharesCache;
-    private final Map<Boolean, Library> libraries = new HashMap<>();
+    private volatile boolean isCacheUnwritable;
+    private final Map<Boolean, Optional<Library>> libraries = new HashMap<>();
+    private final Map<Boolean, OnDemandLibrary> onDemand = new ConcurrentHashMap<>();
 
     /** @param tuning further flags for the JVM, which may change its speed and nothing else */
     ChildFactory(Installation installation, AotCaches caches, List<String> tuning, Consumer<String> announce) {
@@ -65,18 +73,31 @@ final class ChildFactory implements ChildProcess.Source {
 
     @Override
     public ChildProcess start(Lab lab, boolean isPlain) throws IOException {
-        CacheUse cache = isPlain ? CacheUse.none("second attempt") : cacheUse(lab);
-        return lab.manifest().has(Capability.PRIVATE_FOLDER)
-                ? JvmChildProcess.startWriting(sandbox, confinement(), standard(lab), cache)
-                : JvmChildProcess.start(sandbox, start(lab), cache);
+        if (!lab.manifest().has(Capability.PRIVATE_FOLDER)) {
+            return startMetered(lab, isPlain, List.of());
+        }
+        CacheUse cache = cacheUse(lab, isPlain);
+        return JvmChildProcess.startWriting(sandbox, confinement(), standard(lab), cache);
     }
 
     @Override
     public ChildProcess startOnSolution(Lab lab, boolean isPlain) throws IOException {
-        JvmStart usual = start(lab);
-        List<String> flags = Stream.concat(usual.flags().stream(), ON_SOLUTION.stream()).toList();
-        return JvmChildProcess.start(sandbox, new JvmStart(flags, usual.classPath(), MAIN),
-                isPlain ? CacheUse.none("second attempt") : cacheUse(lab));
+        return startMetered(lab, isPlain, ON_SOLUTION);
+    }
+
+    private ChildProcess startMetered(Lab lab, boolean isPlain, List<String> more) throws IOException {
+        CacheUse cache = cacheUse(lab, isPlain);
+        Optional<Library> jar = library(hasThreads(lab), isPlain);
+        JvmStart usual = start(lab, jar);
+        List<String> flags = Stream.of(usual.flags(), more, jar.isPresent() ? List.<String>of() : WITHOUT_JAR)
+                .flatMap(List::stream).toList();
+        JvmChildProcess child = JvmChildProcess.start(sandbox, new JvmStart(flags, usual.classPath(), MAIN), cache);
+        return jar.isPresent() ? child : child.serving(onDemand.computeIfAbsent(
+                hasThreads(lab), threads -> new OnDemandLibrary(installation.simulatorJar(), threads)));
+    }
+
+    private static boolean hasThreads(Lab lab) {
+        return lab.manifest().has(Capability.SIMULATED_THREADS);
     }
 
     /** Extends the command line of the deterministic runtime, so that both use the same start-up cache. */
@@ -159,19 +180,27 @@ final class ChildFactory implements ChildProcess.Source {
         }
     }
 
+    private CacheUse cacheUse(Lab lab, boolean isPlain) {
+        return isPlain ? CacheUse.none("second attempt") : cacheUse(lab);
+    }
+
     @Override
     public CacheUse cacheUse(Lab lab) {
         if (!moreFlags().isEmpty()) {
             return CacheUse.none("-D%s is set".formatted(FLAGS_PROPERTY));
         }
         try {
+            if (library(hasThreads(lab), caches.buildsMissing() && !isCacheUnwritable).isEmpty()) {
+                return caches.postponed();
+            }
             if (lab.manifest().has(Capability.LINKED_TESTS)) {
                 // All JUnit labs share a cache. Student projects share a folder of caches, but not their libraries.
                 boolean hasThreads = lab.manifest().has(Capability.SIMULATED_THREADS);
                 String name = "%s-%08x".formatted(hasThreads ? "threads" : "junit", installation.home().toString().hashCode());
                 return caches.use(name, start(lab), new JUnitTraining(installation, hasThreads));
             }
-            if (sharesCache) {
+            // CI builds a pack in every run, and may upload the caches, which must then hold no hidden tests.
+            if (sharesCache || (System.getenv("CI") != null && installation.packOf(lab.manifest().id()).isPresent())) {
                 // A JVM accepts a cache that was made for the beginning of its class path.
                 JvmStart whole = start(lab);
                 List<Path> shared = whole.classPath().subList(0, installation.childJars().size() + 1);
@@ -179,22 +208,26 @@ final class ChildFactory implements ChildProcess.Source {
             }
             return caches.use("child-" + lab.manifest().id(), start(lab), new ChildTraining(installation, lab));
         } catch (IOException e) {
+            isCacheUnwritable = true;
             return CacheUse.none(e.toString());
         }
     }
 
     /** A child that plays. The hidden tests are neither on its class path nor among the files that it may read. */
     ChildProcess startForPlays(Lab lab) throws IOException {
-        JvmStart usual = start(lab);
+        JvmStart usual = start(lab, library(hasThreads(lab), true));
         List<Path> classPath = usual.classPath().stream().filter(jar -> !jar.equals(lab.hiddenJar())).toList();
         return JvmChildProcess.start(
                 sandbox, new JvmStart(usual.flags(), classPath, PLAY_MAIN), CacheUse.none("different class path"));
     }
 
     private JvmStart start(Lab lab) throws IOException {
-        Library copies = library(lab.manifest().has(Capability.SIMULATED_THREADS));
+        return start(lab, library(hasThreads(lab), false));
+    }
+
+    private JvmStart start(Lab lab, Optional<Library> copies) {
         List<Path> classPath = new ArrayList<>(installation.childJars());
-        classPath.add(copies.jar());
+        copies.map(Library::jar).ifPresent(classPath::add);
         List<String> flags = new ArrayList<>(JvmChildProcess.FLAGS);
         if (lab.manifest().has(Capability.LINKED_TESTS)) {
             // Its tests come with the order, so the lab's jars need not be readable.
@@ -212,7 +245,7 @@ final class ChildFactory implements ChildProcess.Source {
         } else {
             Stream.of(lab.contractJar(), lab.publicJar(), lab.hiddenJar()).filter(Files::exists).forEach(classPath::add);
         }
-        flags.addAll(copies.flags());
+        flags.addAll(copies.map(Library::flags).orElseGet(OnDemandLibrary::flags));
         flags.addAll(tuning);
         flags.addAll(moreFlags());
         return new JvmStart(flags, classPath, MAIN);
@@ -238,7 +271,7 @@ final class ChildFactory implements ChildProcess.Source {
         List<Path> files = new ArrayList<>(installation.childJars());
         files.addAll(installation.testLibraries());
         try {
-            files.add(library(false).jar());
+            files.addAll(libraryPlace());
             for (Path labs : installation.allLabs()) {
                 if (Files.isDirectory(labs)) {
                     try (Stream<Path> all = Files.walk(labs, 2)) {
@@ -256,9 +289,24 @@ final class ChildFactory implements ChildProcess.Source {
         return files;
     }
 
-    private synchronized Library library(boolean hasThreads) throws IOException {
-        if (!libraries.containsKey(hasThreads)) {
-            libraries.put(hasThreads, Library.in(installation.cache(), installation.simulatorJar(), hasThreads, announce));
+    /** The library's jar, or else its folder: a jar that is written later is as accessible as that. */
+    private List<Path> libraryPlace() {
+        try {
+            Optional<Library> copies = library(false, caches.buildsMissing());
+            return List.of(copies.isPresent() ? copies.get().jar() : Files.createDirectories(installation.cache()));
+        } catch (IOException e) {
+            isCacheUnwritable = true;
+            announce.accept("continuing without caches, because %s cannot be written: %s".formatted(installation.cache(), e));
+            return List.of();
+        }
+    }
+
+    /** The jar of the metered library; empty if it does not exist and is not required. */
+    private synchronized Optional<Library> library(boolean hasThreads, boolean isRequired) throws IOException {
+        if (!libraries.containsKey(hasThreads) || (isRequired && libraries.get(hasThreads).isEmpty())) {
+            libraries.put(hasThreads, isRequired
+                    ? Optional.of(Library.in(installation.cache(), installation.simulatorJar(), hasThreads, announce))
+                    : Library.find(installation.cache(), installation.simulatorJar(), hasThreads, announce));
         }
         return libraries.get(hasThreads);
     }

@@ -24,4 +24,24 @@ public interface ExaminationProgress {
      * @param why how it failed, to follow the words "the child": {@code has ended with exit code 1 in test A2 (...)}
      */
     default void again(String why) {}
+
+    /** Reports to {@code whole} for a process that continues after so many tests. */
+    static ExaminationProgress after(int done, ExaminationProgress whole) {
+        return new ExaminationProgress() {
+            @Override
+            public void started(LabManifest.Test test, int index, int count) {
+                whole.started(test, done + index, done + count);
+            }
+
+            @Override
+            public void finished(LabManifest.Test test, Outcome outcome) {
+                whole.finished(test, outcome);
+            }
+
+            @Override
+            public void again(String why) {
+                whole.again(why);
+            }
+        };
+    }
 }

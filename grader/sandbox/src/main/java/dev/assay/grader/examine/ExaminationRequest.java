@@ -57,6 +57,15 @@ public record ExaminationRequest(
         return new ExaminationRequest(lab, fewer, submission, reference, rootSeed, seedFactor, traces);
     }
 
+    /** The request for a new process that continues after the outcomes of the first tests. */
+    ExaminationRequest after(List<Outcome> done) {
+        List<String> passed = done.stream().filter(Outcome::hasPassed).map(Outcome::testId).toList();
+        return withTests(tests.stream()
+                .skip(done.size())
+                .map(test -> test.withNeeds(test.needs().stream().filter(need -> !passed.contains(need)).toList()))
+                .toList());
+    }
+
     /** The same request for other admitted classes. */
     public ExaminationRequest withSubmission(SortedMap<String, byte[]> classes) {
         return new ExaminationRequest(lab, tests, classes, reference, rootSeed, seedFactor, traces);

@@ -112,7 +112,7 @@ final class ExaminationTranscript {
             case Skipped skipped -> skip(skipped);
             case Overrun overrun -> overrun(overrun);
             case Printed text -> {
-                if (outcomes.size() < tests.size() || printed.isPresent()) {
+                if ((outcomes.size() < tests.size() && !isOverrun) || printed.isPresent()) {
                     throw nonsense(frame);
                 }
                 printed = Optional.of(text);
@@ -149,6 +149,7 @@ final class ExaminationTranscript {
     /** The test that must come next, if a frame about the test of this id can come now. */
     private LabManifest.Test next(Frame frame, String testId, boolean wasStarted) throws Nonsense {
         if (outcomes.size() == tests.size()
+                || isOverrun
                 || isRunning != wasStarted
                 || !tests.get(outcomes.size()).id().equals(testId)) {
             throw nonsense(frame);
@@ -217,7 +218,7 @@ final class ExaminationTranscript {
         return new TestOutput(PrintableText.lines(output.text().replace("\r\n", "\n"), TestOutput.MAX_CHARS), output.cutChars());
     }
 
-    /** Ends the running test and all later ones. Between two tests the place belongs to the next one. */
+    /** Ends the running test, and with it the process. Between two tests the place belongs to the next one. */
     private void overrun(Overrun overrun) throws Nonsense {
         if (isOverrun || printed.isPresent() || overrun.line() < 0) {
             throw nonsense(overrun);
@@ -226,13 +227,10 @@ final class ExaminationTranscript {
         TestOutput output = isRunning ? legible(overrun.output()) : TestOutput.NONE;
         isRunning = false;
         isOverrun = true;
-        int first = outcomes.size();
-        String file = PrintableText.line(overrun.file(), MOST_FILE_CHARS);
-        for (int index = first; index < tests.size(); index++) {
-            LabManifest.Test test = tests.get(index);
-            add(test, index == first
-                    ? OverrunOutcomes.stopped(test.id(), file, overrun.line(), output)
-                    : OverrunOutcomes.notRun(test.id()));
+        if (outcomes.size() < tests.size()) {
+            LabManifest.Test test = tests.get(outcomes.size());
+            String file = PrintableText.line(overrun.file(), MOST_FILE_CHARS);
+            add(test, OverrunOutcomes.stopped(test.id(), file, overrun.line(), output));
         }
     }
 

@@ -8,6 +8,7 @@ import dev.assay.exam.protocol.Finished;
 import dev.assay.exam.protocol.Frame;
 import dev.assay.exam.protocol.FrameCodec;
 import dev.assay.exam.protocol.MalformedFrame;
+import dev.assay.exam.protocol.Printed;
 import dev.assay.exam.protocol.Ready;
 import dev.assay.exam.protocol.ReplayOrder;
 import dev.assay.exam.protocol.Tracing;
@@ -31,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
@@ -151,12 +153,43 @@ public final class Examiner {
                     ? SingleUseContainer.examine(request, all -> new StandardExamination(all, progress).run(children, patience))
                     : new StandardExamination(request, progress).run(children, patience);
         }
+        return pastOverruns(request, progress, this::examineInOneProcess);
+    }
+
+    /** The CPU time limit ends a test process, so a new one runs the tests after the stopped one. */
+    private static ExaminationResult pastOverruns(ExaminationRequest request, ExaminationProgress progress,
+            BiFunction<ExaminationRequest, ExaminationProgress, ExaminationResult> process) {
+        long start = System.nanoTime();
+        List<Outcome> done = new ArrayList<>();
+        StringBuilder printed = new StringBuilder();
+        long droppedChars = 0;
+        for (int count = 1; ; count++) {
+            ExaminationResult result = process.apply(request.after(done), ExaminationProgress.after(done.size(), progress));
+            if (!(result instanceof ExaminationResult.Outcomes part)
+                    || part.outcomes().size() == request.tests().size()) {
+                return result;
+            }
+            done.addAll(part.outcomes());
+            printed.append(part.printed());
+            droppedChars += part.printedDroppedChars();
+            if (done.size() == request.tests().size() || count == OverrunOutcomes.MAX_STOPPED_TESTS) {
+                request.after(done).tests().forEach(test -> done.add(OverrunOutcomes.notRun(test.id())));
+                ExaminationResult.Facts last = part.facts();
+                return new ExaminationResult.Outcomes(
+                        done, PrintableText.lines(printed.toString(), Printed.MOST_CHARS), droppedChars,
+                        new ExaminationResult.Facts(
+                                last.javaVersion(), last.attempts(), (System.nanoTime() - start) / 1_000_000, last.errors()));
+            }
+        }
+    }
+
+    private ExaminationResult examineInOneProcess(ExaminationRequest request, ExaminationProgress progress) {
         return examine(
                 request,
                 request.order(),
                 switch (request.traces()) {
                     case NONE -> ExaminationTranscript.Recorded.NOTHING;
-                    case FAILURES -> ExaminationTranscript.Recorded.FAILURES;
+                    case FAILURES, PUBLIC_FAILURES -> ExaminationTranscript.Recorded.FAILURES;
                     case ALL -> ExaminationTranscript.Recorded.FAILURES_AND_PASSES;
                 },
                 progress,
@@ -170,8 +203,8 @@ public final class Examiner {
      * @param fuelPerTest the instructions that each test may spend, whatever the others have spent
      */
     public ExaminationResult examineOnSolution(ExaminationRequest request, long fuelPerTest) {
-        return examine(request, request.order(fuelPerTest), ExaminationTranscript.Recorded.NOTHING,
-                ExaminationProgress.NONE, children::startOnSolution);
+        return pastOverruns(request, ExaminationProgress.NONE, (rest, progress) -> examine(
+                rest, rest.order(fuelPerTest), ExaminationTranscript.Recorded.NOTHING, progress, children::startOnSolution));
     }
 
     /** Starts the child of one attempt. */
@@ -210,6 +243,10 @@ public final class Examiner {
             case Result.Answer<ExaminationTranscript>(ExaminationTranscript transcript, ExaminationResult.Facts facts) -> {
                 ExaminationResult.Facts known = new ExaminationResult.Facts(
                         transcript.javaVersion(), facts.attempts(), facts.wallMillis(), facts.errors());
+                Optional<String> shortage = MemoryShortage.in(facts.errors());
+                if (shortage.isPresent() && !transcript.outcomes().stream().allMatch(Outcome::hasPassed)) {
+                    yield new ExaminationResult.Trouble(shortage.get(), known);
+                }
                 yield transcript.brokenTests().isEmpty()
                         ? new ExaminationResult.Outcomes(
                                 transcript.outcomes(), transcript.printed(), transcript.printedDroppedChars(), known)
@@ -220,7 +257,7 @@ public final class Examiner {
 
     /** A crash or the CPU time limit during tracing must not change any verdict. */
     private ExaminationResult examineWithoutTraces(ExaminationRequest request, ExaminationProgress progress) {
-        ExaminationResult result = examine(request.tracing(Tracing.NONE), progress);
+        ExaminationResult result = examineInOneProcess(request.tracing(Tracing.NONE), progress);
         if (!(result instanceof ExaminationResult.Outcomes run)) {
             return result;
         }
@@ -386,7 +423,7 @@ public final class Examiner {
                 progress.again(why);
             }
         }
-        return new Result.Nothing<>(adviceFor(why), facts(ATTEMPTS, start, errors));
+        return new Result.Nothing<>(MemoryShortage.in(errors).orElse(adviceFor(why)), facts(ATTEMPTS, start, errors));
     }
 
     private String adviceFor(String why) {

@@ -1,16 +1,19 @@
 package dev.assay.grader.examine;
 
+import dev.assay.exam.protocol.ClassTransfer;
 import dev.assay.grader.aot.CacheUse;
 import dev.assay.grader.aot.JvmStart;
 import dev.assay.grader.io.Folders;
 import dev.assay.grader.isolate.ProcessLimits;
 import dev.assay.grader.isolate.Sandbox;
 import dev.assay.grader.isolate.WriteConfinement;
+import dev.assay.grader.weave.OnDemandLibrary;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,6 +54,7 @@ final class JvmChildProcess implements ChildProcess {
             // Standard output belongs to the protocol.
             "-XX:+DisplayVMOutputToStderr",
             "-Xlog:disable",
+            MemoryShortage.LOG_FLAG,
             "-Duser.language=en",
             "-Duser.country=US",
             "-Duser.timezone=UTC",
@@ -70,7 +74,7 @@ final class JvmChildProcess implements ChildProcess {
 
     private final Process process;
     private final Runnable cleanUp;
-    private final InputStream answers;
+    private volatile InputStream answers;
     private final OutputTail errors;
     private final Thread killer;
 
@@ -163,6 +167,13 @@ final class JvmChildProcess implements ChildProcess {
                 // A temporary folder that stays behind must not cost the submission its grade.
             }
         }
+    }
+
+    /** Answers the child's requests for metered classes whenever its frames are read. */
+    JvmChildProcess serving(OnDemandLibrary library) {
+        answers = new ClassTransfer(answers, ClassTransfer.MAX_NAME_BYTES,
+                name -> ClassTransfer.write(orders(), library.classFile(new String(name, StandardCharsets.UTF_8))));
+        return this;
     }
 
     /** Waits until the child exits by itself, and says whether it succeeded in time. */

@@ -6,10 +6,14 @@ import java.util.Optional;
 
 /** The outcomes of the tests that the CPU-time backstop has stopped or kept from running. */
 final class OverrunOutcomes {
+    /** Bounds the time for a submission: after this many stopped tests, the remaining ones do not run. */
+    static final int MAX_STOPPED_TESTS = 8;
+
     private static final String CAUSE = "it used far more CPU time than its instruction count explains.";
     private static final String ADVICE = " Look for an infinite loop, or for a library or lab call with very large"
             + " arguments. This result depends on the machine; ask your instructor to review it.";
-    private static final String NOT_RUN = "This test was not run: grading stopped in an earlier test because " + CAUSE;
+    private static final String NOT_RUN =
+            "This test was not run, because " + MAX_STOPPED_TESTS + " earlier tests exceeded the CPU time limit.";
 
     private OverrunOutcomes() {}
 

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * One examination in the standard runtime. A process that stops a test at a limit ends, and a new process runs the
@@ -60,6 +59,7 @@ final class StandardExamination {
 
                     converse(child, silence);
                 }
+                requireEnoughMemory(transcript.outcomes().stream().skip(before).toList());
                 if (!transcript.brokenTests().isEmpty()) {
                     return new ExaminationResult.Trouble(
                             Examiner.brokenTests(request.lab(), transcript.brokenTests()), facts(start));
@@ -81,6 +81,16 @@ final class StandardExamination {
         }
     }
 
+    /** A test that exceeds its own limit on threads can reach the sandbox's too, which is no fault of the machine. */
+    private void requireEnoughMemory(List<Outcome> outcomes) throws IOException {
+        Optional<String> shortage = MemoryShortage.in(errors);
+        if (shortage.isPresent()
+                && !outcomes.stream().allMatch(Outcome::hasPassed)
+                && outcomes.stream().noneMatch(one -> one.rule().equals("THREADS"))) {
+            throw new IOException(shortage.get());
+        }
+    }
+
     private void converse(ChildProcess child, SilenceTimeout silence)
             throws MalformedFrame, ExaminationTranscript.Nonsense, ExaminationTranscript.GivenUp {
         Optional<String> repeated = running;
@@ -98,6 +108,7 @@ final class StandardExamination {
                 }
             }
             child.done();
+            errors = PrintableText.lines(child.errors(), OutputTail.MOST_BYTES);
         } catch (MalformedFrame e) {
             throw e;
         } catch (IOException ended) {
@@ -133,16 +144,9 @@ final class StandardExamination {
 
     private ExaminationOrder remaining() {
         List<Outcome> done = transcript.outcomes();
-        Set<String> passed =
-                done.stream().filter(Outcome::hasPassed).map(Outcome::testId).collect(Collectors.toSet());
         long timeouts =
                 done.stream().filter(one -> one.rule().equals(Outcome.CPU_TIME)).count();
-        return request.withTests(request.tests().stream()
-                        .skip(done.size())
-                        .map(test -> test.withNeeds(test.needs().stream()
-                                .filter(need -> !passed.contains(need))
-                                .toList()))
-                        .toList())
+        return request.after(done)
                 .order(request.lab().manifest().fuelPerTest()
                         * NANOS_PER_INSTRUCTION
                         / (timeouts < FULL_TIMEOUTS ? 1 : 3));

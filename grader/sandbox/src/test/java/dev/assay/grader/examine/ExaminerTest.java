@@ -42,6 +42,7 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -171,21 +172,49 @@ class ExaminerTest {
     }
 
     @Test
-    @DisplayName("keeps earlier verdicts when the CPU-time backstop strikes, and names the line only in the running test")
+    @DisplayName("fails only the test that the CPU time limit stops, and continues in a new process")
     void overrun() throws IOException {
         ChildProcess child = child(afterP1(new Started("A1"), new Overrun("sample/Solution.java", 12, TestOutput.NONE), PRINTED, new Done()));
-        when(source.start(eq(SampleLab.LAB), anyBoolean())).thenReturn(child);
+        ChildProcess next = child(READY, new Skipped("A2", "A1"), new Started("B1"), passed("B1"), new Started("B2"),
+                passed("B2"), PRINTED, new Done());
+        when(source.start(eq(SampleLab.LAB), anyBoolean())).thenReturn(child, next);
         List<Outcome> outcomes =
                 assertInstanceOf(ExaminationResult.Outcomes.class, examiner.examine(PAPER, progress)).outcomes();
         assertEquals(
-                List.of("P1 PASSED  0", "A1 SPENT CPU_TIME 12", "A2 SPENT CPU_TIME 0", "B1 SPENT CPU_TIME 0",
-                        "B2 SPENT CPU_TIME 0"),
+                List.of("P1 PASSED  0", "A1 SPENT CPU_TIME 12", "A2 SKIPPED  0", "B1 PASSED  0", "B2 PASSED  0"),
                 outcomes.stream()
                         .map(one -> one.testId() + " " + one.status() + " " + one.rule() + " " + one.line())
                         .toList());
         assertTrue(outcomes.get(1).message().startsWith("Your code was stopped at sample/Solution.java:12 because"));
         verify(child).kill();
         verify(progress, never()).again(any());
+    }
+
+    @Test
+    @DisplayName("runs no further test after eight were stopped")
+    void manyOverruns() throws IOException {
+        when(source.start(eq(SampleLab.LAB), anyBoolean())).thenAnswer(
+                _ -> child(READY, new Started("P1"), new Overrun("", 0, TestOutput.NONE), PRINTED, new Done()));
+        var run = (ExaminationResult.Outcomes)
+                examiner.examine(PAPER.withTests(Collections.nCopies(10, PAPER.tests().getFirst())), progress);
+        assertEquals(List.of(1, 1, 1, 1, 1, 1, 1, 1, 0, 0), run.outcomes().stream().map(Outcome::schedulesRun).toList());
+        verify(progress).started(any(), eq(7), eq(10));
+    }
+
+    @Test
+    @DisplayName("gives no score in either runtime if a test fails while the machine cannot start threads")
+    void machineWithoutMemory() throws IOException {
+        when(source.start(eq(SampleLab.LAB), anyBoolean())).thenAnswer(_ -> {
+            ChildProcess child = child(READY, new Started("P1"), failed("P1", Status.SPENT, "Memory."), PRINTED, new Done());
+            when(child.errors()).thenReturn("Failed to start thread \"Unknown thread\" - pthread_create failed (EAGAIN)"
+                    + " for attributes: stacksize: 2048k, guardsize: 0k, detached.");
+            return child;
+        });
+        ExaminationRequest one = PAPER.withTests(PAPER.tests().subList(0, 1));
+        for (ExaminationResult result : List.of(
+                examiner.examine(one, progress), new StandardExamination(one, progress).run(source, Duration.ofMinutes(1)))) {
+            assertTrue(assertInstanceOf(ExaminationResult.Trouble.class, result).message().contains("ran out of memory"));
+        }
     }
 
     @Test

@@ -58,6 +58,8 @@ public final class ChildMain {
             Runtime.getRuntime().halt(isBusy.get() ? FAILED : DONE);
         } catch (IOException e) {
             channel.complain("the order cannot be read", e);
+        } finally {
+            // Also if the heap is full: a test may be waiting for a class that only this thread can receive.
             Runtime.getRuntime().halt(FAILED);
         }
     }

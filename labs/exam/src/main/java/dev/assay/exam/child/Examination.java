@@ -223,7 +223,7 @@ final class Examination {
     /** A failure with its small form. Whoever reads the sentence sees the small run, so the sentence is that run's. */
     private TestResult traced(Finished finished, TestContext testContext) throws IOException {
         Optional<FailedSchedule> traceable = testContext.failedSchedule()
-                .filter(failed -> order.withTraces()
+                .filter(failed -> order.withTraceOf(finished.testId())
                         && finished.status() == Finished.Status.FAILED
                         && finished.rule().equals(failed.violation().rule()));
         if (traceable.isPresent()) {

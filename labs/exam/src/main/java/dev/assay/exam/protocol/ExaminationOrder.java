@@ -160,6 +160,13 @@ public record ExaminationOrder(
         return traces != Tracing.NONE;
     }
 
+    /** The same for one test. Traces share a budget, so none is left out before the last public test. */
+    public boolean withTraceOf(String testId) {
+        return traces == Tracing.PUBLIC_FAILURES
+                ? !tests.stream().dropWhile(test -> !test.id().equals(testId)).allMatch(Test::isHidden)
+                : withTraces();
+    }
+
     /** An order for the same tests to make this one run only. */
     public ExaminationOrder repeating(ReplayOrder run) {
         return new ExaminationOrder(

@@ -7,5 +7,8 @@ public enum Tracing {
     /** Failures, which are shrunk first. That takes as long as many schedules. */
     FAILURES,
     /** Failures, and one run of each test that passes, together with its output. */
-    ALL
+    ALL,
+
+    /** Like {@link #FAILURES}, but the traces of hidden tests may be left out. */
+    PUBLIC_FAILURES
 }

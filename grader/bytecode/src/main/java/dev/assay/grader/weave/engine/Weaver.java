@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -58,6 +59,13 @@ public final class Weaver {
      * @return class bytes by the internal names that they now have, sorted as given, lambdas after their class
      */
     public Map<String, byte[]> weave(List<ClassModel> models) {
+        Map<String, byte[]> woven = new LinkedHashMap<>();
+        prepare(models).forEach((name, writer) -> woven.put(name, writer.get()));
+        return woven;
+    }
+
+    /** Like {@link #weave}, but each class is written only on request. The order of the requests does not matter. */
+    public Map<String, Supplier<byte[]>> prepare(List<ClassModel> models) {
         List<Source> sources = models.stream().map(this::read).toList();
         LeafMethods leaves = new LeafMethods();
         for (Source source : sources) {
@@ -70,16 +78,16 @@ public final class Weaver {
             guests.computeIfAbsent(ClassAttributes.nestHost(source.model()), unused -> new ArrayList<>())
                     .addAll(source.lambdas().all().stream().map(Lambda::name).toList());
         }
-        Map<String, byte[]> woven = new LinkedHashMap<>();
+        Map<String, Supplier<byte[]>> woven = new LinkedHashMap<>();
         for (Source source : sources) {
             String name = source.model().thisClass().asInternalName();
             if (relocation.isShared(name)) {
-                woven.put(Relocation.companion(name), companion(source, leaves));
+                woven.put(Relocation.companion(name), () -> companion(source, leaves));
             } else {
-                woven.put(relocation.map(name), write(source, leaves, guests.getOrDefault(name, List.of())));
+                woven.put(relocation.map(name), () -> write(source, leaves, guests.getOrDefault(name, List.of())));
             }
             for (Lambda lambda : source.lambdas().all()) {
-                woven.put(relocation.map(lambda.name()), lambda(lambda, source.model(), leaves));
+                woven.put(relocation.map(lambda.name()), () -> lambda(lambda, source.model(), leaves));
             }
         }
         return woven;

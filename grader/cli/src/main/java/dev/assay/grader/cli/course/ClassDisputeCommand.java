@@ -70,7 +70,7 @@ final class ClassDisputeCommand extends LabCommand {
             throw usage("%s has no test \"%s\"; score.json lists the lab's tests".formatted(labId, testId));
         }
         try (Gradebook grades = store.openExisting();
-                Grader grader = new Grader(program, terminal::say)) {
+                Grader grader = grader(program, terminal::say)) {
             GradingSettings.of(lab).differences(grades, labId).forEach(one -> store.say(labId + ": " + one));
             String id = store.person(grades, student, labId).id();
             Dispute dispute = Dispute.over(lab, id, grades.ledger().counted(labId, id), testId, grades.store(), grader);

@@ -134,7 +134,7 @@ final class ClassGradeCommand extends LabCommand {
             throw usage("--max-commits must be at least 1");
         }
         int atOnce = jobs.count(spec);
-        Installation program = program();
+        Installation program = programForGrading(Set.of());
         Lab lab = course.on(program.labFolders().lab(labId), store.course());
         store.course().filter(file -> !file.labs().isEmpty() && file.lab(labId).isEmpty()).ifPresent(file -> {
             throw usage("%s is not a lab of this course (%s); add it to labs in %s"
@@ -142,7 +142,7 @@ final class ClassGradeCommand extends LabCommand {
         });
         ProgressLine line = new ProgressLine(terminal, execution.isVerbose);
         try (Gradebook grades = store.open();
-                Grader grader = new Grader(program, line::announce)) {
+                Grader grader = graderForClass(program, line::announce)) {
             ClassGrading grading = new ClassGrading(lab, grader, grades.store());
             Imports imports = new Imports(
                     grades, labId, LabIntake.of(lab), uploads -> grading.receive(uploads, atOnce));

@@ -98,7 +98,7 @@ final class ClassUpdateCommand extends LabCommand {
                     .formatted(course.file()));
         }
         String place = store.place();
-        Installation program = program();
+        Installation program = programForGrading(course.labs().keySet());
         List<Lab> labs = course.labs().keySet().stream()
                 .map(id -> CourseChoices.withoutOptions(spec)
                         .on(program.labFolders().lab(id), store.course()))
@@ -117,7 +117,7 @@ final class ClassUpdateCommand extends LabCommand {
                 accepted,
                 reason);
         ProgressLine line = new ProgressLine(terminal, execution.isVerbose);
-        try (Grader grader = new Grader(program, line::announce)) {
+        try (Grader grader = graderForClass(program, line::announce)) {
             Optional<String> tooLow = level.shortfall(grader::sandboxStatus);
             if (tooLow.isPresent()) {
                 terminal.say("nothing was graded: " + tooLow.get());

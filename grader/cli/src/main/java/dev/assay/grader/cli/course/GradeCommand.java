@@ -209,7 +209,7 @@ public final class GradeCommand extends LabCommand {
         if (publicTests && course.hasOverrides()) {
             throw usage("--overrides cannot be combined with --public, because public tests award no points");
         }
-        Installation program = program();
+        Installation program = programForGrading(Set.of(labId));
         Lab onShelf = program.labFolders().lab(labId);
         Lab lab = publicTests ? onShelf.withPublicTests() : course.on(onShelf);
         OutputFolder folder = OutputFolder.asked(spec, out);
@@ -227,15 +227,13 @@ public final class GradeCommand extends LabCommand {
         if (isSingleUseContainer && lab.manifest().has(Capability.PRIVATE_FOLDER)) {
             System.setProperty(Examiner.SINGLE_USE_PROPERTY, "true");
         }
-        try (Grader grader = BackgroundPreparation.isWanted()
-                ? Grader.verdictFirst(program, line::announce)
-                : new Grader(program, line::announce)) {
+        try (Grader grader = grader(program, line::announce)) {
             Optional<String> tooLow = level.shortfall(grader::sandboxStatus);
             if (tooLow.isPresent()) {
                 line.announce("nothing was graded: " + tooLow.get());
                 return ExitCode.TROUBLE;
             }
-            graded = grader.grade(lab, path, line.watcher());
+            graded = grader.grade(lab, path, afterDueDate ? Audience.STUDENT_FULL : audience, line.watcher());
             isCacheMissing = grader.lacksFastStarts();
             refusal = grader.refusal(lab);
         } catch (Rejected rejected) {
@@ -260,7 +258,8 @@ public final class GradeCommand extends LabCommand {
             case Graded.Trouble(String message, _, _) -> {
                 boolean tells = audience == Audience.INSTRUCTOR;
                 terminal.say("internal error (not a problem with the submission): "
-                        + (tells ? message : RunReport.FOR_INSTRUCTORS + "; run `assay doctor` to check this machine"));
+                        + (tells ? message : RunReport.FOR_INSTRUCTORS
+                                + "; run `assay doctor` to check this machine, and make sure that it has free disk space and memory"));
                 terminal.say("details are in " + runJson);
                 yield ExitCode.TROUBLE;
             }
@@ -278,7 +277,7 @@ public final class GradeCommand extends LabCommand {
                 if (card.dependsOnMachine()) {
                     terminal.say((card.lab().canVary()
                             ? "warning: a test exceeded its time limit."
-                            : "warning: grading was stopped because the submission used far more CPU time than its instruction count explains.")
+                            : "warning: a test was stopped because it used far more CPU time than its instruction count explains.")
                             + " This score depends on the machine, so an instructor should review it.");
                 }
                 if (!path.startsWith("git:") && StudentProject.isOutdated(Path.of(path), onShelf.manifest())) {

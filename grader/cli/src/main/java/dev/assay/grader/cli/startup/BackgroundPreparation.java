@@ -26,6 +26,9 @@ import java.util.stream.Stream;
  * request.
  */
 public final class BackgroundPreparation {
+    /** The path for a command whose submissions are not in a folder. Like any git revision, it is not trained with. */
+    public static final String NO_SUBMISSION = "git:";
+
     private static final String SETTING = "ASSAY_CACHES";
     private static final String WAIT = "wait";
     private static final Set<ProcessHandle> STARTED = ConcurrentHashMap.newKeySet();

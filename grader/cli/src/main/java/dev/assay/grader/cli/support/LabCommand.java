@@ -1,18 +1,26 @@
 package dev.assay.grader.cli.support;
 
+import dev.assay.grader.Grader;
 import dev.assay.grader.aot.AotCaches;
+import dev.assay.grader.cli.startup.BackgroundPreparation;
 import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.report.TerminalCard;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import picocli.CommandLine.Mixin;
 
 /** A command that works with labs, and therefore accepts {@code --labs}. */
 public abstract class LabCommand extends AssayCommand {
     @Mixin
     private LabPacks packs;
+
+    private Optional<Compiler> packCompiler = Optional.empty();
 
     /** The installation with the lab packs that the user has named. Builds packs that are out of date. */
     protected final Installation program() {
@@ -24,7 +32,32 @@ public abstract class LabCommand extends AssayCommand {
 
     /** The same for a command that has a compiler of its own, which saves starting a second one. */
     protected final Installation program(Compiler compiler) {
-        return packs.on(installation.get(), compiler, terminal);
+        return packs.on(installation.get(), compiler, terminal, Set.of());
+    }
+
+    /** Like {@link #program()}, but builds only these labs, and keeps the compiler's process for {@link #grader}. */
+    protected final Installation programForGrading(Set<String> labIds) {
+        packCompiler = Optional.of(
+                new Compiler(AotCaches.postponedIn(installation.get().cache(), terminal::say)));
+        return packs.on(installation.get(), packCompiler.get(), terminal, labIds);
+    }
+
+    /** A grader that delays no verdict to build start-up caches, unless the user asks for that or it expects many. */
+    protected final Grader grader(Installation program, Consumer<String> announce) {
+        AotCaches caches = BackgroundPreparation.isWanted()
+                ? AotCaches.postponedIn(program.cache(), announce)
+                : AotCaches.in(program.cache(), announce);
+        Compiler compiler = new Compiler(caches);
+        packCompiler.ifPresent(compiler::takeProcessOf);
+        return new Grader(program, caches, compiler, Examiner.on(program, caches, announce));
+    }
+
+    /** The same for a class. Closing it prepares the caches that the next command will need. */
+    protected final Grader graderForClass(Installation program, Consumer<String> announce) {
+        Grader grader = grader(program, announce);
+        grader.afterClose(lab -> BackgroundPreparation.afterCommand(
+                program, lab, grader.lacksFastStarts(), BackgroundPreparation.NO_SUBMISSION, announce));
+        return grader;
     }
 
     /** Tells an instructor who publishes a lab what grading it will need. */

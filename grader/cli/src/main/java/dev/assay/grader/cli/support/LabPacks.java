@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -37,9 +38,10 @@ public final class LabPacks {
     /**
      * The program with these labs. Labs whose sources have changed are built first.
      *
+     * @param labIds the only labs that the command uses; empty if it may use any
      * @throws ParameterException if there are no labs in one of the places
      */
-    Installation on(Installation program, Compiler compiler, Terminal terminal) {
+    Installation on(Installation program, Compiler compiler, Terminal terminal, Set<String> labIds) {
         List<LabPack> found = new ArrayList<>();
         for (Path place : places(spec)) {
             if (program.root().equals(Optional.of(place.toAbsolutePath().normalize()))) {
@@ -48,7 +50,7 @@ public final class LabPacks {
             }
             LabPack pack = LabPack.in(place).orElseThrow(() -> new ParameterException(spec.commandLine(),
                     "no labs found in %s; create one with `assay new-lab ID --dir %s`".formatted(place, place)));
-            new PackBuild(program, compiler, terminal::say).update(pack);
+            new PackBuild(program, compiler, terminal::say).update(pack, labIds);
             found.add(pack);
         }
         return program.with(found);

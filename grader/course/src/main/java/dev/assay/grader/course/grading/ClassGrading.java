@@ -27,6 +27,7 @@ public final class ClassGrading {
     private static final int POLL_MILLIS = 250;
 
     private final Lab lab;
+    private final Grader grader;
     private final ClassStore store;
     private final SubmissionGrading grading;
 
@@ -37,6 +38,7 @@ public final class ClassGrading {
      */
     public ClassGrading(Lab lab, Grader grader, ClassStore store) {
         this.lab = lab;
+        this.grader = grader;
         this.store = store;
         this.grading = new SubmissionGrading(lab, grader, store);
     }
@@ -134,6 +136,7 @@ public final class ClassGrading {
      * @throws StoreException if the store fails; what is in it by then stays
      */
     public List<Result> grade(List<Result> submissions, int threads, boolean isAnew, Watcher watcher) {
+        grader.expect(submissions.stream().filter(one -> isAnew || grading.needsGrading(one)));
         ProgressCount count = new ProgressCount(watcher);
         return Parallel.map(submissions, threads,
                 one -> count.tell(one.orTrouble(() -> grading.grade(one, isAnew))));

@@ -1,10 +1,12 @@
 package dev.assay.exam.child.io;
 
+import dev.assay.exam.protocol.ClassTransfer;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Frame;
 import dev.assay.exam.protocol.FrameCodec;
 import dev.assay.exam.protocol.PlayCodec;
 import dev.assay.exam.protocol.PlayOrder;
+import dev.assay.exam.protocol.Started;
 import java.io.BufferedOutputStream;
 import java.io.EOFException;
 import java.io.FileDescriptor;
@@ -21,9 +23,10 @@ import java.nio.charset.StandardCharsets;
  * others reach through {@code System} afterwards leads nowhere near.
  */
 public final class Channel {
-    private final InputStream in;
+    private InputStream in;
     private final OutputStream out;
     private final PrintStream err;
+    private volatile int startedTests;
 
     private Channel(InputStream in, OutputStream out, PrintStream err) {
         this.in = in;
@@ -37,6 +40,11 @@ public final class Channel {
                 new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)),
                 new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8));
         System.setIn(InputStream.nullInputStream());
+        if (System.clearProperty(ClassTransfer.PROPERTY) != null) {
+            RemoteClasses classes = new RemoteClasses(channel);
+            channel.in = new ClassTransfer(channel.in, FrameCodec.MOST_BYTES, classes::receive);
+            classes.addToClassPath();
+        }
         return channel;
     }
 
@@ -64,7 +72,17 @@ public final class Channel {
     }
 
     public synchronized void send(Frame frame) throws IOException {
+        startedTests += frame instanceof Started ? 1 : 0;
         FrameCodec.write(out, frame);
+    }
+
+    /** How many tests this process has started. */
+    public int startedTests() {
+        return startedTests;
+    }
+
+    synchronized void requestClass(byte[] name) throws IOException {
+        ClassTransfer.write(out, name);
     }
 
     /** Says on standard error, which the grader keeps for people to read, what is wrong with this child. */

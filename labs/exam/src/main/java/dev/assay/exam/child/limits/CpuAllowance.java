@@ -29,6 +29,11 @@ final class CpuAllowance {
         lastSteps = steps;
     }
 
+    /** Leaves a quarter of the capacity to a new test, so that it is not stopped for what earlier tests have used. */
+    void beginTest() {
+        unexplainedNanos = Math.min(unexplainedNanos, 0.75 * capacityNanos);
+    }
+
     /** Takes the current totals and tells whether too much CPU time is unexplained. */
     boolean isExceededAt(long cpuNanos, long steps) {
         // The count is read from another thread and can step back; that must never count against the student.

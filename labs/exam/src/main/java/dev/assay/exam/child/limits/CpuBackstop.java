@@ -75,8 +75,13 @@ public final class CpuBackstop implements AutoCloseable {
             CpuAllowance bucket = new CpuAllowance(
                     allowance, MachineSpeed.slowdown(), system.getProcessCpuTime(), CountedWork.steps());
             long reportedCpuNanos = system.getProcessCpuTime();
+            int tests = 0;
             do {
                 Thread.sleep(INTERVAL);
+                if (tests != channel.startedTests()) {
+                    tests = channel.startedTests();
+                    bucket.beginTest();
+                }
                 if (system.getProcessCpuTime() - reportedCpuNanos > HEARTBEAT_CPU_TIME.toNanos()) {
                     reportedCpuNanos = system.getProcessCpuTime();
                     sendHeartbeat();

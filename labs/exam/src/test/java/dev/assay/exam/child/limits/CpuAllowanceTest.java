@@ -1,6 +1,8 @@
 package dev.assay.exam.child.limits;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -26,6 +28,15 @@ class CpuAllowanceTest {
             }
         }
         return NEVER;
+    }
+
+    @Test
+    void aTestIsNotStoppedForWhatEarlierTestsUsed() {
+        CpuAllowance allowance = allowance(1);
+        assertFalse(allowance.isExceededAt(19_900_000_000L, 0));
+        allowance.beginTest();
+        assertFalse(allowance.isExceededAt(24_000_000_000L, 0));
+        assertTrue(allowance.isExceededAt(26_000_000_000L, 0));
     }
 
     @Test
