@@ -2,6 +2,7 @@
 #
 #     kubectl create secret generic assay --from-literal=store='postgresql://HOST/DATABASE?user=...&password=...' \
 #         --from-file=course.key
+#     kubectl create configmap assay-course --from-file=course.json    # add --from-file for each overrides file
 #     kubectl apply -f grader/course/deploy/workers.yaml
 #     kubectl scale deployment assay-worker --replicas=20
 apiVersion: apps/v1
@@ -21,7 +22,10 @@ spec:
       enableServiceLinks: false
       containers:
         - name: worker
-          image: assay # as your registry has it
+          # The name under which you pushed the image. It must contain your lab pack, if you have one.
+          image: assay
+          # The worker reads course.json from here. The files that it names must be beside it.
+          workingDir: /etc/assay
           # Rather none than one that student code could leave.
           args: [worker, --require-level, "2"]
           env:
@@ -46,11 +50,14 @@ spec:
             seccompProfile:
               type: RuntimeDefault
           volumeMounts:
-            - {name: key, mountPath: /etc/assay, readOnly: true}
+            - {name: course, mountPath: /etc/assay, readOnly: true}
       volumes:
-        - name: key
-          secret:
-            secretName: assay
+        - name: course
+          projected:
             defaultMode: 0400
-            items:
-              - {key: course.key, path: course.key}
+            sources:
+              - secret:
+                  name: assay
+                  items:
+                    - {key: course.key, path: course.key}
+              - configMap: {name: assay-course, optional: true}

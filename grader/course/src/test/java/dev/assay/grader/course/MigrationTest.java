@@ -1,11 +1,13 @@
 package dev.assay.grader.course;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.read.CourseJson;
 import dev.assay.grader.course.store.ClassStore;
+import dev.assay.grader.course.store.StoreCheck;
 import dev.assay.grader.course.store.StoreCopy;
 import dev.assay.grader.course.update.CourseFolder;
 import dev.assay.grader.course.update.Gradebook;
@@ -37,6 +39,7 @@ class MigrationTest {
             }
             String file = own.resolve("class.db").toString();
             String original = place.equals("file") ? file : ReleasedStore.onServer(place, file, "release" + release);
+            assertTrue(StoreCheck.inspectAll(original) > 0);
             StoreCopy.write(original, own.resolve("dry-run.db"));
             for (String database : List.of(original, own.resolve("dry-run.db").toString())) {
                 try (ClassStore store = ClassStore.open(database)) {

@@ -104,6 +104,7 @@ final class FolderTree implements FileTree {
                     ? Optional.empty()
                     : Optional.of(Files.newByteChannel(file, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS));
         } catch (IOException e) {
+            DiskFailure.throwIfCauseOf(e);
             throw Rejected.ungradable("the archive cannot be read (%s); check its name and permissions"
                     .formatted(e.getClass().getSimpleName()));
         }

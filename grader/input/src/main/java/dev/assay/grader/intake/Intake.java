@@ -1,5 +1,6 @@
 package dev.assay.grader.intake;
 
+import dev.assay.grader.UserFacingException;
 import dev.assay.grader.lab.JUnitSettings;
 import dev.assay.grader.lab.LabManifest;
 import java.io.IOException;
@@ -178,20 +179,24 @@ public final class Intake {
         T in(FileTree tree, SourceSearch search) throws IOException, Rejected;
     }
 
-    /** Turns every failure into a rejection of this one submission, so that the rest of a class is still graded. */
+    /** Turns every failure but the machine's into a rejection of this one submission. */
     static <T> T contained(String path, Work<T> work) throws Rejected {
         try {
             return work.run();
         } catch (InvalidPathException e) {
             throw notThere(path);
-        } catch (ScratchFile.Failure e) {
-            throw Rejected.usage("%s cannot be unpacked, because a temporary file cannot be written (%s); free space in %s"
-                    .formatted(SubmissionPaths.shown(path), e.getCause().getMessage(), System.getProperty("java.io.tmpdir")));
+        } catch (OutOfMemoryError e) {
+            throw new UserFacingException(
+                    "Assay ran out of memory while reading %s; give it more memory, or use fewer --jobs"
+                            .formatted(SubmissionPaths.shown(path)),
+                    e);
         } catch (IOException e) {
+            DiskFailure.throwIfCauseOf(e);
             throw Rejected.ungradable(
                     "the submission cannot be read (%s); check that this user has permission to read all of its files"
                     .formatted(e.getClass().getSimpleName()));
         } catch (RuntimeException | Error e) {
+            DiskFailure.throwIfCauseOf(e);
             throw Rejected.ungradable("the submission cannot be unpacked (%s); submit the project folder as a plain .zip"
                     .formatted(e.getClass().getSimpleName()));
         }

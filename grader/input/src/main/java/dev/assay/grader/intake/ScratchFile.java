@@ -11,15 +11,6 @@ import java.nio.file.StandardOpenOption;
 final class ScratchFile extends OutputStream {
     private final SeekableByteChannel channel;
 
-    /** The grader's own disk failed. Unchecked, so that it is never mistaken for damage in the submission. */
-    static final class Failure extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        Failure(IOException cause) {
-            super(cause);
-        }
-    }
-
     ScratchFile() {
         try {
             channel = Files.newByteChannel(
@@ -28,7 +19,7 @@ final class ScratchFile extends OutputStream {
                     StandardOpenOption.WRITE,
                     StandardOpenOption.DELETE_ON_CLOSE);
         } catch (IOException e) {
-            throw new Failure(e);
+            throw new DiskFailure(e);
         }
     }
 
@@ -50,7 +41,7 @@ final class ScratchFile extends OutputStream {
                 channel.write(rest);
             }
         } catch (IOException e) {
-            throw new Failure(e);
+            throw new DiskFailure(e);
         }
     }
 

@@ -55,9 +55,8 @@ final class UnpackedTree implements FileTree {
             unpacker.unpack(tree);
             isUnpacked = true;
             return tree;
-        } catch (ScratchFile.Failure e) {
-            throw e;
         } catch (IOException | RuntimeException e) {
+            DiskFailure.throwIfCauseOf(e);
             throw rejection(format, e);
         } finally {
             if (!isUnpacked) {

@@ -4,6 +4,7 @@ import static java.util.Comparator.reverseOrder;
 
 import dev.assay.grader.publish.Bundle;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -61,7 +62,9 @@ public final class PublishedFolder {
      */
     public void write(Bundle bundle) throws IOException {
         if (isPublished()) {
-            for (String name : Files.readAllLines(list)) {
+            // A full disk can cut off the last name, even inside a character.
+            String names = new String(Files.readAllBytes(list), StandardCharsets.UTF_8);
+            for (String name : names.substring(0, names.lastIndexOf('\n') + 1).lines().toList()) {
                 Path file = folder.resolve(name).normalize();
                 if (!bundle.items().containsKey(name) && file.startsWith(folder)) {
                     Files.deleteIfExists(file);

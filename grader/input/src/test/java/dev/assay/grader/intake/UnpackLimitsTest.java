@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.UserFacingException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -185,7 +186,7 @@ class UnpackLimitsTest {
 
     @Test
     void an_error_rejects_only_this_submission() {
-        for (Error error : List.of(new OutOfMemoryError(), new StackOverflowError())) {
+        for (Error error : List.of(new AssertionError(), new StackOverflowError())) {
             Rejected rejected = assertThrows(
                     Rejected.class,
                     () -> Intake.contained("work.7z", () -> {
@@ -197,13 +198,19 @@ class UnpackLimitsTest {
     }
 
     @Test
-    void a_full_disk_is_not_the_students_fault() {
-        Rejected rejected = assertThrows(
-                Rejected.class,
-                () -> Intake.contained("work.7z", () -> {
-                    throw new ScratchFile.Failure(new IOException("No space left on device"));
-                }));
-        assertEquals(Rejected.Kind.USAGE, rejected.kind());
+    void a_failing_machine_is_not_the_students_fault() {
+        for (Intake.Work<?> work : List.<Intake.Work<?>>of(
+                () -> {
+                    throw new DiskFailure(new IOException("Permission denied"));
+                },
+                () -> {
+                    throw new IOException("Input/output error");
+                },
+                () -> {
+                    throw new OutOfMemoryError();
+                })) {
+            assertThrows(UserFacingException.class, () -> Intake.contained("work.zip", work));
+        }
     }
 
     /** Calls the unpackers without {@link Intake#contained}, so that an unexpected exception fails the test. */

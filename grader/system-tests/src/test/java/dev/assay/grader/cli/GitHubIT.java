@@ -153,7 +153,7 @@ class GitHubIT {
             first.destroyForcibly().waitFor();
             isKilled.countDown();
         }
-        shell(0, "rm class.db*");
+        shell(0, "rm class.db* .assay-databases");
 
         update();
 

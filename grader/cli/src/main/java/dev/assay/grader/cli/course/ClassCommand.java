@@ -35,7 +35,8 @@ import picocli.CommandLine.Command;
             ClassDropCommand.class,
             ClassEraseCommand.class,
             ClassUndoCommand.class,
-            ClassHistoryCommand.class
+            ClassHistoryCommand.class,
+            ClassCheckCommand.class
         },
         footer = {
             "  assay class init --time-zone Europe/Berlin --lab \"raft-election=2026-10-09 23:59\"",

@@ -58,7 +58,9 @@ final class ClassRepositoriesCommand extends LabCommand {
         // A copy has the links and drops, and cannot conflict with the database that the workflow saves.
         try (TemporaryFolder temporary = new TemporaryFolder()) {
             Path copy = temporary.folder().resolve("class.db");
-            StoreCopy.write(store.place(), copy);
+            String place = store.place();
+            store.check(place);
+            StoreCopy.write(place, copy);
             try (Gradebook book = store.connect(copy.toString())) {
                 CourseFolder folder = new CourseFolder(course, book, store::say);
                 folder.recordStatements(() -> {});

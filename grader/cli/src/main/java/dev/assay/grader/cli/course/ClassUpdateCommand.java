@@ -11,6 +11,7 @@ import dev.assay.grader.course.github.GitHub;
 import dev.assay.grader.course.github.LabRepositories;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.workflow.ClassUpdate;
+import dev.assay.grader.course.workflow.CourseDatabase;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.report.WorkflowCommands;
@@ -35,7 +36,7 @@ import picocli.CommandLine.Option;
             "0:The grades are up to date.",
             "1:A problem blocks at least one grade.",
             "2:The course file, or a file that it names, cannot be used.",
-            "4:Some submissions have no result because of an internal error, or a request to GitHub failed. Run the command again."
+            "4:This machine, the grade database or a request to GitHub failed. Fix the cause and run the command again."
         },
         footer = {
             "  assay class update",
@@ -68,6 +69,12 @@ final class ClassUpdateCommand extends LabCommand {
             description = "Why the problem is acceptable, shown by `assay class history`.")
     private String reason = "";
 
+    @Option(
+            names = "--start-over",
+            description = "Start with a new grade database after the course has lost its own. Corrections and"
+                    + " earlier attempts are then missing. This option deletes nothing.")
+    private boolean startsOver;
+
     @Mixin
     private GitHubOptions github;
 
@@ -88,6 +95,9 @@ final class ClassUpdateCommand extends LabCommand {
         if (accepted.isEmpty() != reason.isBlank()) {
             throw usage("--accept and --reason must be given together");
         }
+        if (startsOver && isDryRun) {
+            throw usage("--start-over cannot be combined with --dry-run");
+        }
         level.validate(spec);
         CourseFile course = store.course()
                 .orElseThrow(() ->
@@ -103,6 +113,9 @@ final class ClassUpdateCommand extends LabCommand {
                 .map(id -> CourseChoices.withoutOptions(spec)
                         .on(program.labFolders().lab(id), store.course()))
                 .toList();
+        if (startsOver) {
+            new CourseDatabase(course, place, store::say).forget();
+        }
         int threads = jobs.count(spec);
         execution.isForWorkers &= !isDryRun;
         var request = new ClassUpdate.Request(

@@ -34,7 +34,7 @@ final class GradingOptions {
                 (one, count) -> tell(one, count, submissions.size(), (System.nanoTime() - start) / 1_000_000, line);
         if (isForWorkers) {
             line.announce("waiting for `assay worker` processes; they need this grade database and the same"
-                    + " Assay version, JDK and course key");
+                    + " labs, Assay version, JDK and course key");
         }
         List<Result> results = isForWorkers
                 ? grading.gradeByWorkers(submissions, watcher)
@@ -48,9 +48,15 @@ final class GradingOptions {
         if (Set.of(Status.MISSING, Status.TROUBLE, Status.DIFFERENT).contains(result.status())) {
             line.announce("%s: %s".formatted(student, PrintableText.line(result.message(), MAX_MESSAGE_CHARS)));
         }
-        long aMinute = count * MINUTE_MILLIS / Math.max(1, millis);
-        line.show("%d of %d, %d per minute, %d min left: %s"
-                .formatted(count, all, aMinute, aMinute == 0 ? 0 : Math.ceilDiv(all - count, aMinute), student));
+        line.show(progress(count, all, millis) + ": " + student);
+    }
+
+    /** The rate and the remaining time after {@code count} results, which is at least 1. */
+    static String progress(int count, int all, long millis) {
+        long perMinute = count * MINUTE_MILLIS / Math.max(1, millis);
+        String rate = perMinute > 0 ? perMinute + " per minute" : millis / count / 1_000 + " s each";
+        return "%d of %d, %s, %d min left"
+                .formatted(count, all, rate, Math.ceilDiv((all - count) * millis, count * MINUTE_MILLIS));
     }
 
     private static String label(Student account) {

@@ -8,8 +8,11 @@ import dev.assay.grader.course.people.ClassList;
 import dev.assay.grader.course.people.Person;
 import dev.assay.grader.course.read.CourseJson;
 import dev.assay.grader.course.store.ClassStore;
+import dev.assay.grader.course.store.StoreCheck;
+import dev.assay.grader.course.store.StoreException;
 import dev.assay.grader.course.update.CourseFolder;
 import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.course.workflow.CourseDatabase;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.lab.NearName;
 import dev.assay.grader.report.WorkflowCommands;
@@ -104,13 +107,15 @@ final class StoreOption {
     }
 
     String place() {
+        if (place != null) {
+            return place;
+        }
         Optional<String> ofCourse = course().flatMap(CourseFile::store);
         Optional<String> ofEnvironment = Optional.ofNullable(System.getenv(VARIABLE)).filter(text -> !text.isBlank());
-        if (place == null && ofEnvironment.isPresent() && ofCourse.isPresent() && !ofCourse.equals(ofEnvironment)) {
+        if (ofEnvironment.isPresent() && ofCourse.isPresent() && !ofCourse.equals(ofEnvironment)) {
             say("using the grade database from %s instead of the one in the course file".formatted(VARIABLE));
         }
-        return Optional.ofNullable(place)
-                .or(() -> ofEnvironment)
+        return ofEnvironment
                 .or(() -> ofCourse)
                 .orElseGet(() -> course().map(file -> file.file().resolveSibling(DEFAULT).toString()).orElse(DEFAULT));
     }
@@ -122,7 +127,7 @@ final class StoreOption {
 
     /** Opens the store, makes it where there is none, and imports the course's lists if they have changed. */
     Gradebook open() throws IOException {
-        return withLists(connect(place()));
+        return withLists(place());
     }
 
     /**
@@ -138,10 +143,24 @@ final class StoreOption {
     Gradebook openGraded() throws IOException {
         String where = place();
         if (!isUrl(where) && !Files.exists(Path.of(where))) {
+            try {
+                check(where);
+            } catch (StoreException lost) {
+                throw usage(lost.getMessage());
+            }
             throw usage(("the grade database %s does not exist; `assay class update` or `assay class grade`"
                     + " creates it, or use --store to select another").formatted(where));
         }
-        return withLists(connect(where));
+        return withLists(where);
+    }
+
+    /** Throws a {@link StoreException} if the database is damaged, or the course has lost it. */
+    void check(String where) throws IOException {
+        if (course().isPresent()) {
+            new CourseDatabase(course, where, this::say).check();
+        } else {
+            StoreCheck.inspect(where);
+        }
     }
 
     Gradebook connect(String where) {
@@ -159,13 +178,16 @@ final class StoreOption {
         return LabPacks.asBuilt(spec).labFolders().ids();
     }
 
-    private Gradebook withLists(Gradebook store) throws IOException {
+    private Gradebook withLists(String where) throws IOException {
+        check(where);
+        Gradebook store = connect(where);
         boolean isReady = false;
         try {
             if (course().isPresent()) {
                 CourseFolder folder = new CourseFolder(course, store, this::say);
                 List<GradeEffect> effect = new ArrayList<>();
                 folder.recordStatements(() -> effect.add(new GradeEffect(this, store)));
+                new CourseDatabase(course, where, this::say).remember(store.store());
                 folder.checkIsCurrent(LabPacks.places(spec));
                 effect.forEach(GradeEffect::printChanges);
             } else if (store.ledger().course().isPresent()) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -88,10 +89,12 @@ public final class WorkerCommand extends LabCommand {
                             course.on(program.labFolders().lab(id), store.course()), grader, grades.store()))
                     .collect(Collectors.toMap(ClassGrading::kind, one -> one));
             GradingQueue queue = new GradingQueue(grades.store(), labs.keySet());
+            Set<GradingQueue.Job> failed = ConcurrentHashMap.newKeySet();
             GradingQueue.Work work = queue.work(atOnce, job -> {
                 try {
                     labs.get(job.kind()).gradeJob(job);
                 } catch (UserFacingException trouble) {
+                    failed.add(job);
                     terminal.say(trouble.getMessage());
                     throw trouble;
                 }
@@ -99,30 +102,33 @@ public final class WorkerCommand extends LabCommand {
             try {
                 terminal.say("ready to grade %d submissions in parallel".formatted(atOnce));
                 Set<String> said = new HashSet<>();
-                while (!isUntilEmpty || !queue.open().isEmpty()) {
+                do {
                     for (String sentence : leftToOthers(queue, labs)) {
                         if (said.add(sentence)) {
                             terminal.say(sentence);
                         }
                     }
                     Thread.sleep(LOOK_MILLIS);
-                }
+                } while (!isUntilEmpty || !queue.open().isEmpty());
             } finally {
                 work.end();
             }
+            return failed.stream().allMatch(queue::hasScore) ? ExitCode.HOLDS : ExitCode.TROUBLE;
         }
-        return ExitCode.HOLDS;
     }
 
-    /** A sentence for each kind of work that waits for somebody with another version of these labs. */
+    /** A sentence for each kind of work that this worker cannot do. */
     private static List<String> leftToOthers(GradingQueue queue, Map<Kind, ClassGrading> labs) {
         try {
             return queue.others().stream()
-                    .flatMap(other -> labs.entrySet().stream()
+                    .map(other -> labs.entrySet().stream()
                             .filter(one -> one.getKey().labId().equals(other.labId()))
                             .map(one -> ("submissions for %s are waiting for another worker, because this one differs"
                                     + " in: %s")
-                                    .formatted(other.labId(), one.getValue().difference(other))))
+                                    .formatted(other.labId(), one.getValue().difference(other)))
+                            .findFirst()
+                            .orElse(("submissions for %s are waiting for another worker, because this one has not loaded"
+                                    + " that lab; check its --labs, --lab and --course").formatted(other.labId())))
                     .toList();
         } catch (StoreException trouble) {
             return List.of(trouble.getMessage()); // which may pass

@@ -117,6 +117,11 @@ public final class GradingQueue {
                 .collect(Collectors.toSet()));
     }
 
+    /** Whether any worker has stored a score for a job. */
+    public boolean hasScore(Job job) {
+        return store.score(job.key()).isPresent();
+    }
+
     /** Of which other kinds something waits. */
     public Set<Kind> others() {
         return store.queuedTasks().stream()

@@ -30,7 +30,7 @@ public final class ClassStore implements AutoCloseable {
     private final History history;
     private final SnapshotLoader snapshots;
 
-    private ClassStore(StoreDatabase database) {
+    ClassStore(StoreDatabase database) {
         this.database = database;
         this.history = new History(database);
         this.readings = new Readings(database);
@@ -45,6 +45,15 @@ public final class ClassStore implements AutoCloseable {
      */
     public static ClassStore open(String place) {
         return new ClassStore(StoreDatabase.open(place));
+    }
+
+    /**
+     * Identifies this database and all its backups, by the time at which it first recorded a course file.
+     *
+     * @return empty if it has not recorded one
+     */
+    public Optional<String> id() {
+        return database.query("select recorded_at from revision where id = 1", row -> row.getString(1)).stream().findFirst();
     }
 
     /**
@@ -76,10 +85,10 @@ public final class ClassStore implements AutoCloseable {
     private List<byte[]> scores(GradeKey key) {
         return database.query(
                         """
-                        select score_json from grade
+                        select score_digest, score_json from grade
                         where submission = ? and lab_digest = ? and grader = ? and jdk = ?
                         order by score_digest""",
-                        row -> row.getBytes(1),
+                        row -> StoreCheck.score(database, row),
                         key.submission(),
                         key.identity().labDigest(),
                         key.identity().graderVersion(),
@@ -122,7 +131,7 @@ public final class ClassStore implements AutoCloseable {
 
     /** Sources that were kept. */
     public Optional<SubmittedSources> submission(String digest) {
-        return database
+        Optional<SubmittedSources> sources = database
                 .query("select sources from submission where digest = ?", row -> row.getBytes(1), digest)
                 .stream()
                 .findFirst()
@@ -132,6 +141,10 @@ public final class ClassStore implements AutoCloseable {
                                         file.getKey(), new String(file.getValue(), StandardCharsets.UTF_8)))
                                 .toList(),
                         List.of()));
+        if (sources.isPresent() && !sources.get().digest().equals(digest)) {
+            throw database.damaged("submission %s does not match its digest".formatted(Submission.abbreviate(digest)));
+        }
+        return sources;
     }
 
     /** Records the score that counts for an attempt. */
@@ -175,11 +188,11 @@ public final class ClassStore implements AutoCloseable {
     /** The score.json of a stored grade. */
     public byte[] scoreJson(StoredGrade grade) {
         return database.query(
-                        "select score_json from grade where submission = ? and score_digest = ?",
-                        row -> row.getBytes(1), grade.key().submission(), grade.digest())
+                        "select score_digest, score_json from grade where submission = ? and score_digest = ?",
+                        row -> StoreCheck.score(database, row), grade.key().submission(), grade.digest())
                 .stream()
                 .findFirst()
-                .orElseThrow(() -> SnapshotLoader.missingScore(grade.key()));
+                .orElseThrow(() -> database.damaged("a score is missing"));
     }
 
     /** Whether the sources with this digest are stored. */
@@ -256,6 +269,10 @@ public final class ClassStore implements AutoCloseable {
 
     @Override
     public void close() {
-        database.close();
+        try (database) {
+            if (writes() > 0 && !database.isClosed()) {
+                HistoryChecksum.extend(database);
+            }
+        }
     }
 }

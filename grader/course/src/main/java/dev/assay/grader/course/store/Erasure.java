@@ -86,6 +86,7 @@ public final class Erasure {
                 StoreDatabase.Batch.of("delete from " + table + " where submission" + unused.formatted("submission"))));
         batches.add(StoreDatabase.Batch.of("delete from submission where digest" + unused.formatted("digest")));
         batches.add(withoutSimilarity());
+        batches.add(HistoryChecksum.reset(number));
         database.transaction(batches);
     }
 

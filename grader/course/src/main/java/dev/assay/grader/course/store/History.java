@@ -18,7 +18,7 @@ public final class History {
     /** Precedes an account in the name of a setting that lists the values which exports have written for it. */
     static final String EXPORTED = "exported ";
 
-    private static final String UPSERT =
+    static final String UPSERT =
             "insert into setting values (?, ?, ?) on conflict (lab, name) do update set value = excluded.value";
 
     private final StoreDatabase database;

@@ -117,7 +117,7 @@ final class SnapshotLoader {
                             new GradeInputs(row.getString(4), row.getString(5), row.getString(6)), same -> same);
                     GradeId id = new GradeId(new GradeKey(key.digest(), identity), row.getString(7));
                     if (!grades.containsKey(id)) {
-                        byte[] json = Optional.ofNullable(row.getBytes(8)).orElseThrow(() -> missingScore(id.key()));
+                        byte[] json = StoreCheck.score(database, row);
                         grades.put(
                                 id,
                                 new StoredGrade(
@@ -135,12 +135,5 @@ final class SnapshotLoader {
                 labId);
         Pushes pushes = new Pushes(database);
         return new Snapshot.Lab(deliveries, counting, markedLatest, pushes.repositories(labId), pushes.all(labId));
-    }
-
-    static StoreException missingScore(GradeKey key) {
-        return new StoreException(
-                "the score of submission %s is missing from the grade database; run `assay class grade` again"
-                        .formatted(Submission.abbreviate(key.submission())),
-                null);
     }
 }

@@ -30,6 +30,7 @@ import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteDataSource;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
+import org.sqlite.SQLiteJDBCLoader;
 
 /**
  * The database that a class store lies in: a file (SQLite), or a PostgreSQL server by its URL. Opens it, brings its
@@ -67,9 +68,22 @@ final class StoreDatabase implements AutoCloseable {
      * @throws StoreException if it cannot be opened, or a newer Assay has made it
      */
     static StoreDatabase open(String place) {
+        return open(place, true);
+    }
+
+    /** Opens a database without creating or upgrading it; empty if it is a file that does not exist. */
+    static Optional<StoreDatabase> openUnchanged(String place) {
+        return fileOf(place).filter(Files::notExists).isPresent() ? Optional.empty() : Optional.of(open(place, false));
+    }
+
+    /** A place for messages: without the parts of a URL that may have a password. */
+    static String shown(String place) {
+        return place.replaceAll("\\?.*", "").replaceAll("//[^/]*@", "//");
+    }
+
+    private static StoreDatabase open(String place, boolean upgrades) {
         String url = url(place);
-        // A password stands behind the question mark, or where other programs want it, and has no place in a message.
-        String shown = place.replaceAll("\\?.*", "").replaceAll("//[^/]*@", "//");
+        String shown = shown(place);
         HikariDataSource connections = null;
         try {
             Optional<Path> file = Optional.empty();
@@ -81,15 +95,31 @@ final class StoreDatabase implements AutoCloseable {
             few.setDataSource(url.startsWith(SQLITE) ? file(url) : server(url));
             few.setMinimumIdle(1);
             connections = new HikariDataSource(few);
-            prepare(connections, url.startsWith(SQLITE));
+            prepare(connections, url.startsWith(SQLITE), upgrades);
             return new StoreDatabase(shown, connections, file);
         } catch (SQLException | IOException | HikariPool.PoolInitializationException e) {
             if (connections != null) {
                 connections.close();
             }
             Throwable why = e instanceof HikariPool.PoolInitializationException ? e.getCause() : e;
-            throw new StoreException("cannot open the grade database %s: %s".formatted(shown, why.getMessage()), e);
+            throw new StoreException("cannot open the grade database %s: %s".formatted(shown, explain(why)), e);
         }
+    }
+
+    /** A driver's message, with the remedy if there is a known one. */
+    private static String explain(Throwable failure) {
+        return failure.getMessage() + switch (SQLiteErrorCode.getErrorCode(
+                failure instanceof SQLiteException sqlite ? sqlite.getErrorCode() : 0)) {
+            case SQLITE_CORRUPT, SQLITE_NOTADB -> ". It is damaged. " + StoreCheck.REMEDY;
+            case SQLITE_FULL, SQLITE_IOERR -> "; check the free space on its disk, and run the command again";
+            default -> "";
+        };
+    }
+
+    /** The exception for data that is not what was stored. */
+    StoreException damaged(String finding) {
+        return new StoreException(
+                "the grade database %s is damaged: %s. %s".formatted(place, finding, StoreCheck.REMEDY), null);
     }
 
     /** Connects to a database without creating or upgrading it; empty if it is a file that does not exist. */
@@ -136,6 +166,14 @@ final class StoreDatabase implements AutoCloseable {
     }
 
     private static DataSource file(String url) {
+        try {
+            SQLiteJDBCLoader.initialize();
+        } catch (Exception e) {
+            throw new StoreException(
+                    ("cannot load SQLite's library from the temporary folder %s; check that the folder has free space"
+                            + " and allows programs to run").formatted(System.getProperty("java.io.tmpdir")),
+                    e);
+        }
         SQLiteConfig config = new SQLiteConfig();
         // Writers wait for each other instead of giving up.
         config.setBusyTimeout(PATIENCE_MILLIS);
@@ -150,14 +188,14 @@ final class StoreDatabase implements AutoCloseable {
         return connections;
     }
 
-    private static void prepare(DataSource connections, boolean isFile) throws SQLException, IOException {
+    private static void prepare(DataSource connections, boolean isFile, boolean upgrades) throws SQLException, IOException {
         try (Connection connection = connections.getConnection();
                 Statement statement = connection.createStatement()) {
-            if (isFile) {
+            if (upgrades && isFile) {
                 letReadersRead(statement);
             }
             // Reading the version first lets a role without the right to create tables open a current store.
-            if (version(statement, isFile) < VERSION) {
+            if (upgrades && version(statement, isFile) < VERSION) {
                 statement.execute(isFile ? "begin immediate" : "begin");
                 if (!isFile) {
                     // Who makes a table that another session is just making fails, whether or not it may be there.
@@ -175,6 +213,16 @@ final class StoreDatabase implements AutoCloseable {
                                 .formatted(version));
             }
         }
+    }
+
+    /** The schema version; 0 if there are no tables yet. */
+    int version() {
+        return use(() -> {
+            try (Connection connection = connections.getConnection();
+                    Statement statement = connection.createStatement()) {
+                return version(statement, file.isPresent());
+            }
+        });
     }
 
     /** The version that a store says it has; 0 if it is new. */
@@ -252,7 +300,7 @@ final class StoreDatabase implements AutoCloseable {
             } catch (SQLException | SQLRuntimeException e) {
                 e.addSuppressed(lost);
                 throw new StoreException(
-                        "an operation on the grade database %s failed: %s".formatted(place, e.getMessage()), e);
+                        "an operation on the grade database %s failed: %s".formatted(place, explain(e)), e);
             }
         }
     }
@@ -306,10 +354,11 @@ final class StoreDatabase implements AutoCloseable {
         }
     }
 
-    /** Runs all statements or none. The pool rolls back a connection that is returned uncommitted. */
+    /** Runs all statements or none. */
     void transaction(List<Batch> batches) {
         use(() -> {
-            try (Connection connection = connections.getConnection()) {
+            Connection connection = connections.getConnection();
+            try {
                 connection.setAutoCommit(false);
                 for (Batch batch : batches) {
                     try (PreparedStatement statement = connection.prepareStatement(batch.sql())) {
@@ -323,8 +372,15 @@ final class StoreDatabase implements AutoCloseable {
                     }
                 }
                 connection.commit();
-                return true;
+                connection.setAutoCommit(true);
+            } catch (SQLException | RuntimeException | Error e) {
+                // SQLite may have rolled back without the driver's knowledge. This connection would then commit each
+                // statement of the next transaction separately, so it is closed, which also rolls back.
+                connections.evictConnection(connection);
+                throw e;
             }
+            connection.close();
+            return true;
         });
         writes.incrementAndGet();
     }
@@ -421,6 +477,10 @@ final class StoreDatabase implements AutoCloseable {
             }
         }
         return statement;
+    }
+
+    boolean isClosed() {
+        return connections.isClosed();
     }
 
     @Override

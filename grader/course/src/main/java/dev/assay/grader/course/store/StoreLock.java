@@ -13,6 +13,8 @@ import java.util.Optional;
 
 /** Admits one process at a time to a grade database. The lock ends with its process, so a crash never leaves it behind. */
 public final class StoreLock implements AutoCloseable {
+    private static final int POLL_MILLIS = 500;
+
     private final AutoCloseable holder;
 
     private StoreLock(AutoCloseable holder) {
@@ -35,6 +37,16 @@ public final class StoreLock implements AutoCloseable {
         }
     }
 
+    /** Like {@link #tryTake}, but waits for the process that has the lock. */
+    public static StoreLock take(String place) throws InterruptedException {
+        Optional<StoreLock> lock = tryTake(place);
+        while (lock.isEmpty()) {
+            Thread.sleep(POLL_MILLIS);
+            lock = tryTake(place);
+        }
+        return lock.get();
+    }
+
     private static Optional<StoreLock> onFile(Path database) throws IOException {
         FileChannel channel =
                 FileChannel.open(Path.of(database + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -52,6 +64,9 @@ public final class StoreLock implements AutoCloseable {
                 ResultSet row =
                         statement.executeQuery("select pg_try_advisory_lock('assay_store'::regclass::oid::bigint)")) {
             isTaken = row.next() && row.getBoolean(1);
+        } catch (SQLException e) {
+            session.close();
+            throw e;
         }
         return new StoreLock(session).keepIf(isTaken);
     }

@@ -37,8 +37,11 @@ final class Zips {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 files.put(entry.getName(), zip.readAllBytes());
             }
-        } catch (IOException e) {
-            throw new StoreException("a submission or trace in the grade database is corrupt: " + e.getMessage(), e);
+        } catch (IOException | IllegalArgumentException e) {
+            throw new StoreException(
+                    "a submission or trace in the grade database is corrupt: %s. %s"
+                            .formatted(e.getMessage(), StoreCheck.REMEDY),
+                    e);
         }
         return files;
     }

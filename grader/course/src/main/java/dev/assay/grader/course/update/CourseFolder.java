@@ -14,6 +14,7 @@ import dev.assay.grader.course.read.ClassListFile;
 import dev.assay.grader.course.read.CourseJson;
 import dev.assay.grader.course.read.RubricFile;
 import dev.assay.grader.course.read.table.TableFile;
+import dev.assay.grader.intake.DiskFailure;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.io.Sha256;
 import dev.assay.grader.lab.TextFile;
@@ -275,6 +276,7 @@ public final class CourseFolder {
             read.run();
             return "";
         } catch (UnusableDataException | IOException | InvalidPathException e) {
+            DiskFailure.throwIfCauseOf(e);
             hasInvalidFile = true;
             String file = name(files.getFirst());
             return e instanceof UnusableDataException unusable

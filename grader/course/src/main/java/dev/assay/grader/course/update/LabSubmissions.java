@@ -42,6 +42,7 @@ public final class LabSubmissions {
     private final List<Path> rosters;
     private final List<Path> downloads;
     private final List<Run> runs;
+    private boolean hasMachineFailed;
 
     LabSubmissions(CourseFolder folder, CourseFile course, String labId, Gradebook book, Consumer<String> say) {
         this.folder = folder;
@@ -61,9 +62,14 @@ public final class LabSubmissions {
                 .toList();
     }
 
-    /** Stores what is new, without grading it. What cannot be read is recorded as a problem. */
-    public void read(Imports receiver) {
+    /**
+     * Stores what is new, without grading it. What cannot be read is recorded as a problem.
+     *
+     * @return false if this machine failed to read a submission, which the next update then reads again
+     */
+    public boolean read(Imports receiver) {
         compare(Optional.of(receiver));
+        return !hasMachineFailed;
     }
 
     /** Records a problem if {@link #read} has work to do. */
@@ -185,7 +191,15 @@ public final class LabSubmissions {
                                         List.of())
                                 : read(roster, Source.Role.ROSTER, Optional.empty(), present));
             }
-            book.store().readings().add(revision.get(), "", readings);
+            Revision whole = revision.get();
+            // With another digest, it is read again.
+            String digest = whole.digest() + (hasMachineFailed ? " incomplete" : "");
+            book.store()
+                    .readings()
+                    .add(
+                            new Revision(0, labId, whole.role(), digest, whole.recordedAt(), whole.isOldCopy()),
+                            "",
+                            readings);
         }
     }
 
@@ -202,6 +216,7 @@ public final class LabSubmissions {
             SkippedStudents notes = new SkippedStudents();
             for (Result one : all) {
                 if (one.status() == Status.TROUBLE) {
+                    hasMachineFailed = true;
                     notes.add(
                             "could not be read (%s)".formatted(one.message()),
                             one.submission().origin());

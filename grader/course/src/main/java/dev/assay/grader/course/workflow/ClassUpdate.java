@@ -88,6 +88,7 @@ public record ClassUpdate(
      */
     public Outcome run(String place, Function<String, Gradebook> connect)
             throws IOException, InterruptedException, UnusableDataException {
+        new CourseDatabase(request.course(), place, say).check();
         if (request.isDryRun()) {
             try (TemporaryFolder temporary = new TemporaryFolder()) {
                 Path copy = temporary.folder().resolve("class.db");
@@ -95,17 +96,17 @@ public record ClassUpdate(
                 return update(copy.toString(), connect);
             }
         }
-        if (request.repositories().isEmpty()) {
-            return update(place, connect);
-        }
-        // Two runs at once would both post a result that neither has seen on GitHub yet.
+        // Two runs at once would both record a download, or post a result, that neither has seen yet.
         ClassStore.open(place).close();
         Optional<StoreLock> lock = StoreLock.tryTake(place);
         if (lock.isEmpty()) {
-            say.accept("another `assay class update --github` is using this grade database, so this one does nothing");
-            return Outcome.UP_TO_DATE;
+            if (!request.repositories().isEmpty()) {
+                say.accept("another `assay class update` is using this grade database, so this one does nothing");
+                return Outcome.UP_TO_DATE;
+            }
+            say.accept("waiting for another `assay class update` that is using this grade database");
         }
-        try (StoreLock _ = lock.get()) {
+        try (StoreLock _ = lock.isPresent() ? lock.get() : StoreLock.take(place)) {
             return update(place, connect);
         }
     }
@@ -115,6 +116,9 @@ public record ClassUpdate(
         try (Gradebook grades = connect.apply(place)) {
             CourseFolder folder = new CourseFolder(request.course(), grades, say);
             folder.recordFirstCourseFile();
+            if (!request.isDryRun()) {
+                new CourseDatabase(request.course(), place, say).remember(grades.store());
+            }
             UpdateReport report = new UpdateReport(grades, program.labFolders().ids());
             folder.recordStatements(() -> {});
             boolean isComplete = true;
@@ -166,13 +170,13 @@ public record ClassUpdate(
         ClassGrading grading = new ClassGrading(lab, grader, grades.store());
         Imports imports =
                 new Imports(grades, labId, LabIntake.of(lab), uploads -> grading.receive(uploads, request.threads()));
-        folder.submissions(labId).read(imports);
+        boolean isRead = folder.submissions(labId).read(imports);
         LabRepositories repositories = request.repositories().get(labId);
         boolean isFetched = repositories == null
                 || new PushCollector(
                                 request.github(), repositories, grades.store(), one -> grading.receive(one, 1), say)
                         .collect();
-        return grade(labId, grading, imports.needingScore()) && isFetched;
+        return grade(labId, grading, imports.needingScore()) && isRead && isFetched;
     }
 
     private boolean grade(String labId, ClassGrading grading, List<Result> work) throws InterruptedException {

@@ -28,6 +28,13 @@ record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
     /** Written last. It holds a digest of everything that the feedback depends on. */
     private static final String STAMP = ".assay-grades";
 
+    /** Whether an update has written feedback for any lab of a course. */
+    static boolean exists(CourseFile course) {
+        Path top = course.file().resolveSibling("feedback");
+        return course.labs().keySet().stream()
+                .anyMatch(id -> Files.exists(top.resolve(id).resolve(STAMP)));
+    }
+
     /**
      * Writes a lab's feedback unless it is up to date.
      *
@@ -50,7 +57,8 @@ record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
             say.accept("no feedback was written: " + objection.get());
             return false;
         }
-        if (!Files.exists(top)) {
+        PublishedFolder parent = new PublishedFolder(top, ClassFeedback.LIST);
+        if (!parent.isPublished() && parent.objection().isEmpty()) {
             // This is also the default folder of `class feedback`, which refuses a folder without its list.
             Files.createFile(Files.createDirectories(top).resolve(ClassFeedback.LIST));
         }

@@ -30,6 +30,7 @@ snapshot() {
 }
 
 commit() { git -c user.name=Assay -c user.email=assay@example.invalid commit-tree -m "$1" "$2"; }
+check() { sh assay/bin/assay class check "$@" > /dev/null; }
 fail() { echo "$*" >&2; exit 1; }
 
 # A failed request stops the script, so it is never mistaken for a missing branch.
@@ -42,7 +43,8 @@ look() {
 
 lost() {
     fail "The grade database is missing: the branch \"database\" is gone, or ASSAY_STORE is no longer set." \
-        "Restore it with ./database restore FILE, where FILE is a backup, or class.db from a clone that has pulled it."
+        "Restore it with ./database restore FILE, where FILE is a backup, or class.db from a clone that has pulled it." \
+        "To start again instead, run: git push origin :$marker"
 }
 
 # Makes the files in a folder the database, and keeps the old one as previous-class.db.
@@ -52,6 +54,8 @@ install() {
         if [ -f "$file" ]; then mv "$file" "previous-$file"; fi
     done
     mv "$1"/class.db* .
+    # The saved database is the course's, even if this clone has used another.
+    rm -f .assay-databases
 }
 
 load() {
@@ -75,16 +79,6 @@ save() {
     git update-ref "$pulled" "$new"
 }
 
-# Whether a file has Assay's tables, and all the pages that its SQLite header counts.
-is_complete() {
-    [ "$(head -c 15 "$1")" = 'SQLite format 3' ] || return 1
-    cat "$1" "$1-wal" 2> /dev/null | LC_ALL=C grep -aq assay_store || return 1
-    od -An -v -tu1 -j16 -N16 "$1" | awk -v size="$(wc -c < "$1")" '{
-        page = $1 * 256 + $2
-        exit size < (page == 1 ? 65536 : page) * ((($13 * 256 + $14) * 256 + $15) * 256 + $16)
-    }'
-}
-
 mark() {
     [ -z "$started" ] || return 0
     empty=$(commit 'Grading has started' "$(git mktree < /dev/null)")
@@ -99,6 +93,10 @@ case ${1-}:$# in
         elif [ -n "$started$last" ] && [ -z "${ASSAY_STORE-}" ]; then
             lost
         fi
+        if [ -n "$started" ] && [ -n "${ASSAY_STORE-}" ]; then
+            check || fail "The database in ASSAY_STORE cannot be used. If it is lost, restore it on its server." \
+                "To start again instead, run: git push origin :$marker"
+        fi
         ;;
     push:1)
         # There is no file if the grades are in PostgreSQL.
@@ -107,15 +105,22 @@ case ${1-}:$# in
         if [ -s class.db ]; then
             # A file that was never pulled is probably a new, empty database.
             if [ -z "$saved$last" ] && [ -n "$started" ]; then lost; fi
+            check --store class.db || fail "class.db did not pass the check, so it was not saved."
             save "${saved:+$last}"
+        elif [ -z "$started" ]; then
+            check
         fi
         mark
         ;;
     restore:2)
-        is_complete "$backup" || fail "$2 is not a grade database, or is incomplete, so nothing was restored."
+        [ -f "$backup" ] || fail "$2 is not a file, so nothing was restored."
         mkdir "$work/backup"
         cp "$backup" "$work/backup/class.db"
         if [ -s "$backup-wal" ]; then cp "$backup-wal" "$work/backup/class.db-wal"; fi
+        if ! finding=$(check --store "$work/backup/class.db" 2>&1); then
+            echo "${finding%% Restore it *}" >&2
+            fail "$2 is damaged, incomplete or not a grade database, or could not be checked, so nothing was restored."
+        fi
         look
         if [ -n "$saved" ]; then load; fi
         install "$work/backup"

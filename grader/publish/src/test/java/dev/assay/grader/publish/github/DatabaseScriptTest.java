@@ -20,9 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DatabaseScriptTest {
     private static final String LOSE = "git -C origin branch -D database";
 
-    /** A header that counts two pages of 512 bytes, and those pages. */
-    private static final String BACKUP =
-            "printf 'SQLite format 3\\0\\2\\0%10s\\0\\0\\0\\2%992s' '' 'assay_store backup' > backup";
+    private static final String BACKUP = "echo 'SQLite format 3 backup' > backup";
 
     @TempDir
     Path folder;
@@ -32,9 +30,12 @@ class DatabaseScriptTest {
         try (InputStream script = GitHubRepositories.class.getResourceAsStream("database.sh")) {
             Files.copy(script, folder.resolve("database"));
         }
+        // Stands in for `assay class check`, which LostDatabaseTest and GitHubIT cover.
+        Files.writeString(folder.resolve("assay"), "grep -q '^SQLite format 3' \"${4-../server}\"");
         shell(0, """
                 git init -q --bare origin
                 for clone in own runner; do git clone -q origin $clone; cp database $clone; done
+                for clone in own runner; do mkdir -p $clone/assay/bin; cp assay $clone/assay/bin; done
                 sh own/database pull
                 echo 'SQLite format 3 first' > own/class.db
                 sh own/database push""");
@@ -67,8 +68,9 @@ class DatabaseScriptTest {
 
     @Test
     void anIncompleteBackupReplacesNothing() throws Exception {
-        assertTrue(shell(1, BACKUP + "; head -c 1020 backup > cut; sh own/database restore cut")
+        assertTrue(shell(1, BACKUP + "; head -c 10 backup > cut; sh own/database restore cut")
                 .contains("incomplete"));
+        shell(1, "cp cut own/class.db; sh own/database push");
         shell(0, "sh runner/database pull; grep first runner/class.db");
     }
 
@@ -79,7 +81,10 @@ class DatabaseScriptTest {
     }
 
     @Test
-    void aServerNeedsNoBranch() throws Exception {
+    void aServerNeedsNoBranchButMustHaveItsData() throws Exception {
+        assertTrue(shell(1, "ASSAY_STORE=postgresql://db/grades sh own/database pull")
+                .contains("To start again"));
+        shell(0, "cp own/class.db server");
         shell(
                 0,
                 LOSE + "; export ASSAY_STORE=postgresql://db/grades; sh runner/database pull; sh runner/database push");

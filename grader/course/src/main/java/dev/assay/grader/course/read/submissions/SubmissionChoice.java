@@ -2,6 +2,7 @@ package dev.assay.grader.course.read.submissions;
 
 import dev.assay.grader.course.TemporaryFolder;
 import dev.assay.grader.course.model.Identifier;
+import dev.assay.grader.intake.DiskFailure;
 import dev.assay.grader.intake.Intake;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -95,6 +96,7 @@ final class SubmissionChoice {
         try {
             return new Intake().holdsSources(upload.path().toString());
         } catch (RuntimeException | Error failure) {
+            DiskFailure.throwIfCauseOf(failure);
             return true; // Grading meets the same failure, and reports it for this submission alone.
         }
     }

@@ -11,6 +11,7 @@ import dev.assay.grader.course.model.Upload;
 import dev.assay.grader.course.people.Account;
 import dev.assay.grader.course.read.table.DelimitedTable;
 import dev.assay.grader.course.read.table.TableFile;
+import dev.assay.grader.intake.DiskFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -287,6 +288,7 @@ public final class UploadFinder implements AutoCloseable {
                     try {
                         return attempts.apply(one);
                     } catch (RuntimeException | Error failure) {
+                        DiskFailure.throwIfCauseOf(failure);
                         remarks.say(one.origin(), "its commits cannot be listed, so it has no submission time: "
                                 + failure);
                         return List.of(one);
