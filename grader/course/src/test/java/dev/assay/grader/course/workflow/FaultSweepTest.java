@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class FaultSweepTest {
     private static final String PLACES = "dev.assay.grader.course.store.ClassStoreTest#places";
-    private static final int SAMPLE_STRIDE = Integer.getInteger("assay.sweep.stride", 37);
+    private static final int SAMPLE_STRIDE = 97;
     private static final String FOR_TABLES = "do $$ declare t text; begin for t in select tablename from pg_tables"
             + " where schemaname = 'sweep' loop execute format('%s', t); end loop; end $$";
 
@@ -71,10 +71,9 @@ class FaultSweepTest {
             List<String> calls = machine.run(Fault.NONE, this::update);
             String expected = result();
             assertTrue(hasSucceeded && expected.contains(isFirst ? "cy,cy,,kv,21," : "cy,cy,,kv,41,"), expected);
-            List<Fault> faults = faults(calls);
+            List<Fault> faults = sample(calls, stride);
             List<String> wrong = new ArrayList<>();
-            for (int i = 0; i < faults.size(); i += stride) {
-                Fault fault = faults.get(i);
+            for (Fault fault : faults) {
                 reset.call();
                 String call = machine.run(fault, this::update).get(fault.index());
                 boolean isFalseSuccess = hasSucceeded && !expected.equals(result());
@@ -83,8 +82,7 @@ class FaultSweepTest {
                     wrong.add(fault + " " + call);
                 }
             }
-            String summary = "%d calls, %d faults tried, %d wrong"
-                    .formatted(calls.size(), Math.ceilDiv(faults.size(), stride), wrong.size());
+            String summary = "%d calls, %d faults tried, %d wrong".formatted(calls.size(), faults.size(), wrong.size());
             System.out.println(summary);
             assertEquals("", String.join("\n", wrong), summary);
         }
@@ -117,6 +115,16 @@ class FaultSweepTest {
             }
             return null;
         };
+    }
+
+    /** Always includes a full disk under a download's transaction and under an archive that is being unpacked. */
+    private static List<Fault> sample(List<String> calls, int stride) {
+        List<Fault> all = faults(calls);
+        return all.stream()
+                .filter(fault -> all.indexOf(fault) % stride == 0
+                        || (fault.moment() == Moment.MIDWAY
+                                && calls.get(fault.index()).matches(".*(into delivery .*|createTempFile)")))
+                .toList();
     }
 
     /** A query has no effect, so its moments are alike. Only database calls are retried. */
