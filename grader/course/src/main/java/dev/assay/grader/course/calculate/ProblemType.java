@@ -52,7 +52,7 @@ public enum ProblemType {
     STAFF_SUBMISSION(
             Kind.CONFLICTING,
             Reach.ATTEMPTS,
-            "staff made the last change to the sources, and it does not count; if it is the student's work, set the"
+            "staff changed the sources, and that push does not count; if it is the student's work, set the"
                     + " grade in the course file, or have the student push a change and use `assay class retime` if"
                     + " that is late; otherwise accept the problem"),
     RENAMED_REPOSITORY(

@@ -93,10 +93,11 @@ final class PushChecks {
                     .findFirst()
                     .ifPresent(push -> checkAttempt(mark, attempt, push, attempts));
         }
-        own.stream()
-                .filter(item -> item.kind() != Kind.UNCHANGED)
-                .reduce((_, later) -> later)
-                .ifPresent(last -> checkLastChange(mark, last));
+        List<Item> changes =
+                own.stream().filter(item -> item.kind() != Kind.UNCHANGED).toList();
+        if (!changes.isEmpty()) {
+            checkChanges(mark, changes);
+        }
     }
 
     private void checkRepository(Mark mark, Push.Repository repository) {
@@ -132,20 +133,45 @@ final class PushChecks {
         }
     }
 
-    private void checkLastChange(Mark mark, Item last) {
-        Push push = last.push();
-        boolean hasNoAttempt = mark.basis().standing().attempts().isEmpty() && !mark.isWaiting();
-        boolean isCounted = mark.attempt()
-                .filter(one -> one.digest().equals(push.submission()))
-                .isPresent();
-        if (last.kind() == Kind.TEMPLATE && hasNoAttempt) {
+    /** Checks the last change that was on time and each later one, so that a late edit removes no doubt. */
+    private void checkChanges(Mark mark, List<Item> changes) {
+        long onTime =
+                changes.stream().filter(item -> !isLate(mark, item.push())).count();
+        List<Push> byStaff = changes.stream()
+                .skip(Math.max(0, onTime - 1))
+                .filter(item -> item.kind() == Kind.STAFF && !isSettled(mark, item.push()))
+                .map(Item::push)
+                .toList();
+        List<Attempt> attempts = mark.basis().standing().attempts();
+        // Staff may have uploaded or merged the student's own work.
+        Optional<Push> doubtful = byStaff.reversed().stream()
+                .filter(push -> !isLate(mark, push)
+                        || onTimeBranch(mark).isPresent()
+                        || (!mark.isWaiting() && attempts.stream().allMatch(one -> follows(one, push))))
+                .findFirst();
+        Item last = changes.getLast();
+        if (doubtful.isPresent()) {
+            addPusher(ProblemType.STAFF_SUBMISSION, mark, doubtful.get());
+        } else if (byStaff.contains(last.push())) {
+            addPusher(ProblemType.STAFF_PUSH, mark, last.push());
+        } else if (last.kind() == Kind.TEMPLATE && attempts.isEmpty() && !mark.isWaiting()) {
             problems.add(ProblemType.UNTOUCHED_TEMPLATE, labId, mark.student());
-        } else if (last.kind() == Kind.STAFF && !isCounted) {
-            // Staff may have uploaded or merged the student's own work.
-            boolean isDoubtful =
-                    hasNoAttempt || !isLate(mark, push) || onTimeBranch(mark).isPresent();
-            addPusher(isDoubtful ? ProblemType.STAFF_SUBMISSION : ProblemType.STAFF_PUSH, mark, push);
         }
+    }
+
+    /** Whether the sources that staff pushed count anyway, or the instructor has retimed a later attempt. */
+    private boolean isSettled(Mark mark, Push push) {
+        return mark.attempt()
+                        .filter(one ->
+                                one.digest().equals(push.submission()) && (mark.daysLate() == 0 || !follows(one, push)))
+                        .isPresent()
+                || mark.basis().standing().attempts().stream()
+                        .anyMatch(one -> follows(one, push)
+                                && !one.submittedAt().equals(one.stored().submittedAt()));
+    }
+
+    private static boolean follows(Attempt attempt, Push push) {
+        return attempt.stored().submittedAt().filter(push.pushedAt()::isBefore).isPresent();
     }
 
     private void checkAttempt(Mark mark, Attempt attempt, Push push, List<Push> all) {
@@ -189,6 +215,9 @@ final class PushChecks {
                 .flatMap(repository -> repository.branches().stream())
                 .filter(branch -> branch.pushedAt()
                         .filter(time -> Calculation.daysLate(policy, mark, time) > 0)
+                        .isEmpty())
+                .filter(branch -> branch.asOf()
+                        .filter(time -> Calculation.daysLate(policy, mark, time) == 0)
                         .isEmpty())
                 .filter(branch -> own.stream()
                         .noneMatch(item -> item.push().submission().equals(branch.submission())

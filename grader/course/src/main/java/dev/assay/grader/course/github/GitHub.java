@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -36,6 +38,12 @@ public final class GitHub {
 
     private static final Duration INVITATION_LIFETIME = Duration.ofDays(7);
 
+    /** The depth that git takes to mean no limit. */
+    static final int WHOLE_HISTORY = Integer.MAX_VALUE;
+
+    private static final int MAX_VISIBILITY_PAUSE_SECONDS = 16;
+
+    private final Set<String> created = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final Host host;
     private final RestClient api;
     private final Map<String, Listing> listings = new HashMap<>();
@@ -172,13 +180,47 @@ public final class GitHub {
                         .get("repository")
                         .get("id")
                         .string());
-        return api.get("repos/%s/%s".formatted(organization, name), GitHub::repository);
+        String fullName = organization + "/" + name;
+        created.add(fullName);
+        return whenVisible(fullName, () -> api.get("repos/" + fullName, GitHub::repository));
+    }
+
+    private interface Request<T> {
+        T send() throws GitHubException;
+    }
+
+    /** For some seconds after creating a repository, GitHub may answer that it does not exist. */
+    private <T> T whenVisible(String fullName, Request<T> request) throws GitHubException {
+        for (int seconds = 1; ; seconds *= 2) {
+            try {
+                return request.send();
+            } catch (GitHubException e) {
+                // A failure of git has no status.
+                boolean isMissing = e.status() == GitHubException.NOT_FOUND
+                        || e.getMessage().contains("not found");
+                if (!isMissing || !created.contains(fullName) || seconds > MAX_VISIBILITY_PAUSE_SECONDS) {
+                    throw e;
+                }
+                host.pause(Duration.ofSeconds(seconds));
+            }
+        }
+    }
+
+    /** What every member of an organization may do. GitHub shows this only to owners. */
+    record MemberPrivileges(String basePermission, boolean canCreateRepositories) {}
+
+    MemberPrivileges memberPrivileges(String organization) throws GitHubException {
+        return api.get(
+                "orgs/" + organization,
+                json -> new MemberPrivileges(
+                        json.get("default_repository_permission").string(),
+                        json.get("members_can_create_repositories").bool()));
     }
 
     /** Pushes a template's files to an empty repository as one commit. */
     void pushFiles(Repository template, Repository empty) throws GitHubException {
         try (TemporaryFolder temporary = new TemporaryFolder()) {
-            fetch(template, List.of("refs/heads/" + template.branch()), temporary.folder());
+            fetch(template, List.of("refs/heads/" + template.branch()), 1, temporary.folder());
             String folder = "--git-dir=" + temporary.folder();
             String commit = git(List.of(
                             folder,
@@ -197,8 +239,16 @@ public final class GitHub {
         }
     }
 
-    boolean isCollaborator(Repository repository, String login) throws GitHubException {
-        return api.exists(path(repository, "/collaborators/" + login));
+    /** Whether a user has been given write access. What all members of the organization may do does not count. */
+    boolean hasWriteAccess(Repository repository, String login) throws GitHubException {
+        return api.exists(path(repository, "/collaborators/" + login))
+                && api.list(
+                                path(repository, "/collaborators"),
+                                "&affiliation=direct",
+                                json -> login(json).equalsIgnoreCase(login)
+                                        && json.get("permissions").get("push").bool(),
+                                new ArrayList<>())
+                        .contains(true);
     }
 
     List<Invitation> invitations(Repository repository) throws GitHubException {
@@ -219,7 +269,8 @@ public final class GitHub {
 
     /** Grants write access. Returns whether the user must accept an invitation, which members need not. */
     boolean invite(Repository repository, String login) throws GitHubException {
-        return api.write("PUT", path(repository, "/collaborators/" + login), Map.of("permission", "push")) == 201;
+        String path = path(repository, "/collaborators/" + login);
+        return whenVisible(repository.fullName(), () -> api.write("PUT", path, Map.of("permission", "push"))) == 201;
     }
 
     void cancel(Repository repository, Invitation invitation) throws GitHubException {
@@ -263,7 +314,7 @@ public final class GitHub {
     /** The commit of each branch, sorted by the branch's name. */
     Map<String, String> branches(Repository repository) throws GitHubException {
         Map<String, String> commits = new TreeMap<>();
-        git(List.of("ls-remote", "--heads", "--", repository.cloneUrl()))
+        whenVisible(repository.fullName(), () -> git(List.of("ls-remote", "--heads", "--", repository.cloneUrl())))
                 .lines()
                 .map(line -> line.split("\trefs/heads/", 2))
                 .filter(fields -> fields.length == 2)
@@ -271,11 +322,17 @@ public final class GitHub {
         return commits;
     }
 
-    /** Fetches commits without their history into a bare repository, which is created if necessary. */
-    void fetch(Repository repository, List<String> commits, Path folder) throws GitHubException {
+    /** Fetches commits with their history up to a depth into a bare repository, which is created if necessary. */
+    void fetch(Repository repository, List<String> commits, int depth, Path folder) throws GitHubException {
         git(List.of("init", "--quiet", "--bare", "--template=", folder.toString()));
         List<String> words = new ArrayList<>(List.of(
-                "--git-dir=" + folder, "fetch", "--quiet", "--depth=1", "--no-tags", "--", repository.cloneUrl()));
+                "--git-dir=" + folder,
+                "fetch",
+                "--quiet",
+                "--depth=" + depth,
+                "--no-tags",
+                "--",
+                repository.cloneUrl()));
         words.addAll(commits);
         git(words);
     }

@@ -61,6 +61,8 @@ public record PushCollector(
     /** A branch's last pushes may change only other files, such as a README. */
     private static final int MAX_BRANCH_PUSHES = 4;
 
+    private static final int MAX_EARLIER_VERSIONS = 5;
+
     private static final String HEADS = "refs/heads/";
     private static final String TEMPLATE_VERSION = "github template version";
 
@@ -83,8 +85,8 @@ public record PushCollector(
      * @param moves the last pushes to the branch, newest first; empty if GitHub has no record of that commit's push
      */
     private record Tip(String name, String commit, List<Move> moves, boolean isDeleted) {
-        Optional<Push.Branch> storedIn(Push.Repository repository) {
-            return repository.branches().stream()
+        Optional<Push.Branch> storedIn(List<Push.Branch> stored) {
+            return stored.stream()
                     .filter(old -> old.name().equals(name) && old.commit().equals(commit))
                     .findFirst();
         }
@@ -100,11 +102,13 @@ public record PushCollector(
         }
 
         /** The commits whose sources tell since when the branch has had its current sources. */
-        List<String> commitsToRead(Push.Repository repository) {
+        List<String> commitsToRead(List<Push.Branch> stored) {
+            if (storedIn(stored)
+                    .filter(old -> moves.isEmpty() || old.pushedAt().isPresent())
+                    .isPresent()) {
+                return List.of();
+            }
             return moves.isEmpty()
-                            || storedIn(repository)
-                                    .flatMap(Push.Branch::pushedAt)
-                                    .isPresent()
                     ? List.of(commit)
                     : moves.stream().map(Move::after).toList();
         }
@@ -212,6 +216,11 @@ public record PushCollector(
         return remote.version() + (store.history().takesTests(lab.labId()) ? " with tests" : "");
     }
 
+    /** Earlier releases did not search for merges, so they left a different version. */
+    private String version(GitHub.Repository remote, List<Push.Branch> branches) {
+        return version(remote) + (branches.isEmpty() ? "" : " with merges");
+    }
+
     /** The owner of the token is staff. Returns a failure if no member of staff is known; otherwise nothing. */
     private String readTokenOwner(boolean hasNews) {
         boolean isKnown =
@@ -260,7 +269,9 @@ public record PushCollector(
         }
         return found.values().stream()
                 .filter(one -> lab.account(one.remote()).isEmpty()
-                        || !one.stored().readVersion().equals(version(one.remote())))
+                        || !one.stored()
+                                .readVersion()
+                                .equals(version(one.remote(), one.stored().branches())))
                 .toList();
     }
 
@@ -278,31 +289,37 @@ public record PushCollector(
             try (TemporaryFolder temporary = new TemporaryFolder()) {
                 History history = history(remote, known);
                 Map<String, String> digests = new HashMap<>();
-                if (known.stream().noneMatch(stale::has)) {
-                    branches.forEach(branch -> digests.put(branch.commit(), branch.submission()));
-                }
+                List<Push.Branch> reusable = known.stream().anyMatch(stale::has) ? List.of() : branches;
                 known.stream()
                         .filter(push -> !stale.has(push))
                         .forEach(push -> digests.put(push.commit(), push.submission()));
                 List<String> fresh = Stream.concat(
-                                history.pushes().stream().map(Activity::commit),
-                                history.otherBranches().stream().flatMap(tip -> tip.commitsToRead(stored).stream()))
-                        .filter(commit -> !digests.containsKey(commit))
+                                history.pushes().stream()
+                                        .map(Activity::commit)
+                                        .filter(commit -> !digests.containsKey(commit))
+                                        .distinct()
+                                        .limit(MAX_NEW_PUSHES),
+                                history.otherBranches().stream()
+                                        .flatMap(tip -> tip.commitsToRead(reusable).stream())
+                                        .filter(commit -> !digests.containsKey(commit)))
                         .distinct()
-                        .limit(MAX_NEW_PUSHES)
                         .toList();
                 digests.putAll(sources(remote, fresh, temporary.folder()));
                 List<String> unread = new ArrayList<>();
-                pushes.addAll(pushes(stored, history.pushes(), known, digests, unread).stream()
+                List<Push> all = pushes(stored, history.pushes(), known, digests, unread);
+                pushes.addAll(all.stream()
                         .filter(push -> !known.contains(push) || stale.has(push))
                         .toList());
-                branches = branches(stored, history.otherBranches(), digests, unread);
+                branches = branches(reusable, history.otherBranches(), digests, unread);
+                boolean isSearched = resolveMerges(remote, all, branches, temporary.folder());
                 failure = String.join("; ", unread);
                 Duration wait = history.pushes().size() == 1 && known.size() <= 1 ? FIRST_RECORD_WAIT : RECORD_WAIT;
                 isComplete = history.pushes().stream()
                         .allMatch(one -> one.isRecorded()
                                 || one.time().plus(wait).isBefore(github.host().now()));
-                isComplete &= branches.stream().allMatch(one -> one.pushedAt().isPresent())
+                isComplete &= (isSearched
+                                && branches.stream()
+                                        .allMatch(one -> one.pushedAt().isPresent()))
                         || remote.pushedAt()
                                 .filter(time -> time.plus(RECORD_WAIT)
                                         .isBefore(github.host().now()))
@@ -314,7 +331,7 @@ public record PushCollector(
                 throw new UncheckedIOException("cannot create a temporary folder", e);
             }
         }
-        String version = failure.isEmpty() && isComplete ? version(remote) : "";
+        String version = failure.isEmpty() && isComplete ? version(remote, branches) : "";
         // Earlier releases delivered only the pushes that they took for attempts.
         List<Submission> rows = Stream.concat(known.stream().filter(push -> !stale.has(push)), pushes.stream())
                 .map(push -> new Submission(
@@ -364,20 +381,47 @@ public record PushCollector(
     }
 
     private static List<Push.Branch> branches(
-            Push.Repository stored, List<Tip> tips, Map<String, String> digests, List<String> unread) {
+            List<Push.Branch> stored, List<Tip> tips, Map<String, String> digests, List<String> unread) {
         List<Push.Branch> branches = new ArrayList<>();
         for (Tip tip : tips) {
             if (!digests.keySet().containsAll(tip.commitsToRead(stored))) {
                 unread.add("commit %s on another branch".formatted(Submission.abbreviate(tip.commit())));
                 continue;
             }
-            String digest = digests.get(tip.commit());
             Optional<Push.Branch> old = tip.storedIn(stored);
+            String digest = old.map(Push.Branch::submission).orElseGet(() -> digests.get(tip.commit()));
             Optional<Instant> since = old.flatMap(Push.Branch::pushedAt).or(() -> tip.unchangedSince(digests));
             boolean isPosted = old.filter(Push.Branch::isPosted).isPresent();
             branches.add(new Push.Branch(tip.name(), tip.commit(), digest, since, tip.isDeleted(), isPosted));
         }
         return branches;
+    }
+
+    /** Gives each merged branch the digest of the first push with its work. Returns false if a download failed. */
+    private boolean resolveMerges(GitHub.Repository remote, List<Push> pushes, List<Push.Branch> branches, Path folder)
+            throws GitHubException {
+        List<String> tips = branches.stream()
+                .filter(one -> !pushes.isEmpty()
+                        && !one.submission().equals(pushes.getFirst().submission()))
+                .map(Push.Branch::commit)
+                .toList();
+        if (tips.isEmpty()) {
+            return true;
+        }
+        List<String> wanted = Stream.concat(pushes.stream().map(Push::commit), tips.stream())
+                .distinct()
+                .toList();
+        List<String> heads = fetch(remote, wanted, GitHub.WHOLE_HISTORY, folder);
+        Map<String, Set<String>> merged = new MergeSearch(github.host(), folder, heads)
+                .commitsWithWorkOf(heads.stream().filter(tips::contains).toList());
+        branches.replaceAll(one -> pushes.stream()
+                .filter(push -> push.submission().equals(one.submission())
+                        || merged.getOrDefault(one.commit(), Set.of()).contains(push.commit()))
+                .findFirst()
+                .map(push -> new Push.Branch(
+                        one.name(), one.commit(), push.submission(), one.pushedAt(), one.isDeleted(), one.isPosted()))
+                .orElse(one));
+        return heads.size() == wanted.size();
     }
 
     /** The default branch's pushes include each commit that it is known to have had, even without a record of its push. */
@@ -412,22 +456,50 @@ public record PushCollector(
             history.add(new Activity(
                     head.get(), time.orElseThrow(() -> new GitHubException("its push has no time")), false, ""));
         }
-        return new History(history, newestTips(moves, branches, remote.branch()));
+        Map<String, List<Move>> byBranch = moves.stream()
+                .filter(move -> move.ref().startsWith(HEADS) && BranchHistory.exists(move.after()))
+                .filter(move -> !move.ref().equals(HEADS + remote.branch()))
+                .sorted(Comparator.comparing(Move::time))
+                .collect(Collectors.groupingBy(move -> move.ref().substring(HEADS.length())));
+        return new History(
+                history,
+                Stream.concat(newestTips(byBranch, branches), earlierVersions(byBranch, history))
+                        .sorted(Comparator.comparing(Tip::name))
+                        .toList());
+    }
+
+    /** What branches had when the default branch got a push. A later edit of the branch must not hide a late merge. */
+    private static Stream<Tip> earlierVersions(Map<String, List<Move>> byBranch, List<Activity> pushes) {
+        Map<Move, Tip> byNextMove = new LinkedHashMap<>();
+        for (Activity push : pushes.reversed()) {
+            byBranch.forEach((name, all) -> {
+                List<Move> before = all.stream()
+                        .takeWhile(move -> !move.time().isAfter(push.time()))
+                        .toList();
+                if (before.size() == all.size()) {
+                    return;
+                }
+                Move next = all.get(before.size());
+                String recorded = before.isEmpty() ? "" : before.getLast().after();
+                String commit = BranchHistory.exists(next.before()) ? next.before() : recorded;
+                if (!commit.isEmpty()) {
+                    List<Move> last = commit.equals(recorded) ? lastMoves(before) : List.of();
+                    byNextMove.putIfAbsent(next, new Tip(Push.Branch.nameAt(name, push.time()), commit, last, true));
+                }
+            });
+        }
+        return byNextMove.values().stream().limit(MAX_EARLIER_VERSIONS);
+    }
+
+    private static List<Move> lastMoves(List<Move> all) {
+        return all.reversed().stream().limit(MAX_BRANCH_PUSHES).toList();
     }
 
     /** A merged branch is often deleted, so those that only GitHub's records name are included. */
-    private static List<Tip> newestTips(List<Move> moves, Map<String, String> branches, String defaultBranch) {
+    private static Stream<Tip> newestTips(Map<String, List<Move>> byBranch, Map<String, String> branches) {
         Map<String, Tip> tips = new TreeMap<>();
-        moves.stream()
-                .filter(move -> move.ref().startsWith(HEADS) && BranchHistory.exists(move.after()))
-                .sorted(Comparator.comparing(Move::time))
-                .collect(Collectors.groupingBy(move -> move.ref().substring(HEADS.length())))
-                .forEach((name, all) -> {
-                    List<Move> last =
-                            all.reversed().stream().limit(MAX_BRANCH_PUSHES).toList();
-                    tips.put(name, new Tip(name, all.getLast().after(), last, !branches.containsKey(name)));
-                });
-        tips.remove(defaultBranch);
+        byBranch.forEach((name, all) ->
+                tips.put(name, new Tip(name, all.getLast().after(), lastMoves(all), !branches.containsKey(name))));
         branches.forEach((name, commit) -> tips.merge(
                 name,
                 new Tip(name, commit, List.of(), false),
@@ -437,9 +509,7 @@ public record PushCollector(
                                 ? Instant.MAX
                                 : tip.moves().getFirst().time())
                         .reversed())
-                .limit(MAX_BRANCHES)
-                .sorted(Comparator.comparing(Tip::name))
-                .toList();
+                .limit(MAX_BRANCHES);
     }
 
     private static boolean endsAt(List<Activity> history, String commit) {
@@ -448,8 +518,13 @@ public record PushCollector(
 
     /** When an earlier run saw a commit on the branch, after the pushes so far. */
     private static Optional<Instant> storedTime(List<Push> known, List<Activity> history, String commit) {
+        boolean isReturn = history.stream().anyMatch(one -> one.commit().equals(commit));
         return known.stream()
                 .filter(push -> push.commit().equals(commit))
+                // The estimate for the commit's earlier push has the time of the push that followed it.
+                .filter(push -> push.isRecorded()
+                        || !isReturn
+                        || push.pushedAt().isAfter(history.getLast().time()))
                 .map(Push::pushedAt)
                 .filter(time ->
                         history.isEmpty() || !time.isBefore(history.getLast().time()))
@@ -460,7 +535,7 @@ public record PushCollector(
     private Map<String, String> sources(GitHub.Repository remote, List<String> commits, Path folder) {
         Student student = Student.of(lab.account(remote).orElse(remote.name()));
         Map<String, String> digests = new HashMap<>();
-        for (String commit : fetch(remote, commits, folder)) {
+        for (String commit : fetch(remote, commits, 1, folder)) {
             Upload upload = new Upload(student, "git:%s@%s".formatted(folder, commit), Optional.empty(), "", 0, 0);
             Result received = receive.apply(List.of(upload)).getFirst();
             if (received.submission().isReceived()) {
@@ -473,10 +548,10 @@ public record PushCollector(
     }
 
     /** Returns the commits that arrived. After a force push, GitHub may no longer have one of them. */
-    private List<String> fetch(GitHub.Repository remote, List<String> commits, Path folder) {
+    private List<String> fetch(GitHub.Repository remote, List<String> commits, int depth, Path folder) {
         try {
             if (!commits.isEmpty()) {
-                github.fetch(remote, commits, folder);
+                github.fetch(remote, commits, depth, folder);
             }
             return commits;
         } catch (GitHubException e) {
@@ -485,7 +560,7 @@ public record PushCollector(
                 return List.of();
             }
             return commits.stream()
-                    .flatMap(commit -> fetch(remote, List.of(commit), folder).stream())
+                    .flatMap(commit -> fetch(remote, List.of(commit), depth, folder).stream())
                     .toList();
         }
     }

@@ -96,7 +96,29 @@ public final class StudentRepositories {
             }
         });
         fillEmpty(template, ready);
+        checkMemberPrivileges();
         return new Outcome(people.size(), withoutAccess, hasSkipped, hasFailed);
+    }
+
+    /** Only warnings, because these settings do no harm while no student is a member. */
+    private void checkMemberPrivileges() {
+        Consumer<String> warn =
+                text -> say.accept("warning: in the Member privileges of %s, %s".formatted(lab.organization(), text));
+        try {
+            GitHub.MemberPrivileges members = github.memberPrivileges(lab.organization());
+            if (!members.basePermission().equals("none")) {
+                warn.accept("set the base permission to No permission. It is " + members.basePermission()
+                        + ", so every member can read the hidden tests and all students' work.");
+            }
+            if (members.canCreateRepositories()) {
+                warn.accept(
+                        "turn off repository creation. A member can create a repository in another student's name.");
+            }
+        } catch (GitHubException e) {
+            warn.accept(
+                    "check that the base permission is No permission and repository creation is off. Assay could not"
+                            + " read these settings: " + e.getMessage());
+        }
     }
 
     /** The members of each repository, by its name. A name must lead grading back to the same students. */
@@ -147,7 +169,7 @@ public final class StudentRepositories {
     private void invite(GitHub.Repository repository, Person person) {
         String login = login(person).orElseThrow();
         try {
-            if (github.isCollaborator(repository, login)) {
+            if (github.hasWriteAccess(repository, login)) {
                 return;
             }
             Optional<GitHub.Invitation> open = Optional.empty();

@@ -32,8 +32,9 @@ public record Push(
     /**
      * The last commit of a branch other than the default branch, even if that branch was deleted.
      *
-     * @param submission the digest of its sources
-     * @param pushedAt when the branch got these sources, by GitHub's clock; empty if GitHub has no record of that
+     * @param name {@code NAME@{TIME}}, as in git, for an earlier version that the branch had at that time
+     * @param submission the digest of its sources, or of the first push that brought its work to the default branch
+     * @param pushedAt when the branch got its sources, by GitHub's clock; empty if GitHub has no record of that
      * @param isPosted whether the commit has the status that says that it is not graded
      */
     public record Branch(
@@ -42,7 +43,20 @@ public record Push(
             String submission,
             Optional<Instant> pushedAt,
             boolean isDeleted,
-            boolean isPosted) {}
+            boolean isPosted) {
+        /** The name for the version that a branch had when the default branch got a push. Git allows no such name. */
+        public static String nameAt(String branch, Instant time) {
+            return branch + "@{" + time + "}";
+        }
+
+        /** The time in the name of an earlier version; empty for a branch's last commit. */
+        public Optional<Instant> asOf() {
+            int start = name.indexOf("@{");
+            return start < 0
+                    ? Optional.empty()
+                    : Optional.of(Instant.parse(name.substring(start + 2, name.length() - 1)));
+        }
+    }
 
     /**
      * A student's repository.

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -121,6 +122,46 @@ class GitHubTermTest {
         assertEquals("ada=withheld bo=-", term.grades());
         term.acceptAll();
         assertEquals(merger.equals("ada") ? "ada=90 bo=-" : "ada=50 bo=-", term.grades());
+    }
+
+    @Test
+    void aLateEditKeepsTheDoubtAboutAnUploadByStaffUntilItIsRetimed() throws Exception {
+        var uploaded = github.now;
+        ada.push("teacher", "main", "mailed-100");
+        push(80, "commented-100");
+        var edited = github.now;
+        term.run();
+        assertEquals(List.of(ProblemType.STAFF_SUBMISSION), term.problems());
+        term.course.decide(new Decision.Retime(
+                new Decision.SubmissionRef("kv", "github:ada", "commented-100", Optional.of(edited)), uploaded));
+        assertEquals("ada=100 bo=-", term.grades(), term.problems()::toString);
+    }
+
+    @Test
+    void aLateEditOfTheBranchKeepsTheDoubtAboutItsLateMerge() throws Exception {
+        ada.push("ada", "work", "work-100");
+        term.at(12);
+        ada.merge("ada", "work", "combined-100", false);
+        term.at(13);
+        ada.push("ada", "work", "commented-100");
+        term.run();
+        assertEquals(List.of(ProblemType.LATE_MERGE, ProblemType.OTHER_BRANCH), term.problems());
+    }
+
+    @Test
+    void aMemberWhoCanOnlyReadGetsWriteAccessAndTheInstructorAWarning() throws Exception {
+        github.basePermission = "read";
+        term.createRepositories();
+        assertEquals(Set.of("ada"), ada.invitations.keySet());
+        assertTrue(term.log.getLast().contains("every member can read the hidden tests"), term.log::toString);
+    }
+
+    @Test
+    void aNewRepositoryMayBeMissingAtTheFirstTryOfEachRequest() throws Exception {
+        Set<String> tried = new HashSet<>();
+        github.fault = request -> request.contains("uni/kv-bo") && tried.add(request) ? "404" : "";
+        assertFalse(term.createRepositories().hasFailed());
+        assertEquals(Set.of("bo"), github.repositories.get("kv-bo").invitations.keySet());
     }
 
     @Test

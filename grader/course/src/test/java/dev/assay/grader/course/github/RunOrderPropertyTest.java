@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.course.TemporaryFolder;
+import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.github.SimulatedGitHub.Repository;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,10 @@ class RunOrderPropertyTest {
         TEMPLATE,
         STAFF,
         FORCE_BACK,
-        OTHER_BRANCH
+        OTHER_BRANCH,
+        MERGE,
+        SQUASH,
+        EDIT
     }
 
     enum Run {
@@ -100,6 +104,63 @@ class RunOrderPropertyTest {
         }
     }
 
+    @Property(tries = 40, seed = SEED)
+    void aLateEditNeverRemovesADoubt(@ForAll("terms") List<Step> steps, @ForAll boolean isLast) throws Exception {
+        try (TemporaryFolder one = new TemporaryFolder();
+                GitHubCourse term = new GitHubCourse(one.folder(), "file", new SimulatedGitHub())) {
+            term.configure(isLast ? "last" : "best", "");
+            Repository ada = play(
+                    term,
+                    steps.stream()
+                            .map(step -> new Step(step.hours(), step.change(), Run.NONE))
+                            .toList());
+            term.run();
+            List<ProblemType> doubts = new ArrayList<>(term.problems());
+            doubts.retainAll(List.of(ProblemType.STAFF_SUBMISSION, ProblemType.LATE_MERGE));
+
+            term.at(Math.max(1, steps.stream().mapToInt(Step::hours).sum() - 58));
+            List.copyOf(ada.branches.keySet()).forEach(branch -> edit(term.github, ada, branch));
+            term.run();
+
+            assertTrue(term.problems().containsAll(doubts), term.problems() + " after " + doubts);
+        }
+    }
+
+    @Property(tries = 20, seed = SEED)
+    void workThatWasMergedOnTimeRaisesNoDoubt(
+            @ForAll("terms") List<Step> steps, @ForAll boolean isSquash, @ForAll boolean isDeleted) throws Exception {
+        try (TemporaryFolder one = new TemporaryFolder();
+                GitHubCourse term = new GitHubCourse(one.folder(), "file", new SimulatedGitHub())) {
+            Repository ada = play(
+                    term,
+                    steps.stream()
+                            .map(step -> new Step(1, step.change(), step.run()))
+                            .toList());
+            merge(ada, isSquash);
+            if (isDeleted) {
+                ada.branches.remove("draft");
+            }
+            term.at(12);
+            ada.push("ada", "main", "finished-100");
+            term.run();
+
+            assertEquals(List.of(), term.problems());
+            assertEquals("ada=90 bo=-", term.grades());
+        }
+    }
+
+    private static void merge(Repository ada, boolean isSquash) {
+        if (!ada.branches.containsKey("draft")) {
+            ada.push("ada", "draft", "draft-70");
+        }
+        ada.merge("ada", "draft", "merged" + ada.activity.size() + "-80", isSquash);
+    }
+
+    /** Changes the sources, but not their score. */
+    private static void edit(SimulatedGitHub github, Repository ada, String branch) {
+        ada.push("ada", branch, "edited-" + github.sources.get(ada.branches.get(branch)));
+    }
+
     private static List<String> attempts(GitHubCourse term) {
         return term.course.book.ledger().attempts("kv").stream()
                 .map(one -> one.digest() + one.submittedAt())
@@ -121,7 +182,9 @@ class RunOrderPropertyTest {
                 case TEMPLATE -> ada.push("ada", "main", "template-0");
                 case STAFF -> ada.push("teacher", "main", "review-100");
                 case FORCE_BACK -> ada.move("ada", "main", commits.get(Math.max(0, commits.size() - 2)));
-                case OTHER_BRANCH -> ada.push("ada", "draft", "draft-70");
+                case OTHER_BRANCH -> ada.push("ada", "draft", "draft" + commits.size() + "-70");
+                case MERGE, SQUASH -> merge(ada, step.change() == Change.SQUASH);
+                case EDIT -> edit(github, ada, "main");
             }
             commits.add(ada.branches.get("main"));
             run(term, ada, step.run(), commits.getLast());

@@ -33,6 +33,14 @@ final class SimulatedGitHub implements Host {
     /** The status and message with which a request fails; empty if it does not. */
     Function<String, String> fault = _ -> "";
 
+    /** For each commit, itself and its ancestors, and the commits whose changes it has. */
+    private final Map<String, Set<String>> ancestors = new HashMap<>();
+
+    private final Map<String, Set<String>> changes = new HashMap<>();
+
+    /** If it is not "none", all students are members. */
+    String basePermission = "none";
+
     int writesOverLimit;
     int writesBeforeCrash = Integer.MAX_VALUE;
     private final List<Instant> writes = new ArrayList<>();
@@ -69,8 +77,21 @@ final class SimulatedGitHub implements Host {
         String push(String pusher, String branch, String code) {
             String commit = "%012x".formatted(++lastId) + "a".repeat(28);
             sources.put(commit, code);
+            String parent = branches.getOrDefault(branch, branches.getOrDefault("main", NO_COMMIT));
+            for (Map<String, Set<String>> graph : List.of(ancestors, changes)) {
+                graph.put(commit, new HashSet<>(graph.getOrDefault(parent, Set.of())));
+                graph.get(commit).add(commit);
+            }
             move(pusher, branch, commit);
             return commit;
+        }
+
+        void merge(String pusher, String branch, String code, boolean isSquash) {
+            String commit = push(pusher, "main", code);
+            changes.get(commit).addAll(changes.get(branches.get(branch)));
+            if (!isSquash) {
+                ancestors.get(commit).addAll(ancestors.get(branches.get(branch)));
+            }
         }
 
         void move(String pusher, String branch, String commit) {
@@ -146,7 +167,7 @@ final class SimulatedGitHub implements Host {
             return reply(Integer.parseInt(failure.substring(0, 3)), "", Map.of("message", failure));
         }
         if (isGit) {
-            return git(command);
+            return git(command, input);
         }
         boolean isWrite = !request.startsWith("GET") && !input.contains("viewer");
         if (isWrite && (writesWithin(60) >= 80 || writesWithin(3600) >= 500)) {
@@ -170,7 +191,25 @@ final class SimulatedGitHub implements Host {
         return writes.stream().filter(now.minusSeconds(seconds)::isBefore).count();
     }
 
-    private Output git(List<String> command) {
+    private Output git(List<String> command, String input) {
+        String last = command.getLast().replace("^", "");
+        if (command.contains("rev-list")) {
+            String commits = input.lines()
+                    .flatMap(head -> ancestors.get(head).stream())
+                    .filter(one -> !ancestors.get(last).contains(one))
+                    .filter(one -> !command.contains("--ancestry-path")
+                            || ancestors.get(one).contains(last))
+                    .sorted()
+                    .distinct()
+                    .collect(Collectors.joining("\n"));
+            return new Output(0, commits, "");
+        }
+        if (command.contains("merge-tree")) {
+            return new Output(0, changes.get(command.get(command.size() - 2)).contains(last) ? "same" : "other", "");
+        }
+        if (command.contains("diff-tree")) {
+            return new Output(0, last.equals("same") ? "" : "A.java\0", "");
+        }
         if (command.contains("push")) {
             repositories.get(command.get(command.size() - 2)).push("teacher", "main", "template-0");
         }
@@ -188,6 +227,16 @@ final class SimulatedGitHub implements Host {
         List<String> path = List.of(url.replaceFirst("\\?.*", "").split("/", -1));
         return switch (path.getFirst()) {
             case "orgs" -> {
+                if (path.size() == 2) {
+                    yield reply(
+                            200,
+                            "",
+                            Map.of(
+                                    "default_repository_permission",
+                                    basePermission,
+                                    "members_can_create_repositories",
+                                    false));
+                }
                 int page = url.contains("?page=") ? Integer.parseInt(url.replaceFirst(".*=", "")) : 1;
                 yield reply(
                         200,
@@ -240,7 +289,20 @@ final class SimulatedGitHub implements Host {
                 posts.add(new Post(path.get(1), body));
                 yield reply(201, "", body);
             }
-            case "GET collaborators" -> reply(repository.collaborators.contains(path.get(1)) ? 204 : 404, "", "");
+            case "GET collaborators" ->
+                path.size() == 1
+                        ? reply(
+                                200,
+                                "",
+                                repository.collaborators.stream()
+                                        .map(login -> Map.of("login", login, "permissions", Map.of("push", true)))
+                                        .toList())
+                        : reply(
+                                repository.collaborators.contains(path.get(1)) || !basePermission.equals("none")
+                                        ? 204
+                                        : 404,
+                                "",
+                                "");
             case "PUT collaborators" -> {
                 repository.invitations.putIfAbsent(path.get(1), now);
                 yield reply(201, "", body);

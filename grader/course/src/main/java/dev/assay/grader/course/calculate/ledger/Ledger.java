@@ -346,9 +346,10 @@ public final class Ledger {
         return lab(labId).pushHistory();
     }
 
-    /** The other branches of a repository whose sources are not the template's, and were never on its default branch. */
+    /** The other branches of a repository whose sources are not the template's, and were never merged into its default branch. */
     public List<Push.Branch> ungradedBranches(String labId, Push.Repository repository) {
         return repository.branches().stream()
+                .filter(branch -> branch.asOf().isEmpty())
                 .filter(branch -> !templates(labId).contains(branch.submission())
                         && pushes(labId).stream()
                                 .noneMatch(push -> push.repository() == repository.id()
