@@ -20,7 +20,9 @@ interface FileTree extends AutoCloseable {
         LINK,
         /** A folder that this account may not list. */
         UNREADABLE,
-        /** Anything else: a pipe, a device, a submodule. */
+        /** A commit's reference to another repository, whose files are not in the commit. */
+        SUBMODULE,
+        /** Anything else: a pipe, a device. */
         OTHER,
         /** A folder that was not looked into; its path ends with a slash. */
         SKIPPED

@@ -98,7 +98,7 @@ final class GitTree implements FileTree {
     private static Kind kind(String mode) {
         return switch (mode) {
             case LINK -> Kind.LINK;
-            case SUBMODULE -> Kind.OTHER;
+            case SUBMODULE -> Kind.SUBMODULE;
             default -> Kind.FILE;
         };
     }

@@ -30,6 +30,10 @@ final class SourceChoice {
     private static final Pattern RESERVED_PACKAGE =
             Pattern.compile("(java|javax|jdk|sun|dev\\.assay|org\\.junit|net\\.jqwik)(\\..*)?");
 
+    private static final String SUBMODULE =
+            "is a submodule or a git repository of its own, so the commit has none of its"
+                    + " files; move its .git out of the project, run `git rm --cached` and `git add` on the folder, and commit";
+
     private SourceChoice() {}
 
     /**
@@ -46,13 +50,21 @@ final class SourceChoice {
         Set<String> folders =
                 chosen.stream().map(source -> folder(source.entry().path())).collect(Collectors.toSet());
         refuseHidden(project.entries().stream()
+                .filter(entry -> entry.kind() != FileTree.Kind.SUBMODULE)
                 .filter(entry -> folders.contains(folder(entry.path())))
                 .filter(entry -> !project.root().isEmpty() || SubmissionPaths.isSource(entry.path()))
                 .toList());
+        // The sources may be complete without a submodule, so they are still graded.
+        project.entries().stream()
+                .filter(entry -> entry.kind() == FileTree.Kind.SUBMODULE && !SubmissionPaths.isIgnored(entry.path()))
+                .filter(entry -> !project.isOfLab()
+                        || project.placeholders() > 0
+                        || entry.path().startsWith(project.root().replaceFirst("main/java/$", "")))
+                .forEach(entry -> notes.add(Diagnostic.warning(SubmissionPaths.shown(entry.path()), SUBMODULE)));
         return withoutCopies(chosen, notes);
     }
 
-    /** Rejects those of the entries that are links or unreadable, and named like a source or a folder. */
+    /** Rejects those of the entries that are submodules, unreadable, or links named like a source or a folder. */
     static void refuseHidden(List<FileTree.Entry> entries) throws Rejected {
         List<Diagnostic> errors = new ArrayList<>();
         for (FileTree.Entry entry : entries) {
@@ -62,6 +74,8 @@ final class SourceChoice {
             }
             if (entry.kind() == FileTree.Kind.UNREADABLE) {
                 errors.add(Diagnostic.error(SubmissionPaths.shown(path), "cannot be read; check its permissions"));
+            } else if (entry.kind() == FileTree.Kind.SUBMODULE) {
+                errors.add(Diagnostic.error(SubmissionPaths.shown(path), SUBMODULE));
             } else if (entry.kind() == FileTree.Kind.LINK
                     && (SubmissionPaths.isSource(path) || path.lastIndexOf('.') <= path.lastIndexOf('/'))) {
                 errors.add(Diagnostic.error(

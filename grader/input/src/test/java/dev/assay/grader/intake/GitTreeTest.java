@@ -149,6 +149,18 @@ class GitTreeTest {
     }
 
     @Test
+    void a_repository_among_the_sources_is_reported() throws Exception {
+        write(A, "class A {}");
+        commit();
+        git("update-index", "--add", "--cacheinfo", "160000," + git("rev-parse", "HEAD") + ",src/main/java/util");
+        git("commit", "-q", "-m", "nested");
+        assertTrue(read("HEAD").toString().contains("is a submodule"));
+        git("rm", "-q", A);
+        git("commit", "-q", "-m", "only nested");
+        assertTrue(rejected("HEAD").getMessage().contains("src/main/java/util: is a submodule"));
+    }
+
+    @Test
     void a_replaced_object_is_read_as_what_it_really_is() throws Exception {
         write(A, "class Real {}");
         commit();
