@@ -7,6 +7,7 @@ rem PROGRAM: rem Runs Assay on Windows: finds a JDK 25, and hands over to Java.
 rem END CHECKOUT
 rem ASSAY_JAVA_HOME names the JDK to use; without it the usual places are searched.
 setlocal EnableExtensions DisableDelayedExpansion
+if "%~1" == "install-jdk" goto :install_jdk
 
 for %%D in ("%~dp0.") do set "ASSAY_ROOT=%%~fD"
 rem BEGIN CHECKOUT
@@ -62,18 +63,24 @@ if "%ASSAY_RELEASE%" == "25" set "ASSAY_WHAT=Java 25 without a compiler"
 exit /b 4
 
 :search
+set ASSAY_SELF="%~f0"
+if /i "%CD%" == "%ASSAY_ROOT%" set "ASSAY_SELF=.\assay.cmd"
 call :each_jdk take
 if not defined ASSAY_JDK (
     >&2 echo assay: needs JDK 25. Other versions do not work, nor does a JRE. Found:
     call :each_jdk describe
     if not defined ASSAY_FOUND >&2 echo   none
-    >&2 echo To install it, run: winget install EclipseAdoptium.Temurin.25.JDK
+    >&2 echo To install it for your user, run: %ASSAY_SELF% install-jdk
+    >&2 echo Or, as an administrator: winget install EclipseAdoptium.Temurin.25.JDK
     >&2 echo Download: https://adoptium.net/temurin/releases/?version=25
     >&2 echo If it is already installed elsewhere, set ASSAY_JAVA_HOME to its folder.
     exit /b 4
 )
 
 :found
+rem For mvnw.cmd and other scripts.
+if "%~1" == "--print-jdk" for %%J in ("%ASSAY_JDK%") do echo %%~J
+if "%~1" == "--print-jdk" exit /b 0
 rem BEGIN CHECKOUT
 rem These commands use only the lab that they name. Every other command gets a full build.
 set "ASSAY_LAB="
@@ -101,6 +108,74 @@ for %%F in ("%ASSAY_CACHE_DIR%\grader-*.aot") do (
     "-Dassay.home=%ASSAY_STAGE%" "%ASSAY_PLACE%" -cp "%ASSAY_STAGE%\lib\*" dev.assay.grader.cli.Assay %*
 exit /b %ERRORLEVEL%
 
+rem Installs Temurin 25. It is unpacked where the search does not look, and appears with one rename.
+:install_jdk
+if not "%~2" == "" (
+    echo Usage: assay install-jdk
+    echo Download Temurin 25, verify its checksum, and install it in .jdks in your user folder. This needs no administrator.
+    if "%~2" == "--help" exit /b 0
+    if "%~2" == "-h" exit /b 0
+    exit /b 2
+)
+set "ASSAY_JDK="
+set "ASSAY_NEW=%USERPROFILE%\.jdks\temurin-25"
+set "ASSAY_DRAFT=%USERPROFILE%\.jdks\.assay-install"
+call :take "%ASSAY_NEW%"
+if defined ASSAY_JDK goto :installed
+set "ASSAY_WHY=That folder exists, but is not a JDK 25. Remove it and try again."
+if exist "%ASSAY_NEW%" goto :not_installed
+set "ASSAY_WHY=Another installation is running, or the folder is not writable."
+rem This removes what an interrupted installation has left. Windows refuses to move the folder of a running one.
+if exist "%ASSAY_DRAFT%" move "%ASSAY_DRAFT%" "%ASSAY_DRAFT%-old" > nul
+if exist "%ASSAY_DRAFT%-old" rmdir /s /q "%ASSAY_DRAFT%-old"
+if exist "%ASSAY_DRAFT%" goto :not_installed
+mkdir "%ASSAY_DRAFT%\jdk"
+if not exist "%ASSAY_DRAFT%\jdk" goto :not_installed
+pushd "%ASSAY_DRAFT%"
+call :download_jdk
+popd
+rmdir /s /q "%ASSAY_DRAFT%"
+if not exist "%ASSAY_NEW%\release" goto :not_installed
+:installed
+echo JDK 25 is installed in "%ASSAY_NEW%".
+if defined ASSAY_JAVA_HOME >&2 echo assay: to use it, unset ASSAY_JAVA_HOME.
+exit /b 0
+:not_installed
+>&2 echo assay: nothing was installed in "%ASSAY_NEW%". %ASSAY_WHY%
+exit /b 4
+
+rem Works in the current folder, and leaves the reason for a failure in ASSAY_WHY.
+:download_jdk
+set "ASSAY_PROTOCOLS=-all,https"
+if defined ASSAY_JDK_API set "ASSAY_PROTOCOLS=-all,https,http"
+if not defined ASSAY_JDK_API set "ASSAY_JDK_API=https://api.adoptium.net"
+set "ASSAY_WHY=The download failed. Check the network and the free disk space. This needs Windows 10 version 1803 or later."
+>&2 echo assay: downloading Temurin 25 ...
+rem The URL contains percent signs, so it goes from one curl to the next in a file. Windows 11 on Arm also runs x64.
+> format echo url = "%%{redirect_url}"\noutput = jdk.zip\nurl = "%%{redirect_url}.sha256.txt"\noutput = expected\n
+"%SystemRoot%\System32\curl.exe" -fsS --retry 2 --max-time 60 -o reply -w @format --url "%ASSAY_JDK_API%/v3/binary/latest/25/ga/windows/x64/jdk/hotspot/normal/eclipse" > urls
+if not "%ERRORLEVEL%" == "0" exit /b
+"%SystemRoot%\System32\curl.exe" -fsSL --fail-early --retry 2 --speed-time 60 --proto %ASSAY_PROTOCOLS% -K urls
+if not "%ERRORLEVEL%" == "0" exit /b
+set "ASSAY_WHY=The download does not match its published SHA-256 checksum. Try again."
+"%SystemRoot%\System32\certutil.exe" -hashfile jdk.zip SHA256 > actual
+if not "%ERRORLEVEL%" == "0" exit /b
+set "ASSAY_ACTUAL="
+set "ASSAY_VERIFIED="
+for /f "skip=1" %%H in (actual) do if not defined ASSAY_ACTUAL set "ASSAY_ACTUAL=%%H"
+for /f %%H in (expected) do if /i "%%H" == "%ASSAY_ACTUAL%" set "ASSAY_VERIFIED=yes"
+if not defined ASSAY_VERIFIED exit /b
+set "ASSAY_WHY=The download could not be unpacked. Check the free disk space."
+rem With its full path, because the tar of Git for Windows cannot read a zip.
+"%SystemRoot%\System32\tar.exe" -xf jdk.zip -C jdk
+if not "%ERRORLEVEL%" == "0" exit /b
+set "ASSAY_WHY=The download is not a JDK 25. Install one yourself."
+call :each_inside take "%ASSAY_DRAFT%\jdk"
+if not defined ASSAY_JDK exit /b
+set "ASSAY_WHY=The JDK could not be moved there. Try again."
+move "%ASSAY_JDK%" "%ASSAY_NEW%" > nul
+exit /b
+
 rem Calls the label in %1 with every place where a JDK may lie.
 :each_jdk
 call :%1 "%JAVA_HOME%"
@@ -121,6 +196,7 @@ for %%D in (
     "%SystemDrive%\Java"
     "%USERPROFILE%\.jdks"
     "%USERPROFILE%\.gradle\jdks"
+    "%USERPROFILE%\.jbang\cache\jdks"
     "%USERPROFILE%\.sdkman\candidates\java"
     "%USERPROFILE%\scoop\apps"
     "%LOCALAPPDATA%\mise\installs\java"

@@ -27,6 +27,10 @@
 @REM   MVNW_VERBOSE - true: enable verbose log; others: silence the output
 @REM ----------------------------------------------------------------------------
 
+@REM Added for Assay: use the JDK 25 that assay.cmd finds. Maven is started with CALL, so that it sees this setting.
+@SETLOCAL
+@FOR /F "usebackq delims=" %%J IN (`CALL "%~dp0assay.cmd" --print-jdk 2^>NUL`) DO @IF EXIST "%%J\release" SET "JAVA_HOME=%%J"
+
 @IF "%__MVNW_ARG0_NAME__%"=="" (SET __MVNW_ARG0_NAME__=%~nx0)
 @SET __MVNW_CMD__=
 @SET __MVNW_ERROR__=
@@ -40,7 +44,8 @@
 @SET __MVNW_ARG0_NAME__=
 @SET MVNW_USERNAME=
 @SET MVNW_PASSWORD=
-@IF NOT "%__MVNW_CMD__%"=="" ("%__MVNW_CMD__%" %*)
+@IF NOT "%__MVNW_CMD__%"=="" CALL "%__MVNW_CMD__%" %*
+@IF NOT "%__MVNW_CMD__%"=="" EXIT /B %ERRORLEVEL%
 @echo Cannot start maven from wrapper >&2 && exit /b 1
 @GOTO :EOF
 : end batch / begin powershell #>

@@ -136,19 +136,19 @@ class LauncherTest {
         for (Map.Entry<String, String> system : Map.of(
                         "Darwin", "brew install --cask temurin@25", "Linux", "sudo apt install openjdk-25-jdk")
                 .entrySet()) {
-            for (String stub : List.of("uname", "apt-cache")) {
+            for (String stub : List.of("uname", "apt-cache", "brew")) {
                 Files.writeString(bin.resolve(stub), "#!/bin/sh\necho " + system.getKey() + "\n");
                 Files.setPosixFilePermissions(bin.resolve(stub), PosixFilePermissions.fromString("rwx------"));
             }
             Run run = start(launcher, Map.of("PATH", bin + ":" + System.getenv("PATH")));
             assertEquals(4, run.exitCode());
-            assertTrue(run.output().contains("To install it, run: " + system.getValue() + "\n"), run.output());
+            assertTrue(run.output().contains("\" install-jdk\nOr, as an administrator: " + system.getValue() + "\n"), run.output());
         }
         Files.writeString(bin.resolve("uname"), "#!/bin/sh\necho Linux aarch64\n");
         Files.writeString(bin.resolve("apt-cache"), "#!/bin/sh\nexit 100\n");
-        Files.writeString(launcher, Files.readString(launcher).replace("command -v \"${command", "false \"${command"));
+        Files.writeString(launcher, Files.readString(launcher).replace("has \"${command", "false \"${command"));
         String withoutPackage = start(launcher, Map.of("PATH", bin + ":" + System.getenv("PATH"))).output();
-        assertTrue(withoutPackage.matches("(?s).*run: mkdir -p ~/.jdks && curl \\S+ \\S+/linux/aarch64/.*"), withoutPackage);
+        assertTrue(withoutPackage.contains(" install-jdk\nDownload: "), withoutPackage);
     }
 
     @Test

@@ -56,6 +56,9 @@ class WindowsLauncherTest {
             # wrong choice
             set "ASSAY_JAVA_HOME=%ROOT%\\jdk-17"
             call assay.cmd labs
+            # wrapper
+            set "PATH=%PATH%;%ROOT%\\R&D (x86)\\bin"
+            call assay.cmd --print-jdk
             # double click
             set "JAVA_HOME=%ROOT%\\jdk 25"
             set "CMDCMDLINE=C:\\windows\\system32\\cmd.exe /c ""%ROOT%\\a project (1) & co\\assay.cmd" ""
@@ -163,6 +166,11 @@ class WindowsLauncherTest {
     }
 
     @Test
+    void printsItsJdkForScripts() {
+        assertEquals(List.of(windows(folder.resolve("R&D (x86)"))), linesOf("wrapper"));
+    }
+
+    @Test
     @DisplayName("looks where editors put their JDKs, and without LOCALAPPDATA keeps its caches with temporary files")
     void usualPlaces() {
         assertStarts("home/.jdks/temurin-25", "usual places", "labs");
@@ -178,7 +186,8 @@ class WindowsLauncherTest {
                 assay: needs JDK 25. Other versions do not work, nor does a JRE. Found:
                   "ROOT\\jdk-17" is Java 17
                   "ROOT\\jre-25" is Java 25 without a compiler
-                To install it, run: winget install EclipseAdoptium.Temurin.25.JDK
+                To install it for your user, run: .\\assay.cmd install-jdk
+                Or, as an administrator: winget install EclipseAdoptium.Temurin.25.JDK
                 Download: https://adoptium.net/temurin/releases/?version=25
                 If it is already installed elsewhere, set ASSAY_JAVA_HOME to its folder.
                 """.replace("ROOT", windows(folder)).lines().toList(),
