@@ -17,9 +17,9 @@ concurrency:
   group: pages
 
 jobs:
-  # Pages is usually off in an instructor's private copy, where this would fail at each push.
+  # This would fail at each push until Pages is switched on.
   build:
-    if: github.event_name == 'workflow_dispatch' || vars.PAGES == 'true' || github.event.repository.visibility == 'public'
+    if: github.event_name == 'workflow_dispatch' || vars.PAGES == 'true' || (github.event.repository.visibility == 'public' && github.event.repository.has_pages)
     runs-on: ubuntu-latest
     timeout-minutes: 15
     outputs:

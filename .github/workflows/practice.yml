@@ -31,20 +31,41 @@ jobs:
     timeout-minutes: 10
     env:
       LAB: ${{ inputs.lab }}
+      XDG_CACHE_HOME: ${{ github.workspace }}/.cache
     steps:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - uses: actions/setup-java@v6
+        id: java
         with:
           distribution: temurin
           java-version: 25
+      # Start-up caches. GitHub restores only what this repository has saved.
+      - uses: actions/cache/restore@v5
+        id: cache
+        continue-on-error: true
+        with:
+          path: .cache/assay
+          key: assay-${{ runner.os }}-${{ runner.arch }}-${{ steps.java.outputs.version }}-${{ hashFiles('.assay/**/*.jar') }}
       # By sh, for a project that came from Windows or from a browser has lost the mark that it can be started.
       # What student code says is made inert before it is printed, so it is never a command to the runner.
       - name: Public tests
         run: |
-          sh ./assay grade --public "$LAB" . --formats github,html
+          ls .cache/assay/*/javac-*.aot > /dev/null 2>&1 || export ASSAY_CACHES="${ASSAY_CACHES:-wait}"
+          rm -f assay-out/score.json
+          sh ./assay grade --public "$LAB" . --formats github,html || {
+            status=$?
+            [ -f assay-out/score.json ] || echo "::error::Assay did not finish, so there is no result. See the log, and run the job again."
+            exit "$status"
+          }
           jq -e 'all(.tests[]; .status == "passed")' assay-out/score.json > /dev/null
+      - uses: actions/cache/save@v5
+        if: ${{ !cancelled() && steps.cache.outputs.cache-hit != 'true' && hashFiles('.cache/assay/*/javac-*.aot') != '' }}
+        continue-on-error: true
+        with:
+          path: .cache/assay
+          key: ${{ steps.cache.outputs.cache-primary-key }}
       - uses: actions/upload-artifact@v7
         if: always()
         with:

@@ -45,8 +45,23 @@ jobs:
       - run: sudo cp -R . /srv/assay
       - run: sudo env "JAVA_HOME=$JAVA_HOME" /srv/assay/.github/test-as-root
 
+  # With the longest time that GitHub allows.
+  all-solutions:
+    runs-on: ubuntu-latest
+    timeout-minutes: 360
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: ALL_SOLUTIONS=yes .ci/run labs
+
   release:
-    needs: [nightly-tests, as-root]
+    needs: [nightly-tests, as-root, all-solutions]
     runs-on: ubuntu-latest
     timeout-minutes: 90
     permissions:
@@ -68,7 +83,7 @@ jobs:
         run: .github/release-notes "$TAG" > "$RUNNER_TEMP/notes.md"
       - run: sudo apt-get update -qq && sudo apt-get install -y -qq redis-server nats-server shellcheck golang-go
       # This includes a search of the published files for hidden tests and solutions.
-      - run: ALL_SOLUTIONS=yes .ci/run
+      - run: .ci/run build long contracts generated gradescope workflows
       - run: ./assay publish students --out handed-out
       - run: ./assay publish program --out handed-out
       - run: ./assay publish program --no-labs --out handed-out
@@ -84,6 +99,7 @@ jobs:
           lab: raft-election
           path: solutions/raft-election/reference
           require-all-tests: true
+          cache: false
       - env:
           SCORE: ${{ steps.trial.outputs.score }}
         run: test "$SCORE" = 100

@@ -30,6 +30,9 @@ inputs:
   sha256:
     description: The archive's checksum. By default, it is read from the release's SHA256SUMS.
     default: ''
+  cache:
+    description: Whether to keep Assay's start-up caches in this repository's Actions cache.
+    default: 'true'
 
 outputs:
   score:
@@ -56,7 +59,16 @@ runs:
         RELEASE_URL: ${{ inputs.release-url }}
         SHA256: ${{ inputs.sha256 }}
         BUILT_IN_LABS: ${{ inputs.built-in-labs }}
+        CACHE: ${{ inputs.cache }}
+        LAB: ${{ inputs.lab }}
+        PACK: ${{ inputs.labs }}
       run: bash "$GITHUB_ACTION_PATH/install"
+    - uses: actions/cache/restore@v5
+      if: steps.install.outputs.cache != ''
+      continue-on-error: true
+      with:
+        path: ${{ steps.install.outputs.cache }}
+        key: ${{ steps.install.outputs.key }}
     - id: grade
       shell: bash
       env:
@@ -67,4 +79,11 @@ runs:
         PUBLIC: ${{ inputs.public }}
         REQUIRE_ALL_TESTS: ${{ inputs.require-all-tests }}
         FAIL_UNDER: ${{ inputs.fail-under }}
+        CACHE_FOLDER: ${{ steps.install.outputs.cache }}
       run: bash "$GITHUB_ACTION_PATH/grade"
+    - uses: actions/cache/save@v5
+      if: always() && steps.grade.outputs.filled == 'true'
+      continue-on-error: true
+      with:
+        path: ${{ steps.install.outputs.cache }}
+        key: ${{ steps.install.outputs.key }}

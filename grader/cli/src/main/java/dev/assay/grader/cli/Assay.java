@@ -57,13 +57,26 @@ public final class Assay {
 
     /** Runs one command and leaves with its exit code. */
     public static void main(String[] arguments) {
+        // After an uncaught error, Java would exit with 1, which means that a check failed.
+        int exitCode = ExitCode.TROUBLE;
+        try {
+            exitCode = run(arguments);
+        } catch (RuntimeException | Error e) {
+            System.err.println("assay: internal error; check the machine's memory and disk space, and Assay's files.");
+            e.printStackTrace(System.err);
+        } finally {
+            System.exit(exitCode);
+        }
+    }
+
+    private static int run(String[] arguments) {
         FixedDefaults.set();
         Terminal terminal = Terminal.ofThisProcess();
         // OpenJ9 silently ignores the options that make a test process deterministic.
         if (System.getProperty("java.vm.name").contains("J9")) {
             terminal.say("results are not reproducible on OpenJ9; set ASSAY_JAVA_HOME to a JDK 25 with HotSpot, such as"
                     + " Temurin");
-            System.exit(ExitCode.TROUBLE);
+            return ExitCode.TROUBLE;
         }
         // A person who presses Ctrl-C, and a supervisor that ends us, end what we have started too.
         Runtime.getRuntime()
@@ -76,7 +89,9 @@ public final class Assay {
             terminal.say("could not write to standard output; check for a full disk or a closed pipe");
             exitCode = ExitCode.TROUBLE;
         }
-        System.exit(exitCode);
+        // Java also exits with 1 if it cannot start, so a script that tolerates failed checks asks for another code.
+        String chosen = System.getenv().getOrDefault("ASSAY_FAILED_CHECK_CODE", "");
+        return exitCode == ExitCode.DOES_NOT_HOLD && chosen.matches("[1-9][0-9]") ? Integer.parseInt(chosen) : exitCode;
     }
 
     /** The commands that make sense where this process was started. */
@@ -174,7 +189,7 @@ public final class Assay {
                 invalid.problems().forEach(err::println);
                 err.println("assay: the lab is invalid, so nothing was graded. Fix the problems"
                         + " listed above and try again.");
-                return ExitCode.TROUBLE;
+                return invalid.lacksSolution() ? ExitCode.USAGE : ExitCode.TROUBLE;
             }
             case DiscoveryFailed failed -> {
                 err.println("assay: cannot list the lab's tests: " + failed.getMessage());

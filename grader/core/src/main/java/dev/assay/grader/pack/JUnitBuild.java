@@ -61,6 +61,9 @@ public record JUnitBuild(
      * @throws InvalidLab if the reference solution or the tests do not compile, or students have nothing to write
      */
     public static JUnitBuild of(JUnitSources sources, Installation installation, Compiler compiler) throws IOException {
+        if (sources.reference().isEmpty()) {
+            throw InvalidLab.withoutSolution();
+        }
         int release = sources.setup().release();
         List<Path> forSolution = sources.solutionClassPath(installation);
         Map<String, byte[]> reference = classes(

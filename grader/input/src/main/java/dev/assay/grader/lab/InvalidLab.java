@@ -7,6 +7,9 @@ import java.util.List;
  * problem names the file, the thing in it, and the way out.
  */
 public final class InvalidLab extends RuntimeException {
+    private static final String NO_SOLUTION = "the lab has no reference solution, which its tests are compiled against."
+            + " Restore the pack's folder solutions. To give students a pack without it, use `assay publish practice`.";
+
     private static final long serialVersionUID = 1;
 
     private final transient List<String> problems;
@@ -22,5 +25,15 @@ public final class InvalidLab extends RuntimeException {
     /** What is wrong, one sentence each, in the order of the manifest; at least one. */
     public List<String> problems() {
         return problems;
+    }
+
+    /** The problem of a JUnit lab whose solution was removed from its pack. */
+    public static InvalidLab withoutSolution() {
+        return new InvalidLab(List.of(NO_SOLUTION));
+    }
+
+    /** Whether it has that problem. A build stores its problems as text. */
+    public boolean lacksSolution() {
+        return problems().contains(NO_SOLUTION);
     }
 }

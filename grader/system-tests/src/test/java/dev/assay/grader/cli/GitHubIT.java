@@ -193,7 +193,8 @@ class GitHubIT {
     /** Runs a workflow's shell steps without the sandbox level, which not every machine has. Each must succeed. */
     private String runSteps(Path repository, String workflow) throws Exception {
         String text = Files.readString(repository.resolve(".github/workflows").resolve(workflow))
-                .replace(" --require-level 2", "");
+                .replace(" --require-level 2", "")
+                .replace("ASSAY_CACHES:-wait", "ASSAY_CACHES:-");
         StringBuilder log = new StringBuilder();
         Matcher step =
                 Pattern.compile("(?m)^ {8}run: (?:\\|\n((?: {10}.*\n)+)|(.+))").matcher(text);

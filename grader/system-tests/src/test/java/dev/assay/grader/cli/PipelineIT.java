@@ -76,12 +76,25 @@ class PipelineIT {
     @BeforeAll
     void publishAReleaseAndImportALabWithIt(@TempDir Path temporary) throws Exception {
         folder = Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rwxr-xr-x"));
-        workspace = JUnitProject.write(folder.resolve("workspace"), JUnitProject.files(PROJECT));
-        JUnitProject.write(folder.resolve("project"), JUnitProject.files(PROJECT));
-        Program.Result published =
-                new Program(folder).run("publish", "program", "--no-labs", "--out", folder + "/www" + releasePath);
-        assertEquals(0, published.exitCode(), published.err());
+        workspace = JUnitProject.write(folder.resolve("project"), JUnitProject.files(PROJECT));
+        String clone = """
+                git init -q && echo '*.jar' > .gitignore
+                mkdir ../clone && cd ../clone && ln -s "$LAUNCHER" assay
+                ./assay new-lab cart --from ../project --dir ../pack --hidden 'Secret*'
+                """;
+        // The checkout's own launcher might start a build during this one.
+        Path launcher = Files.writeString(folder.resolve("launcher"), """
+                #!/bin/sh
+                exec "$ASSAY_JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED \\
+                    '-Dassay.home=%1$s' '-Dassay.root=%2$s' -cp '%1$s/lib/*' dev.assay.grader.cli.Assay "$@"
+                """.formatted(
+                        Installation.fromSystemProperties().home(), Checkout.root()));
+        Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwxr-xr-x"));
+        shell(clone + example("(?s)```sh\n(.*?)```"), Map.of("LAUNCHER", launcher.toString()))
+                .expect(0, "practice");
         String prepare = """
+                cp -R ../pack pack
+                mkdir -p "../www$RELEASE" && mv ../clone/target/dist/* "../www$RELEASE"
                 cd "../www$RELEASE"
                 sha256sum -- *.tar.gz > SHA256SUMS
                 tar -xzf "$NAME.tar.gz" -C "$RUNNER_TEMP"
@@ -90,9 +103,8 @@ class PipelineIT {
                 echo tampered | tee "www/tampered/$NAME.tar.gz" > "www/unlisted/$NAME.tar.gz"
                 cp "www$RELEASE/SHA256SUMS" www/tampered
                 sed s/no-labs/other/ "www$RELEASE/SHA256SUMS" > www/unlisted/SHA256SUMS
-                "$NAME/bin/assay" new-lab cart --from project --dir workspace/pack --hidden 'Secret*'
                 """;
-        shell(prepare, Map.of("RELEASE", releasePath, "NAME", name)).expect(0, "cart");
+        shell(prepare, Map.of("RELEASE", releasePath, "NAME", name)).expect(0, "");
         JUnitProject.write(workspace.resolve(HOSTILE_NAME), JUnitProject.files(PROJECT.replace("2 * n", "3 * n")));
         server = SimpleFileServer.createFileServer(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
@@ -127,6 +139,36 @@ class PipelineIT {
     }
 
     @Test
+    void theRouteFromACloneGradesAFreshCheckoutWithoutHiddenTestsOrSolutions() throws Exception {
+        String checkOut = "git add src/main && git checkout-index -a --prefix=../fresh/ && cd ../fresh\n";
+        shell(checkOut + example("- run: (.*)"), Map.of()).expect(0, "50 / 50");
+
+        String contents = shell("ls -R practice; cat practice/*/lab.json; unzip -c 'practice/cart/*.jar'", Map.of())
+                .expect(0, "CartTest")
+                .log();
+        for (String secret : List.of("86753", "SecretTest.class", "2 * n", "shop/Cart.class")) {
+            assertFalse(contents.contains(secret), secret);
+        }
+    }
+
+    @Test
+    void aPackWithoutItsSolutionsIsRefusedWithTheRemedy() throws Exception {
+        shell(
+                        "mkdir ../stripped && cp -R pack/labs ../stripped && .ci/assay/bin/assay grade cart . --labs ../stripped",
+                        Map.of())
+                .expect(2, "assay publish practice");
+    }
+
+    @Test
+    void aJavaThatCannotStartIsNoFailedTest() throws Exception {
+        shell(
+                        "ASSAY=.ci/assay/bin/assay LAB=cart SUBMISSION=. PACK= FAIL_UNDER= PUBLIC=true"
+                                + " REQUIRE_ALL_TESTS=true GITHUB_OUTPUT=/dev/null bash \"$SCRIPT\"",
+                        Map.of("SCRIPT", ACTION.resolve("grade").toString(), "JDK_JAVA_OPTIONS", "-Xmx1k"))
+                .expect(4, "exit code 1 and no result");
+    }
+
+    @Test
     void theActionReportsAFailureAndTreatsItsInputsAsText() throws Exception {
         Run run = action(Map.of("path", HOSTILE_NAME, "require-all-tests", "true"));
 
@@ -139,12 +181,13 @@ class PipelineIT {
 
     @Test
     void theActionGivesTheScoreOfACorrectSolution() throws Exception {
-        Map<String, String> outputs = action(Map.of("require-all-tests", "true", "fail-under", "100"))
-                .expect(0, "::notice ")
-                .outputs();
+        Map<String, Object> written = new Yaml().load(example("with: (\\{ lab:.*)"));
+        Map<String, String> inputs = new HashMap<>(Map.of("fail-under", "50"));
+        written.forEach((input, value) -> inputs.put(input, value.toString()));
+        Map<String, String> outputs = action(inputs).expect(0, "::notice ").outputs();
 
         assertEquals(
-                List.of("100", "100", "graded"),
+                List.of("50", "50", "graded"),
                 List.of(outputs.get("score"), outputs.get("max"), outputs.get("status")));
         assertTrue(Files.exists(Path.of(outputs.get("reports"), "junit.xml")));
     }
@@ -189,8 +232,8 @@ class PipelineIT {
     private void runExample(String script, String report) throws Exception {
         shell(script, Map.of("NAME", name, "RELEASE", serverUrl + "/tampered")).expect(1, "FAILED");
         shell(script, Map.of("NAME", name, "RELEASE", serverUrl + "/unlisted")).expect(1, "no file was verified");
-        shell(script, Map.of("NAME", name, "RELEASE", serverUrl + releasePath)).expect(0, "100 / 100");
-        assertTrue(Files.readString(workspace.resolve(report)).contains("tests=\"2\" failures=\"0\""));
+        shell(script, Map.of("NAME", name, "RELEASE", serverUrl + releasePath)).expect(0, "50 / 50");
+        assertTrue(Files.readString(workspace.resolve(report)).contains("tests=\"1\" failures=\"0\""));
     }
 
     private static String example(String pattern) throws IOException {
@@ -215,6 +258,10 @@ class PipelineIT {
         List<Map<String, Object>> steps = at(action, "runs", "steps");
         Run last = null;
         for (Map<String, Object> step : steps) {
+            if (step.containsKey("uses")) {
+                assertTrue(evaluate(at(step, "with", "path"), context).matches(".*/assay-\\w{16}/cache"));
+                continue;
+            }
             Path output = Files.createTempFile(folder, "output", "");
             Map<String, String> environment = new HashMap<>(Map.of(
                     "GITHUB_ACTIONS", "true",

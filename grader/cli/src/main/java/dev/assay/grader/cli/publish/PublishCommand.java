@@ -13,6 +13,7 @@ import picocli.CommandLine.Command;
         },
         subcommands = {
             StudentsCommand.class,
+            PracticeCommand.class,
             PublishHandoutsCommand.class,
             PublishProgramCommand.class,
             GitHubCommand.class,

@@ -22,9 +22,17 @@ jobs:
         with:
           persist-credentials: false
       - uses: actions/setup-java@v6
+        id: java
         with:
           distribution: temurin
           java-version: 25
+      # Start-up caches. GitHub restores only what this repository has saved.
+      - uses: actions/cache/restore@v5
+        id: cache
+        continue-on-error: true
+        with:
+          path: assay/cache
+          key: assay-${{ runner.os }}-${{ runner.arch }}-${{ steps.java.outputs.version }}-${{ hashFiles('assay/*/*.jar', 'assay/labs/**') }}
       - name: Load the grade database
         id: load
         env:
@@ -35,15 +43,18 @@ jobs:
         env:
           COURSE_KEY: ${{ secrets.COURSE_KEY }}
         run: umask 077; [ -z "$COURSE_KEY" ] || printf '%s\n' "$COURSE_KEY" > course.key
-      # The time limit leaves room to save the progress. Exit code 1 means that a grade needs the instructor's attention.
+      # The time limit leaves room to save the progress. Exit code 10 means that a grade needs the instructor's attention.
       - name: Grade and post
         env:
           GH_TOKEN: ${{ secrets.SUBMISSIONS_TOKEN }}
           ASSAY_STORE: ${{ secrets.ASSAY_STORE }}
         run: |
+          # The caches need the same file times in every checkout.
+          find assay -path assay/cache -prune -o -name '*.jar' -exec touch -t 198001020000 {} +
+          ls assay/cache/javac-*.aot > /dev/null 2>&1 || export ASSAY_CACHES="${ASSAY_CACHES:-wait}"
           status=0
-          timeout -k 30 120m sh assay/bin/assay class update --github --regrade --require-level 2 || status=$?
-          [ "$status" = 1 ] || exit "$status"
+          ASSAY_FAILED_CHECK_CODE=10 timeout -k 30 120m sh assay/bin/assay class update --github --regrade --require-level 2 || status=$?
+          [ "$status" = 10 ] || exit "$status"
           echo "::warning::Some final grades are withheld. The log lists the problems."
       - name: Save the grade database
         if: ${{ always() && steps.load.outcome == 'success' }}
@@ -51,3 +62,9 @@ jobs:
           GH_TOKEN: ${{ github.token }}
           ASSAY_STORE: ${{ secrets.ASSAY_STORE }}
         run: sh database push
+      - uses: actions/cache/save@v5
+        if: ${{ !cancelled() && steps.cache.outputs.cache-hit != 'true' && hashFiles('assay/cache/javac-*.aot') != '' }}
+        continue-on-error: true
+        with:
+          path: assay/cache
+          key: ${{ steps.cache.outputs.cache-primary-key }}

@@ -1,0 +1,68 @@
+package dev.assay.grader.cli.publish;
+
+import dev.assay.grader.cli.support.ExitCode;
+import dev.assay.grader.cli.support.LabCommand;
+import dev.assay.grader.cli.support.LabNames;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabFolders;
+import dev.assay.grader.publish.Bundle;
+import dev.assay.grader.publish.ProgramFiles;
+import dev.assay.grader.publish.PublishedFolder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code assay publish practice}: a lab pack that students may read. */
+@Command(
+        name = "practice",
+        description = {
+            "Build a lab pack without hidden tests or solutions, for a student's pipeline.",
+            "Run its tests with `assay grade LAB . --labs DIR --public`. Like its student package, the pack for"
+                    + " raft-key-value includes the compiled solution to raft-log."
+        },
+        exitCodeList = {
+            "0:The pack was written.",
+            "2:The lab does not exist or has no public tests, or the output folder has other files.",
+            "4:A lab is invalid, or a file could not be written."
+        },
+        footer = "  assay publish practice cart --labs pack --out practice")
+final class PracticeCommand extends LabCommand {
+    @Parameters(paramLabel = "LAB", arity = "1..*", description = "Lab ids.")
+    private List<String> labIds = List.of();
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            required = true,
+            description = "The pack's folder. Labs that were published there earlier are removed.")
+    private Path out;
+
+    @Override
+    public Integer call() throws IOException {
+        PublishedFolder folder = new PublishedFolder(out, ".practice-pack");
+        Optional<String> objection = folder.objection();
+        if (objection.isPresent()) {
+            throw usage("--out: " + objection.get());
+        }
+        LabFolders labs = program().labFolders();
+        Bundle program = new Bundle();
+        for (String id : LabNames.meant(labs, labIds.stream().distinct().toList())) {
+            Lab lab = announced(labs.lab(id));
+            if (lab.withPublicTests().manifest().entries().isEmpty()) {
+                throw usage("%s has no public tests to practice with; make at least one test public".formatted(id));
+            }
+            new ProgramFiles(program, "").addPublic(lab);
+        }
+        // Most Java projects ignore jars.
+        Bundle pack = new Bundle().add(".gitignore", "!*.jar\n");
+        program.items().forEach((path, item) -> pack.add(path.substring("labs/".length()), item.bytes()));
+        folder.write(pack);
+        terminal.out().println(out);
+        terminal.say("to run its tests, pass `--labs %s --public` to `assay grade`".formatted(out));
+        return ExitCode.HOLDS;
+    }
+}
