@@ -128,7 +128,17 @@ public record Lab(
      * Whether its manifest names hidden tests that are not here, as in a student's installation: it gives no grades.
      */
     public boolean lacksHiddenTests() {
-        return !Files.exists(hiddenJar()) && manifest.entries().stream().anyMatch(test -> test.isHidden() || test.isOpen());
+        if (!Files.exists(hiddenJar())) {
+            return manifest.entries().stream().anyMatch(test -> test.isHidden() || test.isOpen());
+        }
+        // A pack whose folder src/hidden was removed builds an empty jar.
+        try (ZipFile hidden = new ZipFile(hiddenJar().toFile()); ZipFile open = new ZipFile(publicJar().toFile())) {
+            return hidden.size() == 0 && manifest.tests().stream().anyMatch(test -> test.isHidden()
+                    && open.getEntry(test.type().split("/", 2)[0].replace('.', '/') + ".class") == null);
+        } catch (IOException e) {
+            throw new InvalidLab(List.of("%s: a jar of the lab cannot be read (%s); rebuild the lab".formatted(
+                    folder, e.getMessage())));
+        }
     }
 
     /** The lab as students have it at home: its public tests and no others. What it gives is no grade. */

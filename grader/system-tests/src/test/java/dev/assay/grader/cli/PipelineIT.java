@@ -152,7 +152,11 @@ class PipelineIT {
     }
 
     @Test
-    void aPackWithoutItsSolutionsIsRefusedWithTheRemedy() throws Exception {
+    void aPackWithoutItsSolutionsOrHiddenTestsIsRefusedWithTheCause() throws Exception {
+        shell(
+                        "cp -R pack ../open && rm -r ../open/labs/cart/src/hidden && .ci/assay/bin/assay grade cart . --labs ../open",
+                        Map.of())
+                .expect(2, "its hidden tests are not installed");
         shell(
                         "mkdir ../stripped && cp -R pack/labs ../stripped && .ci/assay/bin/assay grade cart . --labs ../stripped",
                         Map.of())

@@ -14,9 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -41,9 +39,9 @@ public final class GitHub {
     /** The depth that git takes to mean no limit. */
     static final int WHOLE_HISTORY = Integer.MAX_VALUE;
 
-    private static final int MAX_VISIBILITY_PAUSE_SECONDS = 16;
+    private static final Duration VISIBILITY_WAIT = Duration.ofSeconds(30);
 
-    private final Set<String> created = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    private final Map<String, Instant> visibleBy = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Host host;
     private final RestClient api;
     private final Map<String, Listing> listings = new HashMap<>();
@@ -181,7 +179,7 @@ public final class GitHub {
                         .get("id")
                         .string());
         String fullName = organization + "/" + name;
-        created.add(fullName);
+        visibleBy.put(fullName, host.now().plus(VISIBILITY_WAIT));
         return whenVisible(fullName, () -> api.get("repos/" + fullName, GitHub::repository));
     }
 
@@ -196,9 +194,8 @@ public final class GitHub {
                 return request.send();
             } catch (GitHubException e) {
                 // A failure of git has no status.
-                boolean isMissing = e.status() == GitHubException.NOT_FOUND
-                        || e.getMessage().contains("not found");
-                if (!isMissing || !created.contains(fullName) || seconds > MAX_VISIBILITY_PAUSE_SECONDS) {
+                boolean mayBeMissing = e.status() == GitHubException.NOT_FOUND || e.status() == 0;
+                if (!mayBeMissing || host.now().isAfter(visibleBy.getOrDefault(fullName, Instant.MIN))) {
                     throw e;
                 }
                 host.pause(Duration.ofSeconds(seconds));
