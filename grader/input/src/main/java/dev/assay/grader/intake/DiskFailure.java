@@ -1,12 +1,11 @@
 package dev.assay.grader.intake;
 
-import dev.assay.grader.UserFacingException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.util.regex.Pattern;
 
 /** This machine failed to read or unpack a submission. Unchecked, so that it never becomes a rejection or a score. */
-public final class DiskFailure extends UserFacingException {
+public final class DiskFailure extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     /** Java has no exception types for these errors of the operating system. */

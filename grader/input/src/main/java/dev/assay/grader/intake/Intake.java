@@ -1,6 +1,5 @@
 package dev.assay.grader.intake;
 
-import dev.assay.grader.UserFacingException;
 import dev.assay.grader.lab.JUnitSettings;
 import dev.assay.grader.lab.LabManifest;
 import java.io.IOException;
@@ -186,10 +185,7 @@ public final class Intake {
         } catch (InvalidPathException e) {
             throw notThere(path);
         } catch (OutOfMemoryError e) {
-            throw new UserFacingException(
-                    "Assay ran out of memory while reading %s; give it more memory, or use fewer --jobs"
-                            .formatted(SubmissionPaths.shown(path)),
-                    e);
+            throw e;
         } catch (IOException e) {
             DiskFailure.throwIfCauseOf(e);
             throw Rejected.ungradable(

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.assay.grader.UserFacingException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -199,18 +198,21 @@ class UnpackLimitsTest {
 
     @Test
     void a_failing_machine_is_not_the_students_fault() {
-        for (Intake.Work<?> work : List.<Intake.Work<?>>of(
-                () -> {
+        assertThrows(
+                DiskFailure.class,
+                () -> Intake.contained("work.zip", () -> {
                     throw new DiskFailure(new IOException("Permission denied"));
-                },
-                () -> {
+                }));
+        assertThrows(
+                DiskFailure.class,
+                () -> Intake.contained("work.zip", () -> {
                     throw new IOException("Input/output error");
-                },
-                () -> {
+                }));
+        assertThrows(
+                OutOfMemoryError.class,
+                () -> Intake.contained("work.zip", () -> {
                     throw new OutOfMemoryError();
-                })) {
-            assertThrows(UserFacingException.class, () -> Intake.contained("work.zip", work));
-        }
+                }));
     }
 
     /** Calls the unpackers without {@link Intake#contained}, so that an unexpected exception fails the test. */

@@ -10,6 +10,7 @@ import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.model.Upload;
 import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.course.store.StoreException;
+import dev.assay.grader.intake.DiskFailure;
 import dev.assay.grader.lab.Lab;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -103,7 +104,9 @@ public final class ClassGrading {
                 ProcessEnd.stopIfNear();
                 return with(
                         Status.TROUBLE,
-                        failure instanceof UserFacingException ? failure.getMessage() : failure.toString());
+                        failure instanceof UserFacingException || failure instanceof DiskFailure
+                                ? failure.getMessage()
+                                : failure.toString());
             }
         }
     }

@@ -8,6 +8,7 @@ import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.workflow.ClassUpdate.Outcome;
 import dev.assay.grader.course.workflow.FaultyMachine.Fault;
 import dev.assay.grader.course.workflow.FaultyMachine.Moment;
+import dev.assay.grader.intake.DiskFailure;
 import dev.assay.grader.io.Folders;
 import dev.assay.grader.io.Sha256;
 import java.io.IOException;
@@ -147,7 +148,7 @@ class FaultSweepTest {
     private void update() {
         try {
             hasSucceeded = course.update() == Outcome.UP_TO_DATE;
-        } catch (UserFacingException | IOException reported) {
+        } catch (UserFacingException | DiskFailure | IOException reported) {
             hasSucceeded = false;
         } catch (InterruptedException | UnusableDataException e) {
             throw new AssertionError(e);
