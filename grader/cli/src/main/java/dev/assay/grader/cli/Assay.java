@@ -6,6 +6,7 @@ import dev.assay.grader.cli.startup.FixedDefaults;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.examine.DiscoveryFailed;
+import dev.assay.grader.intake.DiskFailure;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.UnknownLab;
@@ -195,8 +196,8 @@ public final class Assay {
                 err.println("assay: cannot list the lab's tests: " + failed.getMessage());
                 return ExitCode.TROUBLE;
             }
-            case UserFacingException known -> {
-                err.println("assay: " + known.getMessage());
+            case UserFacingException _, DiskFailure _ -> {
+                err.println("assay: " + trouble.getMessage());
                 return ExitCode.TROUBLE;
             }
             case IOException failed -> {
