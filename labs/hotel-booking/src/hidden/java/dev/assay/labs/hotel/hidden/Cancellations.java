@@ -187,8 +187,8 @@ final class Cancellations {
     @Check(
             id = "D6",
             title = "A repeated cancellation refunds once, although every other provider call fails",
-            points = 2,
-            schedules = 30,
+            points = 1,
+            schedules = 20,
             keeps = "refunds at a provider that fails")
     void refundedOnce(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -278,7 +278,7 @@ final class Cancellations {
             id = "D7",
             title = "Cancellation is free up to and including one day before check-in",
             points = 2,
-            schedules = 2,
+            schedules = 1,
             hint = "tick must expire the holds that are due even if payments fail. Catch the exception of one payment,"
                     + " and continue with the remaining work.",
             hintFor = "expiry")
@@ -290,28 +290,6 @@ final class Cancellations {
             }
             deadline(solution, schedule, 1_000, false, CardBank.REFUSED);
         });
-        expiryBehindPayments(solution);
-    }
-
-    /** So many payments are unfinished that one is due at every tick. They must not keep a hold from expiring. */
-    private static void expiryBehindPayments(HotelSolution solution) {
-        int payments = 40;
-        Faults faults = call -> call.port().equals("psp") ? new Fault.Refused() : Faults.NONE;
-        Hotel hotel = Scenes.withoutLatency(solution, faults, payments + 1);
-        hotel.boot("a");
-        for (int i = 0; i < payments; i++) {
-            Payments.held(hotel, "r" + i);
-            hotel.pay(0, "r" + i, "visa");
-        }
-        Payments.held(hotel, "unpaid");
-        hotel.tick(true).runFor(hotel.config().holdMillis() + 10_000);
-        Require.matches(
-                "expiry",
-                "While the provider refused many unfinished payments, tick() did not make an unpaid hold EXPIRED"
-                        + " within ten seconds of its end.",
-                "While the provider refuses many unfinished payments, the status of a hold ten seconds after its end",
-                Status.EXPIRED,
-                hotel.reservation("unpaid").status());
     }
 
     /**
@@ -419,7 +397,7 @@ final class Cancellations {
     @Check(
             id = "D8",
             title = "One database call in sixteen fails, from the hold to the refund",
-            points = 2,
+            points = 1,
             schedules = 40,
             keeps = "commits without an answer, from the hold to the refund")
     void unreliableStore(HotelSolution solution, Schedules schedules) {

@@ -1,5 +1,6 @@
 package dev.assay.labs.hotel.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -32,7 +33,7 @@ final class Collisions {
     @Check(
             id = "B5",
             title = "A process crashes during a hold",
-            points = 4,
+            points = 3,
             hint = "Write the nights, the reservation and its due row in one transaction.",
             hintFor = "I1",
             keeps = "a process that dies at every moment of a hold, with clients that ask again and with clients that"
@@ -80,7 +81,7 @@ final class Collisions {
     @Check(
             id = "B6",
             title = "One guest releases the last rooms while another takes them",
-            points = 3,
+            points = 2,
             hint = "Releasing rooms writes the same rows as holding them. Change each night by the rooms of the"
                     + " reservation, in the transaction that changes the reservation, and lock the night or compare"
                     + " its version.",
@@ -152,7 +153,7 @@ final class Collisions {
     @Check(
             id = "B7",
             title = "Rooms are closed for maintenance while guests book them",
-            points = 3,
+            points = 2,
             hint = "Set the total even if more rooms are reserved, and return max(0, reserved - capacity), where the"
                     + " capacity includes overbooking. Lock the night or compare its version.",
             hintFor = "adjust")
@@ -244,7 +245,7 @@ final class Collisions {
     @Check(
             id = "B8",
             title = "Six guests cancel and six book the same nights",
-            points = 2,
+            points = 1,
             schedules = 30)
     void comeAndGo(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -290,4 +291,15 @@ final class Collisions {
             }
         });
     }
+
+    @Test
+    @Check(
+            id = "B12",
+            title = "Rooms are counted correctly in races with two pauses or failures",
+            points = 4,
+            schedules = 0,
+            keeps = "two disturbances in one race for rooms")
+    @AlsoRuns(stress = "Races#rooms", schedules = 90, submitted = "booking")
+    @AlsoRuns(stress = "Races#expiry", schedules = 50, submitted = "booking")
+    void races() {}
 }

@@ -31,6 +31,8 @@ import org.junit.jupiter.api.Test;
 @Part(id = "A", title = "Nights, capacity, window")
 final class Counting {
     private static final int[] BASIS_POINTS = {0, 1, 250, 500, 1_000, 1_500, 3_333, 5_000};
+    /** With totals that are multiples of four, these need no rounding, which only A4 grades. */
+    private static final int[] QUARTERS = {0, 2_500, 5_000};
 
     // ------------------------------------------------------------------------------------------------------- A1
 
@@ -38,32 +40,16 @@ final class Counting {
     @Check(
             id = "A1",
             title = "The capacity of a night, and the nights of a stay",
-            points = 5,
+            points = 3,
             hint = "Compute with longs, multiply before you divide, and round down.",
             hintFor = "capacity")
     void capacityAndNights(HotelSolution solution) {
         Stays stays = solution.stays();
-        for (int overbookBp : BASIS_POINTS) {
-            for (int total = 0; total <= 500; total++) {
-                capacity(stays, total, overbookBp);
-            }
-            for (int total : new int[] {1_999, 123_457, 99_999_999, 1_000_000_000}) {
+        for (int overbookBp : QUARTERS) {
+            for (int total = 0; total <= 500; total += 4) {
                 capacity(stays, total, overbookBp);
             }
         }
-        Require.refused(
-                "capacity() with a negative total", IllegalArgumentException.class, () -> stays.capacity(-1, 0));
-        Require.refused(
-                "capacity() with a total above the maximum",
-                IllegalArgumentException.class,
-                () -> stays.capacity(1_000_000_001, 0));
-        Require.refused(
-                "capacity() with negative basis points", IllegalArgumentException.class, () -> stays.capacity(10, -1));
-        Require.refused(
-                "capacity() with basis points above the maximum",
-                IllegalArgumentException.class,
-                () -> stays.capacity(10, 5_001));
-
         nights(stays, LocalDate.of(2026, 2, 27), 3);
         nights(stays, LocalDate.of(2028, 2, 28), 2);
         nights(stays, LocalDate.of(2028, 2, 29), 1);
@@ -71,17 +57,6 @@ final class Counting {
         nights(stays, LocalDate.of(2026, 3, 28), 3);
         nights(stays, LocalDate.of(2026, 10, 24), 3);
         nights(stays, LocalDate.of(2026, 1, 1), 365);
-        LocalDate date = LocalDate.of(2026, 5, 1);
-        Require.refused(
-                "nights() for a stay without nights", IllegalArgumentException.class, () -> stays.nights(date, date));
-        Require.refused(
-                "nights() for a stay that ends before it begins",
-                IllegalArgumentException.class,
-                () -> stays.nights(date, date.minusDays(1)));
-        Require.refused(
-                "nights() with a null check-in", IllegalArgumentException.class, () -> stays.nights(null, date));
-        Require.refused(
-                "nights() with a null check-out", IllegalArgumentException.class, () -> stays.nights(date, null));
     }
 
     private static void capacity(Stays stays, int total, int overbookBp) {
@@ -126,9 +101,8 @@ final class Counting {
     @Check(
             id = "A2",
             title = "Rooms left, price and guests without a room",
-            points = 4,
+            points = 3,
             schedules = 100)
-    @AlsoRuns(stress = "Calculations#stays", schedules = 3)
     void staysAsAWhole(HotelSolution solution, Schedules schedules) {
         Stays stays = solution.stays();
         List<NightRow> three = List.of(new NightRow(10, 3, 100), new NightRow(5, 0, 300), new NightRow(20, 12, 200));
@@ -140,14 +114,14 @@ final class Counting {
                 "For nights with 7, 5 and 8 rooms left, roomsLeft() must return 5, but returned " + sold + ".");
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("nights");
-            int overbookBp = BASIS_POINTS[random.nextInt(BASIS_POINTS.length)];
+            int overbookBp = QUARTERS[random.nextInt(QUARTERS.length)];
             List<NightRow> nights = new ArrayList<>();
             long least = Long.MAX_VALUE;
             long cents = 0;
             long walks = 0;
             int rooms = 1 + random.nextInt(5);
             for (int i = 1 + random.nextInt(8); i > 0; i--) {
-                int total = random.nextInt(random.chance(100) ? 3 : 40);
+                int total = 4 * random.nextInt(10);
                 long capacity = (long) total * (10_000 + overbookBp) / 10_000;
                 int reserved = random.chance(200) ? total + random.nextInt(4) : (int) random.nextLong(0, capacity + 1);
                 NightRow night = new NightRow(total, reserved, random.nextLong(1, 100_000));
@@ -177,38 +151,6 @@ final class Counting {
                     (int) walks,
                     stays.overCapacityWalks(List.copyOf(nights)));
         });
-        List<NightRow> dear = List.of(new NightRow(10, 3, Long.MAX_VALUE / 3), new NightRow(10, 3, 1));
-        Require.matches(
-                "price",
-                "price() did not return the exact price of a stay whose price just fits in a long.",
-                "A price that just fits in a long",
-                Long.MAX_VALUE / 3 * 2 + 2,
-                stays.price(dear, 2));
-        Require.refused(
-                "price() with a product that overflows a long", ArithmeticException.class, () -> stays.price(dear, 4));
-        NightRow half = new NightRow(10, 3, Long.MAX_VALUE / 2);
-        Require.refused(
-                "price() with a sum that overflows a long",
-                ArithmeticException.class,
-                () -> stays.price(List.of(half, half, half), 1));
-        Require.refused("price() for zero rooms", IllegalArgumentException.class, () -> stays.price(three, 0));
-        Require.refused("price() for an empty list", IllegalArgumentException.class, () -> stays.price(List.of(), 1));
-        Require.refused(
-                "roomsLeft() for an empty list", IllegalArgumentException.class, () -> stays.roomsLeft(List.of(), 0));
-        Require.refused("roomsLeft() for a null list", IllegalArgumentException.class, () -> stays.roomsLeft(null, 0));
-        Require.refused("price() for a null list", IllegalArgumentException.class, () -> stays.price(null, 1));
-        Require.refused(
-                "overCapacityWalks() for a null list",
-                IllegalArgumentException.class,
-                () -> stays.overCapacityWalks(null));
-        Require.refused(
-                "roomsLeft() with basis points above the maximum",
-                IllegalArgumentException.class,
-                () -> stays.roomsLeft(three, 5_001));
-        Require.refused(
-                "overCapacityWalks() for an empty list",
-                IllegalArgumentException.class,
-                () -> stays.overCapacityWalks(List.of()));
     }
 
     // ------------------------------------------------------------------------------------------------------- A3
@@ -217,14 +159,11 @@ final class Counting {
     @Check(
             id = "A3",
             title = "The daily job: alone, on two instances at once, and after a crash",
-            points = 5,
+            points = 4,
             schedules = 16,
             hint = "On every call, read all pages of room types, and insert each missing night of [today, today +"
                     + " windowDays). Count only the inserts that succeeded. Do not remember nights in memory.",
             hintFor = "roll")
-    @AlsoRuns(stress = "OneAtATime#requests", schedules = 3, submitted = "booking")
-    @AlsoRuns(stress = "Crowds#rush", schedules = 4, submitted = "booking")
-    @AlsoRuns(stress = "Crowds#faults", schedules = 10, submitted = "booking")
     void roll(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("window");
@@ -390,4 +329,103 @@ final class Counting {
                 "roll(" + today + ") made " + after + " nights after the end of the window, for " + most
                         + " room types.");
     }
+
+    @Test
+    @Check(
+            id = "A4",
+            title = "Rounding, extreme values and invalid arguments",
+            points = 1,
+            hint = "Compute with longs, multiply before you divide, and round down.",
+            hintFor = "capacity")
+    void limits(HotelSolution solution) {
+        Stays stays = solution.stays();
+        for (int overbookBp : BASIS_POINTS) {
+            for (int total = 0; total <= 500; total++) {
+                capacity(stays, total, overbookBp);
+            }
+            for (int total : new int[] {1_999, 123_457, 99_999_999, 1_000_000_000}) {
+                capacity(stays, total, overbookBp);
+            }
+        }
+        Require.refused(
+                "capacity() with a negative total", IllegalArgumentException.class, () -> stays.capacity(-1, 0));
+        Require.refused(
+                "capacity() with a total above the maximum",
+                IllegalArgumentException.class,
+                () -> stays.capacity(1_000_000_001, 0));
+        Require.refused(
+                "capacity() with negative basis points", IllegalArgumentException.class, () -> stays.capacity(10, -1));
+        Require.refused(
+                "capacity() with basis points above the maximum",
+                IllegalArgumentException.class,
+                () -> stays.capacity(10, 5_001));
+
+        LocalDate date = LocalDate.of(2026, 5, 1);
+        Require.refused(
+                "nights() for a stay without nights", IllegalArgumentException.class, () -> stays.nights(date, date));
+        Require.refused(
+                "nights() for a stay that ends before it begins",
+                IllegalArgumentException.class,
+                () -> stays.nights(date, date.minusDays(1)));
+        Require.refused(
+                "nights() with a null check-in", IllegalArgumentException.class, () -> stays.nights(null, date));
+        Require.refused(
+                "nights() with a null check-out", IllegalArgumentException.class, () -> stays.nights(date, null));
+        List<NightRow> dear = List.of(new NightRow(10, 3, Long.MAX_VALUE / 3), new NightRow(10, 3, 1));
+        Require.matches(
+                "price",
+                "price() did not return the exact price of a stay whose price just fits in a long.",
+                "A price that just fits in a long",
+                Long.MAX_VALUE / 3 * 2 + 2,
+                stays.price(dear, 2));
+        Require.refused(
+                "price() with a product that overflows a long", ArithmeticException.class, () -> stays.price(dear, 4));
+        NightRow half = new NightRow(10, 3, Long.MAX_VALUE / 2);
+        Require.refused(
+                "price() with a sum that overflows a long",
+                ArithmeticException.class,
+                () -> stays.price(List.of(half, half, half), 1));
+        Require.refused("price() for zero rooms", IllegalArgumentException.class, () -> stays.price(dear, 0));
+        Require.refused("price() for an empty list", IllegalArgumentException.class, () -> stays.price(List.of(), 1));
+        Require.refused(
+                "roomsLeft() for an empty list", IllegalArgumentException.class, () -> stays.roomsLeft(List.of(), 0));
+        Require.refused("roomsLeft() for a null list", IllegalArgumentException.class, () -> stays.roomsLeft(null, 0));
+        Require.refused("price() for a null list", IllegalArgumentException.class, () -> stays.price(null, 1));
+        Require.refused(
+                "overCapacityWalks() for a null list",
+                IllegalArgumentException.class,
+                () -> stays.overCapacityWalks(null));
+        Require.refused(
+                "roomsLeft() with basis points above the maximum",
+                IllegalArgumentException.class,
+                () -> stays.roomsLeft(dear, 5_001));
+        Require.refused(
+                "overCapacityWalks() for an empty list",
+                IllegalArgumentException.class,
+                () -> stays.overCapacityWalks(List.of()));
+    }
+
+    @Test
+    @Check(
+            id = "A5",
+            title = "Calculations for random stays of any size",
+            points = 1,
+            schedules = 0,
+            keeps = "generated values between the examples of the other tests")
+    @AlsoRuns(stress = "Calculations#stays", schedules = 3)
+    void randomStays() {}
+
+    @Test
+    @Check(
+            id = "A6",
+            title = "The daily job in large chains, among other requests and under faults",
+            points = 2,
+            schedules = 0,
+            keeps = "failed calls of the daily job, and a window of two years")
+    @AlsoRuns(stress = "Races#rooms", schedules = 90, submitted = "booking")
+    @AlsoRuns(stress = "LargeChains#inventory", schedules = 5, submitted = "booking")
+    @AlsoRuns(stress = "OneAtATime#requests", schedules = 5, submitted = "booking")
+    @AlsoRuns(stress = "Crowds#rush", schedules = 4, submitted = "booking")
+    @AlsoRuns(stress = "Crowds#faults", schedules = 12, submitted = "booking")
+    void randomRolls() {}
 }

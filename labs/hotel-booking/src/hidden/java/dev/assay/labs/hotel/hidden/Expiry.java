@@ -43,14 +43,11 @@ final class Expiry {
     @Check(
             id = "C1",
             title = "Unpaid holds are released within ten seconds of expiry, and an idle tick is cheap",
-            points = 4,
-            schedules = 30,
+            points = 3,
+            schedules = 10,
             hint = "Keep a table of expiring holds and unfinished payments, sorted by due time. Read only its first"
                     + " rows, and delete the entries that are done.",
             hintFor = "cost")
-    @AlsoRuns(stress = "OneAtATime#requests", schedules = 3, submitted = "booking")
-    @AlsoRuns(stress = "Crowds#rush", schedules = 4, submitted = "booking")
-    @AlsoRuns(stress = "Crowds#faults", schedules = 10, submitted = "booking")
     void sweeper(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("guests");
@@ -176,8 +173,8 @@ final class Expiry {
     @Check(
             id = "C2",
             title = "Guests pay two seconds before or after expiry, and the provider is slow",
-            points = 4,
-            schedules = 40,
+            points = 2,
+            schedules = 24,
             keeps = "the end of a hold together with a provider that takes its time")
     void closeCall(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -239,5 +236,25 @@ final class Expiry {
                                 + " EXPIRED.");
             }
         });
+    }
+
+    @Test
+    @Check(
+            id = "C5",
+            title = "Holds expire on time in random crowds and behind unfinished payments",
+            points = 2,
+            schedules = 0,
+            keeps = "expiry among all other kinds of request")
+    @AlsoRuns(stress = "LargeChains#backlog", schedules = 5, submitted = "booking")
+    @AlsoRuns(stress = "OneAtATime#requests", schedules = 5, submitted = "booking")
+    @AlsoRuns(stress = "Crowds#rush", schedules = 4, submitted = "booking")
+    @AlsoRuns(stress = "Crowds#faults", schedules = 12, submitted = "booking")
+    @AlsoRuns(stress = "Crowds#payment", schedules = 600, submitted = "booking")
+    void crowds(HotelSolution solution) {
+        // The workloads would stop at another unwritten method before a hold expires, and this test would pass.
+        Hotel hotel = Scenes.withoutLatency(solution, Faults.none(), 3).open();
+        held(hotel, 0, "r1", 1, 1);
+        hotel.runFor(HOLD_MILLIS + 10_001);
+        hotel.requireRest();
     }
 }

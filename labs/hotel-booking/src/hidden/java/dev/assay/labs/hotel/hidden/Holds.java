@@ -34,7 +34,7 @@ final class Holds {
     @Check(
             id = "B2",
             title = "More guests than rooms: the night is sold exactly to its capacity",
-            points = 6,
+            points = 5,
             schedules = 40,
             hint = "Read the nights of a stay once per attempt. One scan can return them all.",
             hintFor = "cost")
@@ -101,7 +101,7 @@ final class Holds {
     @Check(
             id = "B3",
             title = "Groups of up to four rooms",
-            points = 3,
+            points = 2,
             schedules = 40,
             keeps = "groups of several rooms who rush for few")
     void groups(HotelSolution solution, Schedules schedules) {
@@ -153,10 +153,8 @@ final class Holds {
     @Check(
             id = "B4",
             title = "Every request is sent twice, and one database call in twenty fails",
-            points = 4,
+            points = 3,
             schedules = 50)
-    @AlsoRuns(stress = "Crowds#rush", schedules = 4, submitted = "booking")
-    @AlsoRuns(stress = "Crowds#faults", schedules = 10, submitted = "booking")
     void twice(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("guests");
@@ -294,5 +292,22 @@ final class Holds {
                     "A guest asks twice for the last room and is told " + reply
                             + ", though it is held for that guest.");
         }
+    }
+
+    @Test
+    @Check(
+            id = "B11",
+            title = "Holds in random crowds and large chains, and around failing payments",
+            points = 2,
+            schedules = 0,
+            keeps = "holds among all other kinds of request")
+    @AlsoRuns(stress = "Crowds#rush", schedules = 4, submitted = "booking")
+    @AlsoRuns(stress = "Crowds#faults", schedules = 12, submitted = "booking")
+    @AlsoRuns(stress = "LargeChains#inventory", schedules = 5, submitted = "booking")
+    @AlsoRuns(stress = "LargeChains#backlog", schedules = 5, submitted = "booking")
+    @AlsoRuns(stress = "Crowds#payment", schedules = 600, submitted = "booking")
+    void crowds(HotelSolution solution) {
+        // The workloads would charge an unwritten hold() to another part, and this test would pass.
+        Payments.held(Scenes.withoutLatency(solution, Faults.none(), 3).open(), "r1");
     }
 }

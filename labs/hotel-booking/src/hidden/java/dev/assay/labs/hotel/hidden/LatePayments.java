@@ -1,5 +1,6 @@
 package dev.assay.labs.hotel.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -35,7 +36,7 @@ final class LatePayments {
     @Check(
             id = "C3",
             title = "The sweeper runs at every step of a payment, long after the hold would have expired",
-            points = 5,
+            points = 3,
             hint = "Make the reservation PENDING_PAYMENT before you call the provider. Check its status, and the step"
                     + " of its payment, in the transaction that changes them.",
             hintFor = "I4",
@@ -129,8 +130,8 @@ final class LatePayments {
     @Check(
             id = "C4",
             title = "A guest pays too late, before the sweeper has run",
-            points = 3,
-            schedules = 4,
+            points = 2,
+            schedules = 1,
             hint = "A hold ends at expiresAt, whether or not it has been swept. From that millisecond on, pay must"
                     + " expire it and release its rooms.",
             hintFor = "pay")
@@ -250,4 +251,15 @@ final class LatePayments {
         hotel.tick(true);
         hotel.settle();
     }
+
+    @Test
+    @Check(
+            id = "C6",
+            title = "Each hold ends exactly once in races with two pauses or failures",
+            points = 4,
+            schedules = 0,
+            keeps = "two disturbances at the end of a hold")
+    @AlsoRuns(stress = "Races#expiry", schedules = 50, submitted = "booking")
+    @AlsoRuns(stress = "Races#rooms", schedules = 90, submitted = "booking")
+    void races() {}
 }

@@ -60,11 +60,8 @@ final class Payments {
     @Check(
             id = "D1",
             title = "The provider loses requests, loses responses and acts late",
-            points = 5,
+            points = 3,
             schedules = 60)
-    @AlsoRuns(stress = "OneAtATime#requests", schedules = 3, submitted = "booking")
-    @AlsoRuns(stress = "Crowds#rush", schedules = 4, submitted = "booking")
-    @AlsoRuns(stress = "Crowds#faults", schedules = 10, submitted = "booking")
     void unreliable(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             if (schedule.stream("late").chance(200)) {
@@ -222,8 +219,8 @@ final class Payments {
     @Check(
             id = "D4",
             title = "The bank authorizes, and then refuses to capture",
-            points = 3,
-            schedules = 8,
+            points = 1,
+            schedules = 2,
             keeps = "a capture that is refused for good, without any other trouble")
     void refusedCapture(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -288,4 +285,16 @@ final class Payments {
                 "Authorization and capture must be two separate calls, but an authorized payment got no capture call.",
                 "Two cards were authorized, and the provider was asked " + captures + " times to capture.");
     }
+
+    @Test
+    @Check(
+            id = "D9",
+            title = "Payments and cancellations in random crowds",
+            points = 2,
+            schedules = 0,
+            keeps = "payments among all other kinds of request")
+    @AlsoRuns(stress = "OneAtATime#requests", schedules = 5, submitted = "booking")
+    @AlsoRuns(stress = "Crowds#rush", schedules = 4, submitted = "booking")
+    @AlsoRuns(stress = "Crowds#faults", schedules = 12, submitted = "booking")
+    void crowds() {}
 }

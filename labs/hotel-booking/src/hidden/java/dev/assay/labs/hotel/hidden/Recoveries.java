@@ -1,5 +1,6 @@
 package dev.assay.labs.hotel.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -39,7 +40,7 @@ final class Recoveries {
     @Check(
             id = "D2",
             title = "A process crashes at any step of a payment or a refund",
-            points = 5)
+            points = 3)
     void crash(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (String card : List.of("visa", CardBank.DECLINED, CardBank.REFUSED)) {
@@ -219,7 +220,7 @@ final class Recoveries {
     @Check(
             id = "D3",
             title = "The instance that recovers a payment crashes too",
-            points = 3,
+            points = 1,
             keeps = "a second crash at every moment of a recovery")
     void secondCrash(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -275,4 +276,24 @@ final class Recoveries {
             seen.addAll(hotel.world().calls());
         }
     }
+
+    @Test
+    @Check(
+            id = "D10",
+            title = "A guest pays the right amount despite repeated faults and long outages",
+            points = 4,
+            schedules = 0,
+            keeps = "several faults in one payment, and keys that expire between retries")
+    @AlsoRuns(stress = "Crowds#payment", schedules = 600, submitted = "booking")
+    void histories() {}
+
+    @Test
+    @Check(
+            id = "D11",
+            title = "Many payments and refunds with similar ids finish after an outage",
+            points = 4,
+            schedules = 0,
+            keeps = "more unfinished payments than one page, and keys that collide")
+    @AlsoRuns(stress = "LargeChains#backlog", schedules = 5, submitted = "booking")
+    void backlog() {}
 }

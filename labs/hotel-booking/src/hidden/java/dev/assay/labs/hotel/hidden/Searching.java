@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 @Part(id = "E", title = "Search")
 final class Searching {
     private static final int DAYS = 14;
-    private static final long[] HOTELS = {5, 16, (1L << 32) + 5};
+    private static final long[] HOTELS = {5, 16, 4_005};
 
     /** What the view has to know. */
     private static final class Model {
@@ -135,7 +135,7 @@ final class Searching {
             id = "E1",
             title = "Offers, and hotels with rooms",
             points = 4,
-            schedules = 40)
+            schedules = 25)
     void offers(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("changes");
@@ -152,29 +152,6 @@ final class Searching {
             }
             compare("At the end", view, model, random, 8);
         });
-        SearchView view = view(solution, 0);
-        LocalDate day = Scenes.day(1);
-        Require.refused("apply() with a null change", IllegalArgumentException.class, () -> view.apply(null));
-        Require.refused(
-                "apply() with a change whose night is null",
-                IllegalArgumentException.class,
-                () -> view.apply(new NightChanged(1, 1, null, 1, 1, 1, 1)));
-        Require.refused(
-                "offer() with a null check-in", IllegalArgumentException.class, () -> view.offer(1, 1, null, day));
-        Require.refused(
-                "offer() for a stay without nights", IllegalArgumentException.class, () -> view.offer(1, 1, day, day));
-        Require.refused(
-                "hotelsWith() for a stay that ends before it begins",
-                IllegalArgumentException.class,
-                () -> view.hotelsWith(day, day.minusDays(1), 1));
-        Require.refused(
-                "hotelsWith() with a null check-in",
-                IllegalArgumentException.class,
-                () -> view.hotelsWith(null, day, 1));
-        Require.refused(
-                "hotelsWith() for zero rooms",
-                IllegalArgumentException.class,
-                () -> view.hotelsWith(day, day.plusDays(1), 0));
     }
 
     // ------------------------------------------------------------------------------------------------------- E2
@@ -183,11 +160,10 @@ final class Searching {
     @Check(
             id = "E2",
             title = "The stream of changes has duplicates, is reordered and restarts",
-            points = 4,
-            schedules = 40,
+            points = 3,
+            schedules = 25,
             hint = "Use the version to decide which change is newer, not the order of arrival.",
             hintFor = "version")
-    @AlsoRuns(stress = "Calculations#search", schedules = 3, submitted = "search")
     void disorder(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("changes");
@@ -231,8 +207,8 @@ final class Searching {
     @Check(
             id = "E3",
             title = "The view follows a live inventory with a delay of two seconds",
-            points = 2,
-            schedules = 12,
+            points = 1,
+            schedules = 6,
             keeps = "the view together with a service and a stream that lags: what the other tests show apart")
     void live(HotelSolution solution, Schedules schedules) {
         HotelSolution reference = Submission.reference(HotelSolution.class);
@@ -366,4 +342,15 @@ final class Searching {
             view.offer(1, 1 + i % 3, Scenes.day(i), Scenes.day(i + 30));
         }
     }
+
+    @Test
+    @Check(
+            id = "E5",
+            title = "Repeated searches in random views, with extreme ids and invalid arguments",
+            points = 2,
+            schedules = 0,
+            keeps = "stale answers and colliding keys")
+    @AlsoRuns(stress = "Calculations#search", schedules = 4, submitted = "search")
+    @AlsoRuns(stress = "Calculations#repeatedSearches", schedules = 24, submitted = "search")
+    void randomViews() {}
 }

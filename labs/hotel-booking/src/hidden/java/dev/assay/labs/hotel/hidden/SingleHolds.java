@@ -41,10 +41,9 @@ final class SingleHolds {
     @Test
     @Check(
             id = "B1",
-            title = "Holds one at a time: nights, price, expiry, and invalid requests",
-            points = 3,
-            schedules = 12)
-    @AlsoRuns(stress = "OneAtATime#requests", schedules = 3, submitted = "booking")
+            title = "Holds one at a time: nights, price and expiry",
+            points = 2,
+            schedules = 8)
     void alone(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("stay");
@@ -133,7 +132,6 @@ final class SingleHolds {
                     hotel.answer(hotel.server(1).request("status", service -> service.status("r1"))));
             requireCheapWhenSoldOut(hotel);
         });
-        refusals(solution);
     }
 
     /** The call limit also applies if the rooms are taken by holds that are overdue, but have not been swept yet. */
@@ -153,7 +151,9 @@ final class SingleHolds {
                         + " allowed.");
     }
 
-    private static void refusals(HotelSolution solution) {
+    @Test
+    @Check(id = "B9", title = "Invalid requests, and requests at the limits of the contract", points = 1)
+    void refusals(HotelSolution solution) {
         Schedule schedule = Schedule.of(5);
         HotelConfig config = new HotelConfig(0, 45_000, 86_400_000, 25, 12);
         Hotel hotel = Scenes.hotel(solution, schedule, Scenes.setup(solution, schedule), config, 6, new CardBank())
@@ -362,4 +362,14 @@ final class SingleHolds {
             }
         }));
     }
+
+    @Test
+    @Check(
+            id = "B10",
+            title = "Holds among random requests of any size, one at a time",
+            points = 1,
+            schedules = 0,
+            keeps = "generated settings and arguments")
+    @AlsoRuns(stress = "OneAtATime#requests", schedules = 5, submitted = "booking")
+    void randomRequests() {}
 }

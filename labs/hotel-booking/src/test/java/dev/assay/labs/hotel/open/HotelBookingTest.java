@@ -20,6 +20,7 @@ import dev.assay.labs.hotel.SearchView;
 import dev.assay.labs.hotel.Status;
 import dev.assay.labs.hotel.Stays;
 import dev.assay.labs.hotel.testbed.CardBank;
+import dev.assay.labs.hotel.testbed.FrontDesk;
 import dev.assay.labs.hotel.testbed.Hotel;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
@@ -656,6 +657,25 @@ final class HotelBookingTest {
                 hotel.cancel(1, "r1");
                 hotel.runFor(11_000);
                 hotel.settle(); // checks that the guest has paid if, and only if, the reservation is confirmed
+            }
+        });
+    }
+
+    @Test
+    @Check(
+            id = "P26",
+            title = "After a lost call, a reply claims no more than was stored",
+            hint = "A call that timed out may not have taken effect. Reply from the stored state, or let the"
+                    + " exception propagate.",
+            hintFor = {"hold", "pay"})
+    void honestReplies(HotelSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            for (String operation : List.of("tx commit", "create")) {
+                Hotel hotel = open(solution, schedule, SHORT_HOLDS, once(operation, new Fault.LostRequest()));
+                FrontDesk desk = new FrontDesk(hotel);
+                hotel.answer("hold", hotel.insist(0, server -> desk.hold(server, Hotel.stay("r1", FIRST, 2, 1))));
+                hotel.answer("pay", hotel.insist(0, server -> desk.pay(server, "r1", "visa")));
+                desk.settle();
             }
         });
     }

@@ -13,7 +13,9 @@ import dev.assay.labs.hotel.Offer;
 import dev.assay.labs.hotel.SearchView;
 import dev.assay.labs.hotel.Stays;
 import dev.assay.labs.hotel.testbed.Hotel;
+import dev.assay.labs.hotel.testbed.Situation;
 import dev.assay.simulator.Draw;
+import dev.assay.simulator.LastQuery;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Violation;
 import java.math.BigInteger;
@@ -28,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -200,6 +203,63 @@ final class Calculations {
         });
     }
 
+    @Test
+    @Check(id = "X13", title = "Repeated searches among similar ids and dates, and in a large view", schedules = 6)
+    void repeatedSearches(HotelSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("changes");
+            // These ids collide if they are concatenated, added, hashed or packed into too few bits.
+            List<Long> ids = List.of(1L, 2L, Draw.oneOf(random, 11L, 32L, 101L, 1_001L, 65_537L, (1L << 32) + 1));
+            int daysApart = Draw.oneOf(random, 0, 2, 365, 730, 1_024);
+            Supplier<LocalDate> dates =
+                    () -> Hotel.TODAY.plusDays(333L + random.nextInt(2) + (random.chance(150) ? daysApart : 0));
+            SearchView view = solution.search(5_000, solution.stays());
+            List<NightChanged> applied = new ArrayList<>();
+            LastQuery last = new LastQuery();
+            for (int round = 0; round < 6; round++) {
+                LocalDate checkIn = dates.get();
+                Query query = new Query(applied, 5_000, checkIn, checkIn.plusDays(1L + random.nextInt(2)));
+                int rooms = 1 + random.nextInt(4);
+                for (int i = 0; i < 10; i++) {
+                    long hotel = Draw.from(random, ids);
+                    long type = Draw.from(random, ids);
+                    LocalDate night = dates.get();
+                    last.ask(() -> query.checkOffer(view, hotel, type));
+                    for (int changes = 1 + random.nextInt(3); changes > 0; changes--) {
+                        long version = 1L + round + random.nextInt(6);
+                        // With so few values, a newer version often changes one field or none.
+                        RandomStream row = schedule.stream("row", hotel, type, night.toEpochDay(), version);
+                        applied.add(new NightChanged(
+                                hotel,
+                                type,
+                                night,
+                                Draw.oneOf(row, 0, 2, 2, 4),
+                                Draw.oneOf(row, 0, 0, 3),
+                                Draw.oneOf(row, 100, 200),
+                                version));
+                        view.apply(applied.getLast());
+                        last.repeat();
+                    }
+                    Situation.REPEATED_SEARCH.reachedIf(night.equals(checkIn));
+                    if (i % 3 == 0) {
+                        query.check(view, ids, ids, rooms);
+                    }
+                }
+            }
+        });
+        SearchView large = solution.search(0, solution.stays());
+        for (int i = 0; i < 120 * 90; i++) {
+            large.apply(new NightChanged(i / 90, 1, Hotel.TODAY.plusDays(i % 90), 1, i == 89 ? 1 : 0, 100, 1));
+        }
+        Require.matches(
+                "search",
+                "In a large view, hotelsWith() did not return exactly the hotels with a room on every night of a long stay.",
+                "The hotels with a room for 90 nights, of which only the last night of hotel 0 is sold out,",
+                Stream.iterate(1L, id -> id + 1).limit(119).toList(),
+                Returned.list(
+                        "The list of hotels", Long.class, large.hotelsWith(Hotel.TODAY, Hotel.TODAY.plusDays(90), 1)));
+    }
+
     /** Distinct ids of any size, ascending. */
     private static List<Long> ids(RandomStream random, int count) {
         return Stream.generate(() -> Draw.scaled(random, 0, Long.MAX_VALUE))
@@ -241,24 +301,9 @@ final class Calculations {
             Set<Long> withRooms = new TreeSet<>();
             for (long hotel : hotels) {
                 for (long type : types) {
-                    List<NightChanged> newest = checkIn.datesUntil(checkOut)
-                            .flatMap(date -> newest(hotel, type, date).stream())
-                            .toList();
-                    Optional<Offer> expected = offer(newest);
-                    Optional<Offer> actual = view.offer(hotel, type, checkIn, checkOut);
-                    if (!expected.equals(actual)) {
-                        String what = "The newest changes of these nights are " + newest + ". With " + overbookBp
-                                + " basis points, the offer from " + checkIn + " to " + checkOut;
-                        Require.matches(
-                                "offer",
-                                "After a stream of changes, offer() did not return the rooms left and the prices that"
-                                        + " follow from the highest version of each night, or an empty result if a"
-                                        + " night is not on sale.",
-                                what,
-                                expected,
-                                actual);
-                    }
-                    expected.filter(offer -> offer.roomsLeft() >= rooms).ifPresent(offer -> withRooms.add(hotel));
+                    checkOffer(view, hotel, type)
+                            .filter(offer -> offer.roomsLeft() >= rooms)
+                            .ifPresent(offer -> withRooms.add(hotel));
                 }
             }
             Require.matches(
@@ -268,6 +313,27 @@ final class Calculations {
                     "hotelsWith(" + checkIn + ", " + checkOut + ", " + rooms + ")",
                     List.copyOf(withRooms),
                     Returned.list("The list of hotels", Long.class, view.hotelsWith(checkIn, checkOut, rooms)));
+        }
+
+        Optional<Offer> checkOffer(SearchView view, long hotel, long type) {
+            List<NightChanged> newest = checkIn.datesUntil(checkOut)
+                    .flatMap(date -> newest(hotel, type, date).stream())
+                    .toList();
+            Optional<Offer> expected = offer(newest);
+            Optional<Offer> actual = view.offer(hotel, type, checkIn, checkOut);
+            if (!expected.equals(actual)) {
+                String what = "The newest changes of these nights are " + newest + ". With " + overbookBp
+                        + " basis points, the offer from " + checkIn + " to " + checkOut;
+                Require.matches(
+                        "offer",
+                        "After a stream of changes, offer() did not return the rooms left and the prices that"
+                                + " follow from the highest version of each night, or an empty result if a"
+                                + " night is not on sale.",
+                        what,
+                        expected,
+                        actual);
+            }
+            return expected;
         }
 
         private Optional<NightChanged> newest(long hotel, long type, LocalDate night) {

@@ -79,7 +79,7 @@ final class Crowd {
     Request<?> interfere() {
         int server = interference.nextInt(2);
         return interference.chance(200)
-                ? chain.tick(server)
+                ? RandomChain.tick(chain.hotel, server)
                 : request(latest, interference.nextInt(9), server, interference);
     }
 

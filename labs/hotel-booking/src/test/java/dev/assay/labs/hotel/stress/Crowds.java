@@ -45,7 +45,7 @@ final class Crowds {
             Faults faults = call -> isProviderDown[0] && call.port().equals("psp") ? new Fault.Refused() : Faults.NONE;
             World.Setup setup =
                     RandomChain.setup(solution, schedule).withLatency(LATENCY).withFaults(faults);
-            RandomChain chain = new RandomChain(solution, setup, new CardBank(), 5, 2 + random.nextInt(10));
+            RandomChain chain = new RandomChain(solution, setup, new CardBank(), 5, 2 + random.nextInt(10), false);
             long millis = new Crowd(chain, schedule, 1).arrive(8 + random.nextInt(12), 40);
             for (long waited = 0; waited <= millis; waited += 2_000) {
                 chain.hotel.runFor(2_000);
@@ -82,7 +82,7 @@ final class Crowds {
             Bank bank = new CardBank((operation, reference) -> pace.nextLong(0, maxThinkMillis[0] + 1));
             World.Setup setup =
                     RandomChain.setup(solution, schedule).withLatency(LATENCY).withFaults(swarm);
-            RandomChain chain = new RandomChain(solution, setup, bank, 5, 6 + random.nextInt(10));
+            RandomChain chain = new RandomChain(solution, setup, bank, 5, 6 + random.nextInt(10), false);
             Crowd crowd = new Crowd(chain, schedule, Draw.oneOf(random, 1, 4));
             List<Fault> anywhere = List.of(
                     new Fault.Refused(),
@@ -112,6 +112,17 @@ final class Crowds {
                 requireIdle(chain.hotel);
             }
         });
+    }
+
+    @Test
+    @Check(id = "X10", title = "One payment and its refund under repeated faults and long outages", schedules = 40)
+    @GradedIn(
+            part = "B",
+            rules = {"start", "hold", "sold out", "status"})
+    @GradedIn(part = "C", rules = "expiry")
+    @GradedIn(part = "D", others = true)
+    void payment(HotelSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> new PaymentHistory(solution, schedule).run());
     }
 
     private static void requireIdle(Hotel hotel) {

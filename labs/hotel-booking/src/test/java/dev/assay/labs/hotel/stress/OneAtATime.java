@@ -43,7 +43,7 @@ final class OneAtATime {
     @GradedIn(part = "A", rules = "roll")
     @GradedIn(
             part = "B",
-            rules = {"start", "hold", "sold out", "adjust", "status"})
+            rules = {"start", "hold", "sold out", "adjust", "status", "refusal"})
     @GradedIn(part = "C", rules = "expiry")
     @GradedIn(
             part = "D",
@@ -52,7 +52,7 @@ final class OneAtATime {
     void requests(HotelSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomChain chain =
-                    new RandomChain(solution, RandomChain.setup(solution, schedule), new CardBank(), 43, ROOMS);
+                    new RandomChain(solution, RandomChain.setup(solution, schedule), new CardBank(), 43, ROOMS, true);
             chain.hotel.tick(false).runFor(2_001);
             invalid(chain, schedule.stream("invalid"));
             for (int step = 0; step < STEPS; step++) {
@@ -86,7 +86,7 @@ final class OneAtATime {
             case 9 ->
                 WorkloadPart.run("B", () -> hotel.answer(chain.desk.hold(server, RandomChain.namesake(random, stay))));
             case 10, 11 -> WorkloadPart.run("B", () -> hotel.answer(chain.adjust(random, server, ROOMS)));
-            case 12 -> WorkloadPart.run("C", () -> hotel.answer(chain.tick(server)));
+            case 12 -> WorkloadPart.run("C", () -> hotel.answer(RandomChain.tick(hotel, server)));
             default ->
                 WorkloadPart.run(
                         "A", () -> chain.rollAlone(server, Hotel.TODAY.plusDays(Draw.oneOf(random, 0, 1, 38, 50))));

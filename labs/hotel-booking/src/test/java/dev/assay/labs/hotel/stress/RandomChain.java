@@ -29,14 +29,16 @@ final class RandomChain {
     private final long[] hotelIds = new long[2];
     private final long[] typeIds = new long[2];
     private final int days;
+    private final int maxTotal;
 
     /**
      * Opens the instances a and b.
      *
      * @param days how many nights from tomorrow on are on sale, except for one gap
      * @param maxRooms the highest total of a night
+     * @param usesLimits whether ids and totals may be at the ends of their ranges
      */
-    RandomChain(HotelSolution solution, World.Setup setup, Bank bank, int days, int maxRooms) {
+    RandomChain(HotelSolution solution, World.Setup setup, Bank bank, int days, int maxRooms, boolean usesLimits) {
         RandomStream random = setup.schedule().stream("chain");
         // Free cancellation ends on the half hour. A run that does not seek that moment stays well clear of it.
         HotelConfig config = new HotelConfig(
@@ -49,6 +51,12 @@ final class RandomChain {
         hotel = new Hotel(solution, solution.stays(), new World(setup), setup.schedule(), config, bank);
         hotelIds[0] = Draw.oneOf(random, 0L, 1L, Draw.scaled(random, 0, Long.MAX_VALUE - 1));
         typeIds[0] = Draw.oneOf(random, 0L, 2L, Draw.scaled(random, 0, Long.MAX_VALUE - 1));
+        boolean isOrdinary = !usesLimits && setup.schedule().includes("ordinary arguments");
+        if (isOrdinary) {
+            hotelIds[0] = 2 + hotelIds[0] % 5_000;
+            typeIds[0] = 2 + typeIds[0] % 1_000;
+        }
+        maxTotal = isOrdinary ? 1_000 : 1_000_000_000;
         boolean isSameHotel = random.chance(500);
         hotelIds[1] = hotelIds[0] + (isSameHotel ? 0 : 1);
         typeIds[1] = typeIds[0] + (isSameHotel ? 1 : 0);
@@ -119,7 +127,7 @@ final class RandomChain {
     /** Changes the total of one of the first nights, which may not be on sale. */
     Request<?> adjust(RandomStream random, int server, int maxRooms) {
         int type = random.chance(800) ? 0 : 1;
-        int total = Draw.oneOf(random, 0, 1, random.nextInt(maxRooms + 1), 2 * maxRooms, 1_000_000_000);
+        int total = Draw.oneOf(random, 0, 1, random.nextInt(maxRooms + 1), 2 * maxRooms, maxTotal);
         return desk.adjust(server, hotelIds[type], typeIds[type], Hotel.TODAY.plusDays(random.nextInt(5)), total);
     }
 
@@ -135,7 +143,7 @@ final class RandomChain {
                 reported);
     }
 
-    Request<Boolean> tick(int server) {
+    static Request<Boolean> tick(Hotel hotel, int server) {
         return hotel.server(server).request("tick", service -> {
             service.tick();
             return true;

@@ -16,9 +16,14 @@ import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Request;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,6 +39,8 @@ public final class FrontDesk {
     private final RowHistory<NightRow> nights;
     private final Causes causes;
     private final List<Request<?>> requests = new ArrayList<>();
+    private final SituationObserver situations;
+    private final Map<String, Set<CancelReply>> refundsPromised = new HashMap<>();
     private int nightsReported;
 
     /** Begins to watch the commits of a hotel. */
@@ -42,6 +49,7 @@ public final class FrontDesk {
         this.reservations = new RowHistory<>(hotel.store(), Schema.RESERVATIONS);
         this.nights = new RowHistory<>(hotel.store(), Schema.INVENTORY);
         this.causes = new Causes(hotel, nights);
+        this.situations = new SituationObserver(hotel);
         hotel.store().onCommit(changes -> check(() -> changes.forEach(causes::check)));
     }
 
@@ -61,6 +69,7 @@ public final class FrontDesk {
     private <R> Request<R> checked(Request<R> request, BiConsumer<R, Integer> rule) {
         int from = reservations.commit();
         requests.add(request);
+        situations.began(request);
         request.whenEnded(() -> check(() -> {
             Hotel.requireNotAborted(request);
             if (request.isAnswered()) {
@@ -98,6 +107,7 @@ public final class FrontDesk {
         causes.holdAsked(request);
         String id = request.reservationId();
         return checked(hotel.hold(server, request), (reply, from) -> {
+            Situation.REUSED_ID.reachedIf(reply.equals(new HoldReply.Rejected(HoldReply.Code.ID_REUSED)));
             if (!isTrue(request, reply, from)) {
                 List<String> rooms = dates(request).stream()
                         .filter(date ->
@@ -204,6 +214,7 @@ public final class FrontDesk {
                     "cancel(" + id + ") returned " + reply + ", which does not match what happened. "
                             + history(id, from) + card(id));
             if (reply instanceof CancelReply.Canceled canceled) {
+                refundsPromised.computeIfAbsent(id, _ -> new HashSet<>()).add(canceled);
                 requireRefund(id, canceled.refundCents());
             }
         });
@@ -304,6 +315,35 @@ public final class FrontDesk {
         hotel.settle();
         hotel.reservations()
                 .forEach(row -> causes.requireAuthorizationAsked(row.request().reservationId()));
+    }
+
+    /** Repeats every request that cannot change a reservation. The hotel must be at rest, and the hold must be over. */
+    public void readBack(int server, String id) {
+        HoldRequest own = hotel.reservation(id).request();
+        hotel.answer(status(server, id));
+        hotel.answer(hold(server, own));
+        hotel.answer(hold(
+                server,
+                new HoldRequest(
+                        id,
+                        own.guest().toUpperCase(Locale.ROOT),
+                        own.hotelId(),
+                        own.roomTypeId(),
+                        own.checkIn(),
+                        own.checkOut(),
+                        own.rooms())));
+        Require.that(
+                "pay",
+                hotel.answer(pay(server, id, "another")) != PayReply.IN_PROGRESS,
+                "pay() returned IN_PROGRESS although every payment had finished.");
+        if (reservation(id).status() != Status.CONFIRMED) {
+            hotel.answer(cancel(server, id));
+        }
+        hotel.runFor(0);
+        Require.that(
+                "cancel",
+                refundsPromised.getOrDefault(id, Set.of()).size() <= 1,
+                "A repeated cancel() promised a different refund than an earlier one.");
     }
 
     private boolean was(String id, int from, Status status) {
