@@ -42,11 +42,10 @@ final class Charging {
     @Check(
             id = "B1",
             title = "Without faults, every order is charged, booked and answered within the call limits",
-            points = 3,
-            schedules = 10,
+            points = 2,
+            schedules = 2,
             hint = "Validate the whole request before you store anything. The Javadoc of pay lists the invalid cases.",
             hintFor = "invalid")
-    @AlsoRuns(stress = "Gateway#quiet", schedules = 2, submitted = "service")
     void quiet(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("checkouts");
@@ -203,8 +202,8 @@ final class Charging {
     @Check(
             id = "B2",
             title = "Every request is sent to two instances at the same time",
-            points = 4,
-            schedules = 30,
+            points = 3,
+            schedules = 8,
             keeps = "the first race that students meet: the same request twice, at the same time")
     void twice(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -261,8 +260,9 @@ final class Charging {
     @Check(
             id = "B3",
             title = "An id belongs to one request, even when two requests race for it",
-            points = 4,
-            schedules = 48,
+            points = 3,
+            keeps = "changes each field of a request in turn",
+            schedules = 28,
             hint = "Insert the checkout and its orders in one transaction, and check whether each row already existed."
                     + " Compare every field of the request. A rejected request must store nothing.",
             hintFor = {"name", "order"})
@@ -343,8 +343,8 @@ final class Charging {
     @Check(
             id = "B4",
             title = "The provider is unavailable, loses requests and responses, and acts late",
-            points = 6,
-            schedules = 40,
+            points = 5,
+            schedules = 14,
             keeps = "the only test in which the provider fails in all its ways at once, for many buyers")
     void unknown(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -428,8 +428,8 @@ final class Charging {
     @Check(
             id = "B5",
             title = "The process crashes at any call, and the client retries",
-            points = 5,
-            schedules = 3,
+            points = 4,
+            schedules = 1,
             keeps = "a crash at every call while the client comes back; its sentence names the call")
     void crashes(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> atEveryCall(solution, schedule, 10));
@@ -439,8 +439,8 @@ final class Charging {
     @Check(
             id = "B6",
             title = "The process crashes at any call, and the client never retries",
-            points = 4,
-            schedules = 2,
+            points = 3,
+            schedules = 1,
             keeps = "the same crashes when no client comes back: nobody but tick() goes on")
     void abandoned(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> atEveryCall(solution, schedule, 1));
@@ -452,10 +452,9 @@ final class Charging {
     @Check(
             id = "B7",
             title = "Calls to the payments database time out",
-            points = 4,
-            schedules = 40)
-    @AlsoRuns(stress = "Gateway#retries", schedules = 4, submitted = "service")
-    @AlsoRuns(stress = "Gateway#faults", schedules = 8, submitted = "service")
+            points = 3,
+            keeps = "database failures with many orders in flight",
+            schedules = 16)
     void database(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("checkouts");
@@ -474,4 +473,26 @@ final class Charging {
             shop.settle(400_000);
         });
     }
+
+    @Test
+    @Check(
+            id = "B8",
+            title = "Orders are stored and charged once under random settings, requests and faults",
+            points = 3,
+            schedules = 0,
+            needs = "P4",
+            keeps = "the only test of this part with random settings")
+    @AlsoRuns(stress = "Gateway#quiet", schedules = 2, submitted = "service")
+    @AlsoRuns(stress = "Gateway#retries", schedules = 6, submitted = "service")
+    @AlsoRuns(stress = "Gateway#faults", schedules = 12, submitted = "service")
+    void randomSettings() {}
+
+    @Test
+    @Check(
+            id = "B9",
+            title = "Checkouts race with each other and with ticks while calls fail",
+            points = 4,
+            schedules = 0)
+    @AlsoRuns(stress = "Races#checkouts", schedules = 200, submitted = "service")
+    void races() {}
 }

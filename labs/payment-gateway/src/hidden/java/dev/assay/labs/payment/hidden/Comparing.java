@@ -23,11 +23,11 @@ final class Comparing {
     @Check(
             id = "F1",
             title = "Each kind of finding on its own",
-            points = 3,
+            points = 2,
             schedules = 240,
             hint = "Follow the four numbered rules of Reconciler.reconcile, and sort the items as Reconciliation says.",
             hintFor = "findings")
-    @AlsoRuns(stress = "Libraries#reconciliation", schedules = 2, submitted = "reconciler")
+    @AlsoRuns(stress = "Libraries#reconciliation", schedules = 0, submitted = "reconciler")
     void each(PaymentSolution solution, Schedules schedules) {
         Refusal.of("A reconciliation without orders (null)", () -> solution.reconciler().reconcile(null, List.of(), 0));
         Refusal.of("A reconciliation without lines (null)", () -> solution.reconciler().reconcile(List.of(), null, 0));
@@ -50,7 +50,7 @@ final class Comparing {
     @Check(
             id = "F2",
             title = "Whole files, in any order",
-            points = 3,
+            points = 4,
             schedules = 60,
             keeps = "any order of lines, and lines twice")
     void files(PaymentSolution solution, Schedules schedules) {
@@ -61,6 +61,7 @@ final class Comparing {
             for (int i = 0; i < references; i++) {
                 settlement.add("o" + i, random);
             }
+            settlement.complicate(random);
             settlement.shuffle(random);
             settlement.check(solution);
         });

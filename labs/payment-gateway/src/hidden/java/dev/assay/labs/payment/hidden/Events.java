@@ -34,8 +34,9 @@ final class Events {
     @Check(
             id = "C1",
             title = "Events are duplicated and reordered, and can overtake the provider's response",
-            points = 4,
-            schedules = 40)
+            points = 3,
+            keeps = "reordered events without any other fault",
+            schedules = 14)
     void anyOrder(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("checkouts");
@@ -117,11 +118,12 @@ final class Events {
     @Check(
             id = "C2",
             title = "Only fresh events with a valid signature are accepted",
-            points = 3,
-            schedules = 8,
+            points = 2,
+            schedules = 4,
             hint = "Check the whole signature first, then the timestamp against webhookToleranceMillis in both"
                     + " directions. An authentic event that you cannot use is still answered with OK.",
             hintFor = "webhook")
+    @AlsoRuns(stress = "Gateway#events", schedules = 2, submitted = "service")
     void signed(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("events");
@@ -200,7 +202,8 @@ final class Events {
     @Check(
             id = "C3",
             title = "The captured amount differs from the order's amount",
-            points = 2,
+            points = 1,
+            keeps = "each kind of mismatch without any fault",
             schedules = 6)
     void amounts(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -230,8 +233,9 @@ final class Events {
     @Check(
             id = "C4",
             title = "An event arrives between your read and your write",
-            points = 5,
-            schedules = 2,
+            points = 3,
+            keeps = "a pause before every call of one payment",
+            schedules = 1,
             hint = "Lock the row that you read, or write only if its version is still the one that you read.",
             hintFor = "I4")
     void between(PaymentSolution solution, Schedules schedules) {
@@ -278,9 +282,8 @@ final class Events {
             id = "C5",
             title = "Events arrive while calls to the payments database time out",
             points = 2,
-            schedules = 24)
-    @AlsoRuns(stress = "Gateway#quiet", schedules = 2, submitted = "service")
-    @AlsoRuns(stress = "Gateway#faults", schedules = 8, submitted = "service")
+            keeps = "the provider redelivers an event only twenty times",
+            schedules = 12)
     void redelivered(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("checkouts");
@@ -296,4 +299,25 @@ final class Events {
             shop.settle(400_000);
         });
     }
+
+    @Test
+    @Check(
+            id = "C6",
+            title = "Events settle orders under random settings, requests and faults",
+            points = 1,
+            schedules = 0,
+            needs = "P4",
+            keeps = "the only test of this part with random settings")
+    @AlsoRuns(stress = "Gateway#quiet", schedules = 2, submitted = "service")
+    @AlsoRuns(stress = "Gateway#faults", schedules = 12, submitted = "service")
+    void randomSettings() {}
+
+    @Test
+    @Check(
+            id = "C7",
+            title = "Events race with responses and retries while calls fail",
+            points = 4,
+            schedules = 0)
+    @AlsoRuns(stress = "Races#events", schedules = 200, submitted = "service")
+    void races() {}
 }

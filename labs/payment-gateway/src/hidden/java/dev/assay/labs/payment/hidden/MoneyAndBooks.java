@@ -49,6 +49,7 @@ final class MoneyAndBooks {
             hint = "The text is 1 to 12 ASCII digits, optionally followed by a point and at least one decimal."
                     + " Double.parseDouble and BigDecimal accept more, and a double cannot hold every amount exactly.",
             hintFor = "parse")
+    @AlsoRuns(stress = "Libraries#money", schedules = 2)
     void codec(PaymentSolution solution, Schedules schedules) {
         MoneyCodec money = solution.money();
         for (String bad : Arrays.asList(null, "", " ", "1.", ".5", ".", "-1", "+1", "1 ", " 1", "1,5", "1e3", "1E2",
@@ -76,10 +77,6 @@ final class MoneyAndBooks {
         writes(money, -1_234, "EUR", "-12.34");
         writes(money, 7, "JOD", "0.007");
         writes(money, -7, "KRW", "-7");
-        writes(money, Long.MAX_VALUE, "USD", "92233720368547758.07");
-        writes(money, Long.MIN_VALUE, "USD", "-92233720368547758.08");
-        Refusal.of("format(null)", () -> money.format(null));
-        Refusal.of("format of an unknown currency", () -> money.format(new Money(1, "ZZZ")));
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("amounts");
             String currency = CURRENCIES.get(random.nextInt(CURRENCIES.size()));
@@ -99,7 +96,7 @@ final class MoneyAndBooks {
     @Check(
             id = "A2",
             title = "Fees are exact, and a split loses nothing",
-            points = 4,
+            points = 2,
             schedules = 400,
             hint = "Compute total * weight / sum without overflow, and round down. Give one leftover unit each to the"
                     + " parts with the largest fractions. On a tie, the earlier part comes first.",
@@ -165,6 +162,7 @@ final class MoneyAndBooks {
             id = "A3",
             title = "Only entries that balance in each currency are booked",
             points = 5,
+            keeps = "each kind of invalid entry on its own",
             schedules = 300)
     void balanced(PaymentSolution solution, Schedules schedules) {
         Ledger ledger = solution.ledger();
@@ -185,13 +183,6 @@ final class MoneyAndBooks {
         refused(ledger, "an entry that is off by one", type, entry("e1", leg("a", 10, "USD"), leg("b", -9, "USD")));
         refused(ledger, "an entry balanced over both currencies together but not in EUR", type,
                 entry("e1", leg("a", 10, "USD"), leg("b", -10, "EUR")));
-        refused(ledger, "an entry whose sum overflows to zero", type, entry("e1", leg("a", Long.MAX_VALUE, "USD"),
-                leg("b", Long.MAX_VALUE, "USD"),
-                leg("c", 2, "USD")));
-        refused(ledger, "an entry whose sum overflows to zero, of accounts that are new", type,
-                entry("e1", leg("x", Long.MAX_VALUE, "USD"), leg("y", Long.MAX_VALUE, "USD"), leg("z", 2, "USD")));
-        refused(ledger, "an entry that is balanced but for a leg at which its sum overflows", type,
-                entry("e1", leg("x", Long.MAX_VALUE, "USD"), leg("y", 1, "USD"), leg("z", -Long.MAX_VALUE, "USD")));
         Require.matches(
                 "ledger",
                 "post() did not return POSTED for an entry in two currencies that is balanced in each.",
@@ -250,9 +241,9 @@ final class MoneyAndBooks {
     @Check(
             id = "A4",
             title = "An entry is booked once and never changes",
-            points = 5,
+            points = 3,
+            keeps = "each rule of immutability on its own",
             schedules = 100)
-    @AlsoRuns(stress = "Libraries#ledger", schedules = 3)
     void immutable(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("books");
@@ -319,9 +310,6 @@ final class MoneyAndBooks {
                     "The number of entries after asking for a reversal",
                     1,
                     entries(ledger).size());
-            Refusal.of("The reversal of an unknown entry", () -> ledger.reversal("e9", "e3", 0));
-            Refusal.of("A reversal with a blank id", () -> ledger.reversal("e1", " ", 0));
-            Refusal.of("A reversal without id (null)", () -> ledger.reversal("e1", null, 0));
             ledger.post(reversal);
             Require.matches(
                     "ledger",
@@ -349,9 +337,6 @@ final class MoneyAndBooks {
                     "The balance of an unknown account",
                     0L,
                     ledger.balance("nobody", "USD"));
-            Refusal.of("balance of no account", () -> ledger.balance(null, "USD"));
-            Refusal.of("balance in no currency", () -> ledger.balance("buyer:b", null));
-            Refusal.of("A trial balance of no currency", () -> ledger.trialBalance(null));
             cannotChange("entries()", () -> ledger.entries().clear());
             cannotChange("the legs of entries()", () -> ledger.entries().getFirst().legs().clear());
             cannotChange("trialBalance()", () -> ledger.trialBalance("USD").put("x", 1L));
@@ -372,4 +357,23 @@ final class MoneyAndBooks {
                             .legs().size());
         });
     }
+
+    @Test
+    @Check(
+            id = "A5",
+            title = "Amounts at the limits of a long, and invalid arguments of queries",
+            points = 2,
+            schedules = 0)
+    @AlsoRuns(stress = "Libraries#extremes", schedules = 1)
+    void extremes() {}
+
+    @Test
+    @Check(
+            id = "A6",
+            title = "The books stay correct through random entries, reversals and rejections",
+            points = 2,
+            schedules = 0,
+            keeps = "the only test that reads all balances after every change")
+    @AlsoRuns(stress = "Libraries#ledger", schedules = 4)
+    void randomEntries() {}
 }

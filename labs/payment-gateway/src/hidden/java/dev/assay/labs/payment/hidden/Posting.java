@@ -45,8 +45,8 @@ final class Posting {
     @Check(
             id = "E1",
             title = "Calls to the ledger database time out",
-            points = 4,
-            schedules = 40,
+            points = 2,
+            schedules = 20,
             keeps = "the only test in which the ledger's database fails by chance")
     void ledgerFaults(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -66,8 +66,8 @@ final class Posting {
     @Check(
             id = "E2",
             title = "Six payouts are each requested twice, with enough money for three",
-            points = 3,
-            schedules = 30,
+            points = 2,
+            schedules = 10,
             hint = "Keep an index of the payouts that are due, and remove finished payouts from it.",
             hintFor = "cost")
     void wallet(PaymentSolution solution, Schedules schedules) {
@@ -240,8 +240,8 @@ final class Posting {
     @Check(
             id = "E3",
             title = "Transfers time out, and some are rejected",
-            points = 3,
-            schedules = 30)
+            points = 2,
+            schedules = 24)
     void unknownTransfers(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("payouts");
@@ -338,7 +338,7 @@ final class Posting {
     @Check(
             id = "E4",
             title = "The process crashes at any call of a payout",
-            points = 2,
+            points = 1,
             schedules = 2,
             keeps = "a crash at every call of a payout; its sentence names the call")
     void crashes(PaymentSolution solution, Schedules schedules) {
@@ -451,14 +451,12 @@ final class Posting {
     @Check(
             id = "E5",
             title = "Ticks, payments and payouts update one wallet concurrently",
-            points = 2,
-            schedules = 2,
+            points = 1,
+            keeps = "a pause before every call that changes a wallet",
+            schedules = 1,
             hint = "A wallet can change between your read and your write. Lock it, and change it once, in the"
                     + " transaction that inserts the journal entry.",
             hintFor = "I2")
-    @AlsoRuns(stress = "Gateway#quiet", schedules = 2, submitted = "service")
-    @AlsoRuns(stress = "Gateway#retries", schedules = 4, submitted = "service")
-    @AlsoRuns(stress = "Gateway#faults", schedules = 8, submitted = "service")
     void meeting(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             PaymentRequest request = Orders.single("c2", Cards.GOOD, "s0", "5.00");
@@ -478,4 +476,27 @@ final class Posting {
                     shop -> shop.payoutAt(1, "p2", "s0", Cards.NO_ACCOUNT, usd(700)));
         });
     }
+
+    @Test
+    @Check(
+            id = "E6",
+            title = "Wallets and payouts stay correct under random settings, requests and faults",
+            points = 2,
+            schedules = 0,
+            keeps = "the only test of this part with random settings")
+    @AlsoRuns(stress = "Gateway#quiet", schedules = 2, submitted = "service")
+    @AlsoRuns(stress = "Gateway#retries", schedules = 6, submitted = "service")
+    @AlsoRuns(stress = "Gateway#faults", schedules = 12, submitted = "service")
+    void randomSettings() {}
+
+    @Test
+    @Check(
+            id = "E7",
+            title = "No money is lost or paid out twice in races and after outages",
+            points = 4,
+            schedules = 0)
+    @AlsoRuns(stress = "Outages#transfers", schedules = 120, submitted = "service")
+    @AlsoRuns(stress = "Races#payouts", schedules = 250, submitted = "service")
+    @AlsoRuns(stress = "Outages#backlog", schedules = 5, submitted = "service")
+    void recovery() {}
 }

@@ -44,8 +44,9 @@ final class Retrying {
     @Check(
             id = "D1",
             title = "The provider does not respond for twenty minutes",
-            points = 4,
-            schedules = 3,
+            points = 3,
+            keeps = "an outage of the log that lasts minutes",
+            schedules = 1,
             hint = "An order gets exactly maxAttempts calls of create. Store the count before each call.",
             hintFor = "tries")
     void outage(PaymentSolution solution, Schedules schedules) {
@@ -112,14 +113,11 @@ final class Retrying {
     @Check(
             id = "D2",
             title = "The waits between attempts follow the backoff formula",
-            points = 3,
-            schedules = 2,
+            points = 2,
+            schedules = 1,
             hint = "An order gets exactly maxAttempts calls of create. Store the count and the time of the next"
                     + " attempt before each call.",
             hintFor = "tries")
-    @AlsoRuns(stress = "Gateway#quiet", schedules = 2, submitted = "service")
-    @AlsoRuns(stress = "Gateway#retries", schedules = 4, submitted = "service")
-    @AlsoRuns(stress = "Gateway#faults", schedules = 8, submitted = "service")
     void backoff(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             backoff(solution, schedule, new Fault.Refused(), 0, "was refused");
@@ -212,8 +210,9 @@ final class Retrying {
     @Check(
             id = "D3",
             title = "Everything is down for a day, and the provider has forgotten the keys",
-            points = 4,
-            schedules = 12)
+            points = 1,
+            keeps = "an expired key without any further fault",
+            schedules = 5)
     void forgotten(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("day");
@@ -267,4 +266,27 @@ final class Retrying {
             shop.requireCheapTick();
         });
     }
+
+    @Test
+    @Check(
+            id = "D5",
+            title = "Orders are retried and given up under random settings, requests and faults",
+            points = 1,
+            schedules = 0,
+            keeps = "the only test of this part with random settings")
+    @AlsoRuns(stress = "Gateway#quiet", schedules = 2, submitted = "service")
+    @AlsoRuns(stress = "Gateway#retries", schedules = 6, submitted = "service")
+    @AlsoRuns(stress = "Gateway#faults", schedules = 12, submitted = "service")
+    void randomSettings() {}
+
+    @Test
+    @Check(
+            id = "D6",
+            title = "No charge is lost or repeated after an outage or during the last attempt",
+            points = 4,
+            schedules = 0)
+    @AlsoRuns(stress = "Outages#charges", schedules = 140, submitted = "service")
+    @AlsoRuns(stress = "Races#lastAttempts", schedules = 250, submitted = "service")
+    @AlsoRuns(stress = "Outages#backlog", schedules = 5, submitted = "service")
+    void recovery() {}
 }

@@ -424,7 +424,7 @@ final class PaymentTest {
     }
 
     @Test
-    @Check(id = "P17", title = "A commit takes effect, but its response is lost")
+    @Check(id = "P17", title = "The response to a commit is lost, or the database fails right after a charge")
     void lostCommit(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Shop.Plan plan = plan(solution, schedule).config(settings(290));
@@ -434,6 +434,14 @@ final class PaymentTest {
             shop.pay(checkout("c1", Cards.GOOD, 1));
             shop.settle(300_000);
             shop.audit().requireStatus("c1_0", OrderStatus.SUCCESS);
+
+            Shop.Plan failing = plan(solution, schedule).events(new Webhooks.Manner(3_000, 3_000, 1));
+            Shop charged = failing.open();
+            charged.pay(checkout("c1", Cards.GOOD, 1));
+            charged.world().runUntil(() -> !charged.psp().payments().isEmpty(), 60_000);
+            once(failing, "payments", "tx commit", new Fault.Refused());
+            charged.settle(300_000);
+            charged.audit().requireStatus("c1_0", OrderStatus.SUCCESS);
         });
     }
 

@@ -62,7 +62,11 @@ final class Gateway {
     void quiet(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             QuietDay day = new QuietDay(solution, schedule);
-            day.invalidRequests(schedule.stream("invalid"));
+            if (schedule.includes("only valid requests")) {
+                day.pay(Inputs.sale("first", Cards.GOOD, List.of("first")));
+            } else {
+                day.invalidRequests(schedule.stream("invalid"));
+            }
             for (int step = 0; step < 36; step++) {
                 if (schedule.choose(8, "step", step) > 0) {
                     day.step(schedule.stream("step", step), step);
@@ -152,14 +156,24 @@ final class Gateway {
     void retries(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             AtomicReference<String> part = new AtomicReference<>("D");
-            WorkloadPart.run(part::get, () -> retry(solution, schedule, part));
+            WorkloadPart.run(part::get, () -> retry(solution, schedule, part, false));
+        });
+    }
+
+    @Test
+    @Check(id = "X9", title = "Invalid requests, and more than 64 attempts")
+    void extremes(PaymentSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            new QuietDay(solution, schedule).invalidRequests(schedule.stream("invalid"));
+            retry(solution, schedule, new AtomicReference<>(), true);
         });
     }
 
     /** Retries one order or one payout, and sets {@code part} to the part that this exercises. */
-    private static void retry(PaymentSolution solution, Schedule schedule, AtomicReference<String> part) {
+    private static void retry(
+            PaymentSolution solution, Schedule schedule, AtomicReference<String> part, boolean isExtreme) {
         RandomStream random = schedule.stream("retries");
-        boolean isLong = random.chance(120);
+        boolean isLong = (random.chance(120) && !schedule.includes("few attempts")) || isExtreme;
         PaymentConfig config = isLong ? Inputs.config(random, 3_000, 3_000, 66) : Inputs.config(random);
         int kind = isLong ? 0 : random.nextInt(4);
         long lasts = List.of(
@@ -254,7 +268,7 @@ final class Gateway {
     @Check(
             id = "X7",
             title = "Concurrent checkouts and payouts while ports fail and processes pause or crash",
-            schedules = 10)
+            schedules = 6)
     @GradedIn(
             part = "B",
             rules = {"B", "I3", "I4", "name", "order", "invalid", "reason"})

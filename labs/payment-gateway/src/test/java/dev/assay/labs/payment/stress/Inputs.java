@@ -146,4 +146,39 @@ final class Inputs {
         requests.add(null);
         return requests;
     }
+
+    /** A checkout with ordinary amounts, all for the seller s0. */
+    static PaymentRequest sale(String id, String card, List<String> orderIds) {
+        return new PaymentRequest(
+                id,
+                "buyer",
+                card,
+                orderIds.stream()
+                        .map(order -> new OrderSpec(order, "s0", String.valueOf(10 * order.length()), "USD"))
+                        .toList());
+    }
+
+    /** Another valid name that careless code confuses with this one. */
+    static String similar(RandomStream random, String name) {
+        return Draw.from(
+                random,
+                Draw.confusables(name, "").stream()
+                        .filter(PaymentRequest::isName)
+                        .toList());
+    }
+
+    /** A different request with the same checkout id, which a hash or a concatenation of its fields may not reveal. */
+    static PaymentRequest lookalike(RandomStream random, PaymentRequest sale) {
+        List<OrderSpec> orders = new ArrayList<>(sale.orders());
+        OrderSpec old = orders.removeLast();
+        orders.add(Draw.oneOf(
+                random,
+                old,
+                new OrderSpec(similar(random, old.orderId()), old.seller(), old.amount(), old.currency()),
+                new OrderSpec(old.orderId(), "s", "0" + old.amount(), old.currency()),
+                new OrderSpec(old.orderId(), old.seller(), old.amount(), "EUR"),
+                new OrderSpec(old.orderId(), "rO", old.amount(), old.currency()))); // the hash code of "s0"
+        String buyer = orders.equals(sale.orders()) ? similar(random, sale.buyer()) : sale.buyer();
+        return new PaymentRequest(sale.checkoutId(), buyer, sale.cardToken(), orders);
+    }
 }

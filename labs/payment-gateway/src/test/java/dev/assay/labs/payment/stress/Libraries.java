@@ -1,9 +1,11 @@
 package dev.assay.labs.payment.stress;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.GradedIn;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
+import dev.assay.exam.WorkloadPart;
 import dev.assay.kit.port.Money;
 import dev.assay.labs.payment.Currencies;
 import dev.assay.labs.payment.JournalEntry;
@@ -29,6 +31,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Generated inputs for the parts that need no ports: amounts, the ledger and reconciliation. */
@@ -36,16 +39,21 @@ import org.junit.jupiter.api.Test;
 final class Libraries {
     private static final long MAX_MINOR = 1_000_000_000_000_000L;
     private static final int MAX_WEIGHT = 1_000_000;
-    private static final List<String> ACCOUNTS = List.of("buyer:b", "seller:s", "seller:t", "platform:fees");
+    private static final List<String> ACCOUNTS =
+            List.of("buyer:b", "seller:s", "seller:s2", "seller:S", "platform:fees");
 
     @Test
     @Check(id = "X1", title = "Random amounts, fees and splits", schedules = 2)
+    @GradedIn(
+            part = "A1",
+            rules = {"parse", "format"})
+    @GradedIn(part = "A2", others = true)
     void money(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("amounts");
             MoneyCodec money = solution.money();
             for (int size = 1; size <= 80; size++) {
-                texts(money, random);
+                WorkloadPart.run("A1", () -> texts(money, random));
                 MoneyChecks.fee(money, Draw.scaled(random, 0, MAX_MINOR), Draw.scaled(random, 0, 10_000));
                 int maxWeight = Draw.oneOf(random, 3, MAX_WEIGHT);
                 List<Integer> weights = new ArrayList<>();
@@ -73,7 +81,7 @@ final class Libraries {
         } else {
             MoneyChecks.refuses(money, edited, currency);
         }
-        long size = Draw.scaled(random, 0, Long.MAX_VALUE);
+        long size = Draw.scaled(random, 0, MAX_MINOR);
         long minor = random.chance(500) ? size : -size - 1;
         MoneyChecks.writes(
                 money, minor, currency, BigDecimal.valueOf(minor, decimals).toPlainString());
@@ -85,8 +93,6 @@ final class Libraries {
             MoneyChecks.refuses(money, "1", missing);
         }
         MoneyChecks.refuses(money, "1", Draw.oneOf(random, "ZZZ", "usd", "US"));
-        refused("format(null)", () -> money.format(null));
-        refused("format() of the currency ZZZ", () -> money.format(new Money(1, "ZZZ")));
         for (Money amount : Arrays.asList(null, new Money(-1, "USD"), new Money(MAX_MINOR + 1, "USD"))) {
             refused("fee(" + amount + ", 1)", () -> money.fee(amount, 1));
             refused("split(" + amount + ", [1])", () -> money.split(amount, List.of(1)));
@@ -144,9 +150,19 @@ final class Libraries {
                         "The answer to the same entry again",
                         Posted.ALREADY_POSTED,
                         ledger.post(old));
-                JournalEntry other = random.chance(500)
-                        ? balanced(old.id(), random)
-                        : new JournalEntry(old.id(), old.legs(), old.postedAt() + 1);
+                List<Leg> doubled =
+                        Stream.concat(old.legs().stream(), old.legs().stream()).toList();
+                JournalEntry other = Draw.oneOf(
+                        random,
+                        new JournalEntry(old.id(), doubled, old.postedAt()),
+                        new JournalEntry(
+                                old.id(),
+                                old.legs().stream()
+                                        .map(leg -> new Leg(leg.account() + "2", leg.minor(), leg.currency()))
+                                        .toList(),
+                                old.postedAt()),
+                        balanced(old.id(), random),
+                        new JournalEntry(old.id(), old.legs(), old.postedAt() + 1));
                 LedgerChecks.refused(ledger, "another entry with a known id", IllegalStateException.class, other);
                 requireBooks(ledger, posted);
             }
@@ -156,14 +172,36 @@ final class Libraries {
                     () -> ledger.entries().getFirst().legs().clear());
             LedgerChecks.cannotChange(
                     "trialBalance()", () -> ledger.trialBalance("USD").put("x", 1L));
+        });
+    }
+
+    @Test
+    @Check(id = "X8", title = "Amounts at the limits of a long, and invalid arguments of queries")
+    void extremes(PaymentSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            MoneyCodec money = solution.money();
+            MoneyChecks.writes(money, Long.MAX_VALUE, "USD", "92233720368547758.07");
+            MoneyChecks.writes(money, Long.MIN_VALUE, "USD", "-92233720368547758.08");
+            refused("format(null)", () -> money.format(null));
+            refused("format() of the currency ZZZ", () -> money.format(new Money(1, "ZZZ")));
+            Ledger ledger = solution.ledger();
+            ledger.post(balanced("known", schedule.stream("entry")));
+            long max = Long.MAX_VALUE;
+            for (long[] rest : new long[][] {{max, 2}, {max, -max}, {1, -max}}) {
+                List<Leg> legs =
+                        List.of(new Leg("x", max, "USD"), new Leg("y", rest[0], "USD"), new Leg("z", rest[1], "USD"));
+                LedgerChecks.refused(
+                        ledger,
+                        "an entry whose sum overflows and is not zero",
+                        IllegalArgumentException.class,
+                        new JournalEntry("new", legs, 0));
+            }
             refused("balance(null, USD)", () -> ledger.balance(null, "USD"));
             refused("balance(x, null)", () -> ledger.balance("x", null));
             refused("trialBalance(null)", () -> ledger.trialBalance(null));
             refused("reversal() of an unknown entry", () -> ledger.reversal("unknown", "new", 0));
             for (String blank : Arrays.asList(null, " ")) {
-                refused(
-                        "reversal() with the new id '" + blank + "'",
-                        () -> ledger.reversal(posted.getFirst().id(), blank, 0));
+                refused("reversal() with the new id '" + blank + "'", () -> ledger.reversal("known", blank, 0));
             }
         });
     }
@@ -200,7 +238,7 @@ final class Libraries {
     private static void invalid(Ledger ledger, JournalEntry valid, RandomStream random) {
         List<Leg> legs = new ArrayList<>(valid.legs());
         String id = valid.id();
-        String what = switch (random.nextInt(7)) {
+        String what = switch (random.nextInt(6)) {
             case 0 -> {
                 id = Draw.oneOf(random, null, "", " ");
                 yield "an entry with a null or blank id";
@@ -220,14 +258,6 @@ final class Libraries {
             case 4 -> {
                 legs.addAll(List.of(new Leg("x", 1, "USD"), new Leg("y", -1, "EUR")));
                 yield "an entry that is balanced only across currencies";
-            }
-            case 5 -> {
-                long last = Draw.oneOf(random, 2L, -Long.MAX_VALUE);
-                legs.addAll(List.of(
-                        new Leg("x", Long.MAX_VALUE, "JPY"),
-                        new Leg("y", Long.MAX_VALUE, "JPY"),
-                        new Leg("z", last, "JPY")));
-                yield "an entry whose sum overflows and is not zero";
             }
             default -> {
                 legs.add(new Leg("x", Draw.oneOf(random, 1, -1), "USD"));
@@ -289,6 +319,7 @@ final class Libraries {
                 for (int i = 0; i < size; i++) {
                     settlement.add("o" + i, random);
                 }
+                settlement.complicate(random);
                 settlement.shuffle(random);
                 settlement.check(solution);
             }

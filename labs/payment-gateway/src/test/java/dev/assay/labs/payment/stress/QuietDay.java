@@ -163,7 +163,7 @@ final class QuietDay {
         }
     }
 
-    private void pay(PaymentRequest request) {
+    void pay(PaymentRequest request) {
         boolean isSingle = request.orders().size() == 1;
         payWithin(
                 request, isSingle ? 24 : Integer.MAX_VALUE, 3 * request.orders().size());

@@ -55,6 +55,7 @@ public final class Audit {
     private final List<Asked> asked = new ArrayList<>();
     private final List<Client.Conversation<?>> conversations = new ArrayList<>();
     private final Set<Request<?>> heard = new HashSet<>();
+    private boolean allowsOpenTransfers;
 
     /** What is known of an order from outside. */
     private static final class Order {
@@ -279,6 +280,46 @@ public final class Audit {
         }
     }
 
+    /** Stricter than {@link #chargedOnce}: a second payment or transfer is wrong even if it has moved no money yet. */
+    void requestedOnce() {
+        chargedOnce();
+        for (PspPayment payment : shop.psp().payments()) {
+            Require.that("I3", orders.containsKey(payment.reference()), "A payment's reference is not an order's id.");
+            if (shop.psp().payments(payment.reference()).size() > 1) {
+                throw requestedTwice("I3", "create", payment.reference());
+            }
+        }
+        Set<String> references = new HashSet<>();
+        for (PspTransfer transfer : shop.psp().transfers()) {
+            if (!references.add(transfer.reference())) {
+                throw requestedTwice("I6", "transfer", transfer.reference());
+            }
+        }
+    }
+
+    private Violation requestedTwice(String rule, String operation, String reference) {
+        return Violation.of(
+                        rule,
+                        FixedText.of("The provider carried out ", operation, " twice for the same reference."),
+                        "The provider carried out " + operation + " twice for " + reference + ". "
+                                + attempts(operation, reference).text(operation))
+                .withHint("Use one key for all attempts. Once it may have expired, repeat the call only if a lookup"
+                        + " returns null: not if the lookup throws, and not if its result is still open or declined.");
+    }
+
+    /** From now on a payout may stay in transit for as long as the bank is processing it. */
+    void allowOpenTransfers() {
+        allowsOpenTransfers = true;
+    }
+
+    Violation complaintAbout(String orderId) {
+        return complaint(orders.get(orderId));
+    }
+
+    Money amount(String orderId) {
+        return amount(orders.get(orderId).spec);
+    }
+
     private Violation chargedTwice(String order) {
         Attempts attempts = attempts("create", order);
         Violation twice = Violation.of(
@@ -289,7 +330,7 @@ public final class Audit {
                 "Order " + order + " was charged " + captured(order).size() + " times. " + attempts.text("create"));
         return attempts.hasKeyExpired()
                 ? twice.inPart("D").withHint("The provider forgets a key after pspKeyTtlMillis. If an order's first"
-                        + " attempt is nearly that old, call find, and call create only if it finds nothing.")
+                        + " attempt is nearly that old, call find, and call create only if that returns null.")
                 : twice.withHint("Use the same idempotency key for every attempt of an order, on every instance.");
     }
 
@@ -304,7 +345,7 @@ public final class Audit {
                                 + " times. " + attempts.text("transfer"))
                 .withHint(attempts.hasKeyExpired()
                         ? "The provider forgets a key after pspKeyTtlMillis. If a payout's first attempt is nearly that"
-                                + " old, call findTransfer, and call transfer only if it finds nothing."
+                                + " old, call findTransfer, and call transfer only if that returns null."
                         : "Use the same idempotency key for every attempt of a payout, on every instance.");
     }
 
@@ -515,7 +556,7 @@ public final class Audit {
                     "A payout was transferred or settled without being taken from the wallet.",
                     "The payout " + payout + " was transferred or settled, and never taken from the wallet.");
         }
-        if (isTaken && !isSettled) {
+        if (isTaken && !isSettled && !(isOpen && allowsOpenTransfers)) {
             return Violation.of(
                     "I6",
                     "A payout was still in transit long after the last fault.",

@@ -7,6 +7,8 @@ import dev.assay.kit.port.TransferStatus;
 import dev.assay.simulator.Mix;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Bank;
+import java.util.HashMap;
+import java.util.Map;
 
 /** A bank whose cards and accounts do what their names say. */
 public final class Cards implements Bank {
@@ -31,6 +33,18 @@ public final class Cards implements Bank {
     /** The provider's page; the buyer pays there after 4 s. */
     public static final String PAGE = "";
 
+    /** Captured after 60 hours, when the key has long expired. */
+    public static final String DAYS = "tok_days";
+
+    /** The buyer confirms the payment on the provider's page after 60 hours. */
+    public static final String PAGE_FOR_DAYS = "tok_page_for_days";
+
+    /** A transfer to this account is paid after 60 hours. */
+    public static final String DAYS_ACCOUNT = "days-account";
+
+    /** A transfer to this account is rejected after 60 hours. */
+    public static final String DAYS_NO_ACCOUNT = "days-no-account";
+
     /** Why cards are declined. */
     public static final String CODE = "insufficient_funds";
 
@@ -44,10 +58,12 @@ public final class Cards implements Bank {
     private static final long LATER_MILLIS = 1_500;
     private static final long BUYER_MILLIS = 4_000;
     private static final long BANK_MILLIS = 7_000;
+    private static final long DAYS_MILLIS = 60 * 3_600_000;
 
     private final long seed;
     private final long leastThinkMillis;
     private final long mostThinkMillis;
+    private final Map<String, String> accounts = new HashMap<>();
     private int thoughts;
 
     /** A provider that thinks for 20 to 200 ms. */
@@ -77,13 +93,18 @@ public final class Cards implements Bank {
                     .moving(new Money(amount.minor(), amount.currency().equals("USD") ? "EUR" : "USD"));
             case STUCK -> Course.processing(0, PspStatus.PROCESSING);
             case PAGE -> Course.requiresAction(BUYER_MILLIS, PspStatus.CAPTURED);
+            case DAYS -> Course.processing(DAYS_MILLIS, PspStatus.CAPTURED);
+            case PAGE_FOR_DAYS -> Course.requiresAction(DAYS_MILLIS, PspStatus.CAPTURED);
             default -> Course.captured();
         };
     }
 
     @Override
     public TransferCourse course(String reference, String bankAccount, Money amount) {
+        accounts.put(reference, bankAccount);
         return switch (bankAccount) {
+            case DAYS_ACCOUNT -> new TransferCourse(TransferStatus.PROCESSING, DAYS_MILLIS, TransferStatus.PAID);
+            case DAYS_NO_ACCOUNT -> new TransferCourse(TransferStatus.PROCESSING, DAYS_MILLIS, TransferStatus.REJECTED);
             case NO_ACCOUNT -> new TransferCourse(TransferStatus.REJECTED, 0, TransferStatus.REJECTED);
             case SLOW_ACCOUNT -> new TransferCourse(TransferStatus.PROCESSING, BANK_MILLIS, TransferStatus.PAID);
             case SLOW_NO_ACCOUNT -> new TransferCourse(TransferStatus.PROCESSING, BANK_MILLIS, TransferStatus.REJECTED);
@@ -95,5 +116,10 @@ public final class Cards implements Bank {
     public long thinkMillis(String operation, String reference) {
         return leastThinkMillis + Mix.bounded(Mix.of(seed, "think", thoughts++), mostThinkMillis - leastThinkMillis
                 + 1);
+    }
+
+    /** The account of the latest transfer with this reference; null if there is none. */
+    String account(String reference) {
+        return accounts.get(reference);
     }
 }

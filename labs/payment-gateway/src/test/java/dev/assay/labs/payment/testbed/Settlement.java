@@ -227,6 +227,60 @@ public final class Settlement {
         }
     }
 
+    /**
+     * Combines the stories with other fees, later times, bad lines and copies of lines. Call it once, after the last
+     * {@link #add}.
+     */
+    public void complicate(RandomStream random) {
+        Money amount = new Money(500, "GBP");
+        order("same-number", OrderStatus.SUCCESS, new Money(500, "USD"), 0);
+        line("pounds", "same-number", SettlementLine.Type.CHARGE, amount, CUTOFF + 1);
+        found("same-number", "pounds", Finding.AMOUNT_MISMATCH, 0);
+        line("dollars", "same-number", SettlementLine.Type.CHARGE, new Money(500, "USD"), 3_000_000_000L);
+        found("same-number", "dollars", Finding.DUPLICATE_CHARGE, 0);
+
+        // The gross decides whether a payment is fully refunded, whatever the refund's fee and time are.
+        Money refund = new Money(Draw.oneOf(random, 250, 499, 500, 501), "KWD");
+        long fee = Draw.oneOf(random, 0, 12, 30);
+        line("refunded", "other-fee", SettlementLine.Type.CHARGE, new Money(500, "KWD"), 5);
+        lines.add(new SettlementLine(
+                "refund",
+                "refunded",
+                "other-fee",
+                SettlementLine.Type.REFUND,
+                refund,
+                new Money(fee, "KWD"),
+                new Money(refund.minor() - fee, "KWD"),
+                Draw.oneOf(random, 4L, 5L, CUTOFF + 1)));
+        net.merge("KWD", fee - refund.minor(), Long::sum);
+        if (refund.minor() < 500) {
+            found("other-fee", "refunded", Finding.UNKNOWN_REFERENCE, 0);
+        }
+        line("halves", "equal-refunds", SettlementLine.Type.CHARGE, new Money(1_000, "GBP"), 5);
+        line("halves", "equal-refunds", SettlementLine.Type.REFUND, amount, 6);
+        line("halves", "equal-refunds", SettlementLine.Type.REFUND, amount, 6);
+
+        // These lines share an id, and differ from the first in one field each.
+        SettlementLine old = Draw.from(random, lines);
+        SettlementLine.Type type = Draw.oneOf(random, SettlementLine.Type.values());
+        String payment = type == SettlementLine.Type.REFUND ? old.paymentId() : "disputed";
+        Money zero = new Money(0, old.gross().currency());
+        for (String field : List.of("none", Draw.oneOf(random, "time", "net", "reference"))) {
+            String reference = field.equals("reference") ? "elsewhere" : old.reference();
+            lines.add(new SettlementLine(
+                    "shared",
+                    payment,
+                    reference,
+                    type,
+                    old.gross(),
+                    zero,
+                    field.equals("net") ? zero : old.gross(),
+                    field.equals("time") ? 2 : 1));
+            found(reference, payment, Finding.BAD_LINE, 0);
+        }
+        lines.addAll(lines.stream().filter(_ -> random.chance(300)).toList());
+    }
+
     /** Puts the orders and the lines into a random order. */
     public void shuffle(RandomStream random) {
         Collections.copy(ours, Draw.shuffled(random, ours));

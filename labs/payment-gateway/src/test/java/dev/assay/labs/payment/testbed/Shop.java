@@ -3,6 +3,7 @@ package dev.assay.labs.payment.testbed;
 import dev.assay.exam.Require;
 import dev.assay.kit.port.Money;
 import dev.assay.kit.port.PspPayment;
+import dev.assay.kit.port.PspTransfer;
 import dev.assay.kit.port.Time;
 import dev.assay.labs.payment.JournalEntry;
 import dev.assay.labs.payment.Leg;
@@ -25,6 +26,7 @@ import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Bank;
 import dev.assay.simulator.service.Client;
+import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.Instance;
 import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.Request;
@@ -37,6 +39,7 @@ import dev.assay.simulator.service.Webhooks;
 import dev.assay.simulator.service.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * A gateway with everything around it: instances, two databases, a provider with webhooks, clients that ask again, and
@@ -61,6 +64,7 @@ public final class Shop {
     private final PaymentConfig config;
     private final int eventsTo;
     private int turn;
+    private Consumer<WebhookEvent> diverted;
 
     /** What a shop is made of. */
     public static final class Plan {
@@ -146,17 +150,25 @@ public final class Shop {
 
         /** Opens it: after 1 s its instances run. */
         public Shop open() {
-            return new Shop(this);
+            return openIn(new World(setup(solution, schedule, trouble)));
+        }
+
+        Shop openIn(World world) {
+            return new Shop(this, world);
         }
     }
 
-    private Shop(Plan plan) {
+    /** The settings of a shop's world, with these faults. */
+    public static World.Setup setup(PaymentSolution solution, Schedule schedule, Faults faults) {
+        return World.Setup.quiet(schedule, solution.getClass().getPackageName()).withLatency(Latency.millis(1, 4))
+                .withFaults(faults);
+    }
+
+    private Shop(Plan plan, World world) {
+        this.world = world;
         schedule = plan.schedule;
         eventsTo = plan.eventsTo;
         config = plan.config;
-        String packageName = plan.solution.getClass().getPackageName();
-        world = new World(World.Setup.quiet(schedule, packageName).withLatency(Latency.millis(1, 4))
-                .withFaults(plan.trouble));
         plan.trouble.in(world);
         payments = new SimulatedStore(world, "payments");
         ledger = new SimulatedStore(world, "ledger");
@@ -274,6 +286,26 @@ public final class Shop {
         return dated(servers.get(instance).instance().time()).now();
     }
 
+    /** From now on the provider's events go to this receiver instead of an instance. */
+    void divertEvents(Consumer<WebhookEvent> receiver) {
+        diverted = receiver;
+    }
+
+    Request<WebhookReply> deliverAt(int instance, WebhookEvent event) {
+        long now = clockMillis();
+        String body = event.body();
+        return servers.get(instance).request("webhook " + event.type() + " " + event.reference(), service ->
+                service.webhook(now, signature(now, body), body));
+    }
+
+    <R> R await(Request<R> request) {
+        return world.await(request, 300_000);
+    }
+
+    List<PspTransfer> transfers(String reference) {
+        return psp.transfers().stream().filter(one -> one.reference().equals(reference)).toList();
+    }
+
     private Request<Boolean> deliver(Webhooks.Event event) {
         PspPayment payment = event.payment();
         String type = switch (payment.status()) {
@@ -285,9 +317,13 @@ public final class Shop {
         if (type == null) {
             return outside.begin("nobody is told", () -> true);
         }
-        String body = new WebhookEvent(event.id(), type, payment.reference(), payment.id(), payment.amount().minor(),
-                payment.amount().currency())
-                .body();
+        WebhookEvent told = new WebhookEvent(event.id(), type, payment.reference(), payment.id(),
+                payment.amount().minor(), payment.amount().currency());
+        if (diverted != null) {
+            diverted.accept(told);
+            return outside.begin("an event is delayed", () -> true);
+        }
+        String body = told.body();
         long now = EPOCH_MILLIS + world.nowMillis();
         String what = "webhook " + type + " " + payment.reference();
         Server<PaymentService> server = eventsTo < 0 ? next() : servers.get(eventsTo);

@@ -1,0 +1,171 @@
+package dev.assay.labs.payment.stress;
+
+import dev.assay.exam.Check;
+import dev.assay.exam.Part;
+import dev.assay.exam.Schedules;
+import dev.assay.kit.port.Money;
+import dev.assay.labs.payment.PaymentRequest;
+import dev.assay.labs.payment.PaymentSolution;
+import dev.assay.labs.payment.testbed.Cards;
+import dev.assay.labs.payment.testbed.History;
+import dev.assay.labs.payment.testbed.Shop;
+import dev.assay.simulator.Draw;
+import dev.assay.simulator.RandomStream;
+import dev.assay.simulator.Schedule;
+import dev.assay.simulator.service.Disturbance;
+import dev.assay.simulator.service.Explorer;
+import dev.assay.simulator.service.Fault;
+import dev.assay.simulator.service.World;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import org.junit.jupiter.api.Test;
+
+/** Many short histories from an empty shop, in which a few requests meet each other and several faults. */
+@Part(id = Part.STRESS, title = "Stress")
+final class Races {
+    /** Returns the moves of a history, each for a given instance. The first of them is also the opening move. */
+    private interface Moves {
+        List<IntConsumer> of(History history, RandomStream random);
+    }
+
+    @Test
+    @Check(id = "X10", title = "Checkouts race with each other and with ticks while calls fail", schedules = 20)
+    void checkouts(PaymentSolution solution, Schedules schedules) {
+        schedules.forEach(schedule ->
+                explore(solution, schedule, 12, 250, history -> history.finish(false, 0), (history, random) -> {
+                    PaymentRequest first = Inputs.sale(
+                            "cart",
+                            Draw.from(random, Inputs.IMMEDIATE_CARDS),
+                            List.of("book", "pen").subList(0, 1 + random.nextInt(2)));
+                    PaymentRequest other = Draw.oneOf(
+                            random,
+                            Inputs.lookalike(random, first),
+                            Inputs.sale("rival", Cards.GOOD, Draw.shuffled(random, List.of("atlas", "book", "pen"))),
+                            Inputs.sale(
+                                    Inputs.similar(random, "cart"),
+                                    Cards.GOOD,
+                                    List.of(Inputs.similar(random, "book"))));
+                    return List.of(
+                            at -> history.pay(at, first), at -> history.pay(at, other), history::tick, history::tick);
+                }));
+    }
+
+    @Test
+    @Check(id = "X11", title = "Events race with responses and retries while calls fail", schedules = 20)
+    void events(PaymentSolution solution, Schedules schedules) {
+        schedules.forEach(schedule ->
+                explore(solution, schedule, 12, 400, history -> history.finish(true, 0), (history, random) -> {
+                    List<IntConsumer> moves = new ArrayList<>(withEvents(history, random));
+                    moves.add(at -> {
+                        history.forge(at);
+                        history.deliver(1 - at, random);
+                    });
+                    return moves;
+                }));
+    }
+
+    @Test
+    @Check(id = "X12", title = "The last attempt races with events and ticks while calls fail", schedules = 20)
+    void lastAttempts(PaymentSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            int maxAttempts = Draw.oneOf(schedule.stream("attempts"), 1, 1, 2);
+            Consumer<History> finish = history -> {
+                history.finish(true, 0);
+                history.shop().audit().creates(0, maxAttempts);
+            };
+            explore(solution, schedule, maxAttempts, 850, finish, Races::withEvents);
+        });
+    }
+
+    private static List<IntConsumer> withEvents(History history, RandomStream random) {
+        PaymentRequest checkout = Inputs.sale("cart", Draw.from(random, Inputs.CARDS), List.of("book"));
+        return List.of(
+                at -> history.pay(at, checkout), at -> history.deliver(at, random), history::tick, history::tick);
+    }
+
+    @Test
+    @Check(id = "X13", title = "Payouts, sales and ticks race for one wallet while calls fail", schedules = 20)
+    void payouts(PaymentSolution solution, Schedules schedules) {
+        schedules.forEach(schedule ->
+                explore(solution, schedule, 12, 300, history -> history.finish(false, 0), (history, random) -> {
+                    Money amount = new Money(400, "USD");
+                    String account = Draw.from(random, Inputs.BANK_ACCOUNTS);
+                    history.shop().fund("s0", new Money(Draw.oneOf(random, 400, 700, 1_000, 1_000), "USD"));
+                    history.shop().fund("s1", amount);
+                    if (random.chance(400)) {
+                        history.pay(0, Inputs.sale("cart", Cards.GOOD, List.of("book", "pen")));
+                    }
+                    History.Payout first = new History.Payout("wage", "s0", account, amount);
+                    History.Payout other = random.chance(500)
+                            ? new History.Payout(
+                                    Inputs.similar(random, "wage"),
+                                    "s0",
+                                    Draw.from(random, Inputs.BANK_ACCOUNTS),
+                                    amount)
+                            : Draw.oneOf(
+                                    random,
+                                    new History.Payout("wage", "s1", account, amount),
+                                    new History.Payout("wage", "s0", Inputs.similar(random, account), amount),
+                                    new History.Payout("wage", "s0", account, new Money(300, "USD")));
+                    return List.of(
+                            at -> history.payout(at, first),
+                            at -> history.payout(at, other),
+                            at -> history.pay(at, Inputs.sale("wage", Cards.GOOD, List.of("wage"))),
+                            history::tick,
+                            history::tick);
+                }));
+    }
+
+    /** Runs one history under random faults or, now and then, under a series of pauses that are paired with a failure. */
+    private static void explore(
+            PaymentSolution solution,
+            Schedule schedule,
+            int maxAttempts,
+            int providerPermille,
+            Consumer<History> finish,
+            Moves moves) {
+        RandomStream settings = schedule.stream("settings");
+        boolean isSearch = settings.chance(12);
+        DenseFaults faults = new DenseFaults(
+                schedule,
+                providerPermille,
+                isSearch ? 0 : Draw.oneOf(settings, 0, 150, 350),
+                isSearch ? 0 : Draw.oneOf(settings, 0, 60, 150));
+        Explorer.Scenario scenario = world -> {
+            History history = new History(solution, schedule, world, maxAttempts);
+            List<IntConsumer> all = moves.of(history, schedule.stream("moves"));
+            faults.start();
+            for (int step = 0; step < 9; step++) {
+                RandomStream random = schedule.stream("step", step);
+                if (schedule.includes("step", step)) {
+                    (step == 0 ? all.getFirst() : Draw.from(random, all)).accept(random.nextInt(2));
+                    world.runFor(Draw.oneOf(
+                            random,
+                            0L,
+                            random.nextLong(0, 40),
+                            300L,
+                            2_000L,
+                            History.ROUND_MILLIS,
+                            History.ROUND_MILLIS));
+                    if (random.chance(200)) {
+                        history.look();
+                    }
+                }
+            }
+            faults.stop();
+            finish.accept(history);
+        };
+        if (isSearch) {
+            new Explorer(Shop.setup(solution, schedule, faults))
+                    .everyPair(
+                            20,
+                            Disturbance.of(faults::mayPause, DenseFaults.PAUSES),
+                            Disturbance.of(faults::isDecisive, Fault.COMMON),
+                            scenario);
+        } else {
+            scenario.run(new World(Shop.setup(solution, schedule, faults)));
+        }
+    }
+}
