@@ -60,6 +60,9 @@ record StressWorkload(Method method, AlsoRuns use, Method test) {
 
     /** A new filter for the graded test's part; empty if every failure counts. */
     Optional<FailureFilter> filter() {
+        if (use.schedules() == 0) {
+            return Optional.empty(); // an old trace must replay even if its failure now belongs to another part
+        }
         List<GradedIn> parts = List.of(method.getAnnotationsByType(GradedIn.class));
         String testId = test.getAnnotation(Check.class).id();
         boolean isListed = parts.stream().anyMatch(one -> one.part().equals(testId));
