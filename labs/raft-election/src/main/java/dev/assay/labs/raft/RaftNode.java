@@ -18,8 +18,9 @@ import dev.assay.kit.Node;
  * down. A candidate that receives a heartbeat of its own term becomes a follower, and keeps its vote.
  *
  * <p><b>Terms.</b> Any message with a higher term than yours makes you a follower in that term, even a late reply. This
- * does not apply to pre-votes, which change no server's term: neither {@link PreVote} nor {@link PreVoteReply} does. In
- * a new term your vote is free again, however you learned of that term.
+ * does not apply to a {@link PreVote} or a granted {@link PreVoteReply}, which change no server's term. A denied reply
+ * carries its sender's real term. Adopt it if you ask for pre-votes and deny them for their term; otherwise you may
+ * ignore it. In a new term your vote is free again, however you learned of that term.
  *
  * <p><b>Replies</b> must be sent within 20 ms, whatever your role. A {@link RequestVote} or {@link AppendEntries} of an
  * older term is answered with your term and {@code granted}/{@code success} false. If the candidate that has your vote

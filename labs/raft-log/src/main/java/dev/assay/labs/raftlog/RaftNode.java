@@ -7,7 +7,8 @@ import java.util.Set;
  * A Raft server: elections, the log, snapshots. You write {@code RaftServer implements RaftNode}.
  *
  * <p><b>Elections</b> already work in the skeleton; you may replace them with your own. Any message with a higher term
- * than yours makes you a follower in that term. The only exception is pre-votes, which change no server's term. A
+ * than yours makes you a follower in that term. The only exception is pre-votes, which change no server's term.
+ * A denied {@link PreVoteReply} carries its sender's real term, so adopt that one if you ask for pre-votes. A
  * server has one vote per term, and never votes for a candidate whose log is older than its own. The term and the vote
  * that a message reveals must be on disk before the message is sent. Election timeouts are between 150 and 1,000 ms,
  * and one is running whenever you do not lead. A server that has heard from its leader within the shortest timeout may

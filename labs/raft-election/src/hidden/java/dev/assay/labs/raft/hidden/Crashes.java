@@ -37,11 +37,10 @@ final class Crashes {
     @Check(
             id = "D1",
             title = "Random crashes and restarts violate no safety rule",
-            points = 4,
-            schedules = 30,
+            points = 2,
+            schedules = 15,
             feedback = Feedback.TRACE,
             keeps = "random restarts, for crash mistakes that nobody thought of")
-    @AlsoRuns(stress = "ElectionStress#oneServer", schedules = 30)
     void storm(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RaftCluster cluster = new RaftCluster(solution, 5, schedule).boot();
@@ -129,7 +128,7 @@ final class Crashes {
     @Check(
             id = "D3",
             title = "Terms and votes that were sent to other servers survive crashes",
-            points = 3,
+            points = 2,
             schedules = 2,
             feedback = Feedback.TRACE,
             keeps = "the only deterministic test of terms learnt from others; D1 and E3 need luck")
@@ -225,7 +224,7 @@ final class Crashes {
     @Check(
             id = "D4",
             title = "A crash at any point while starting a campaign does not lead to a second vote",
-            points = 3,
+            points = 2,
             schedules = 4,
             feedback = Feedback.TRACE,
             keeps = "deterministic; E3 finds requests sent before the save only by luck")
@@ -254,5 +253,20 @@ final class Crashes {
                 }
             }
         });
+    }
+
+    @Test
+    @Check(
+            id = "D5",
+            title = "Terms and votes are saved in time and kept, under random messages and crashes",
+            points = 4,
+            feedback = Feedback.TRACE,
+            keeps = "random histories, which the scripted tests do not reach")
+    @AlsoRuns(stress = "ElectionStress#oneServer", schedules = 30)
+    @AlsoRuns(stress = "ElectionStress#histories", schedules = 800)
+    @AlsoRuns(stress = "ElectionStress#faults", schedules = 24)
+    void randomCrashes(RaftSolution solution, Schedules schedules) {
+        // Failures of other parts end the workloads silently, so a server that never votes would pass them.
+        schedules.forEach(schedule -> requireGrant(new Bench(solution, 3, schedule, HardState.INITIAL).boot().restart(), 1, 1));
     }
 }

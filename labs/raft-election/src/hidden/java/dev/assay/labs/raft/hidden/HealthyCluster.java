@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 @Part(id = "B", title = "Healthy cluster")
 final class HealthyCluster {
     @Test
-    @Check(id = "B1", title = "Three servers elect one leader and keep it", points = 4, schedules = 30)
+    @Check(id = "B1", title = "Three servers elect one leader and keep it", points = 4, schedules = 15)
     void initialElection(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RaftCluster cluster = new RaftCluster(solution, 3, schedule).requireAnnouncement().boot();
@@ -27,7 +27,7 @@ final class HealthyCluster {
     }
 
     @Test
-    @Check(id = "B2", title = "Clusters of one to seven servers elect a leader", points = 4, schedules = 20)
+    @Check(id = "B2", title = "Clusters of one to seven servers elect a leader", points = 4, schedules = 10)
     void everySize(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int size : new int[] {1, 2, 4, 5, 7}) {

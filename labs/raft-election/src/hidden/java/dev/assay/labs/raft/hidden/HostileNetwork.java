@@ -25,8 +25,8 @@ final class HostileNetwork {
     @Check(
             id = "E1",
             title = "Loss and duplicates do no harm",
-            points = 4,
-            schedules = 24,
+            points = 2,
+            schedules = 10,
             feedback = Feedback.TRACE,
             keeps = "the mildest storm, with the most readable trace")
     void lossAndDuplicates(RaftSolution solution, Schedules schedules) {
@@ -44,7 +44,7 @@ final class HostileNetwork {
             id = "E2",
             title = "Replies that arrive seconds late do no harm",
             points = 4,
-            schedules = 45,
+            schedules = 25,
             feedback = Feedback.TRACE,
             keeps = "the only test in which most replies belong to an earlier election")
     void lateReplies(RaftSolution solution, Schedules schedules) {
@@ -68,13 +68,12 @@ final class HostileNetwork {
     @Check(
             id = "E3",
             title = "All faults together: partitions, crashes inside handlers, and lost, duplicate and late messages",
-            points = 5,
-            schedules = 60,
+            points = 3,
+            schedules = 30,
             feedback = Feedback.TRACE,
             keeps = "catches the most of all tests: crashes inside handlers of a whole cluster")
-    @AlsoRuns(stress = "ElectionStress#faults", schedules = 6)
-    @AlsoRuns(stress = "ElectionStress#anyOrder", schedules = 4)
-    @AlsoRuns(stress = "ElectionStress#oneServer", schedules = 30)
+    @AlsoRuns(stress = "ElectionStress#faults", schedules = 0)
+    @AlsoRuns(stress = "ElectionStress#oneServer", schedules = 0)
     void storm(RaftSolution solution, Schedules schedules) {
         int[] sizes = {3, 4, 5, 7};
         schedules.forEach(schedule -> {
@@ -111,7 +110,7 @@ final class HostileNetwork {
             id = "E4",
             title = "Servers without a quorum do not flood the network",
             points = 2,
-            schedules = 10,
+            schedules = 5,
             hint = "Retry at the next election timeout, not immediately.",
             hintFor = "M10")
     void patience(RaftSolution solution, Schedules schedules) {
@@ -124,6 +123,21 @@ final class HostileNetwork {
             cluster.awaitLeader("the other three of five servers booted");
         });
     }
+
+    @Test
+    @Check(
+            id = "E5",
+            title = "Servers follow the rules after random faults, and any majority elects a leader",
+            points = 4,
+            schedules = 0,
+            feedback = Feedback.TRACE,
+            keeps = "random histories, which the scripted tests do not reach")
+    @AlsoRuns(stress = "ElectionStress#faults", schedules = 24)
+    @AlsoRuns(stress = "ElectionStress#anyOrder", schedules = 8)
+    @AlsoRuns(stress = "ElectionStress#unevenStart", schedules = 40)
+    @AlsoRuns(stress = "ElectionStress#oneServer", schedules = 30)
+    @AlsoRuns(stress = "ElectionStress#histories", schedules = 800)
+    void randomFaults() {}
 
     private static void settle(RaftCluster cluster, long calmMillis) {
         cluster.links(LinkOptions.LAN).world().calm();

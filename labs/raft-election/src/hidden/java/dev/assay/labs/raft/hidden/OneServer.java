@@ -78,7 +78,7 @@ final class OneServer {
     @Check(id = "A2", title = "Grants and denies votes by the rules", points = 5, schedules = 2)
     void voteTable(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            for (long past : new long[] {0, 1L << 40}) { // terms are longs, small or large
+            for (long past : new long[] {0, schedule.includes("ordinary terms") ? 1_000 : 1L << 40}) {
                 votesByTheRules(solution, schedule, past);
             }
             asksBeforeCampaigns(new Bench(solution, 5, schedule, new HardState(5, NONE), 2, 2).boot());
@@ -141,17 +141,18 @@ final class OneServer {
     @Check(
             id = "A3",
             title = "Compares logs by last term, then by last index",
-            points = 4,
+            points = 3,
             keeps = "names the broken comparison; C6 shows the same mistakes only as a late symptom")
     void logComparison(RaftSolution solution, Schedules schedules) {
         List<long[]> logs = List.of(
                 new long[] {}, new long[] {1}, new long[] {1, 1, 3}, new long[] {2, 2, 2, 2, 2}, new long[] {2, 700});
         schedules.forEach(schedule -> {
+            long far = schedule.includes("ordinary indexes") ? 1_000 : (1L << 32) - 1;
             for (long[] log : logs) {
                 long ownIndex = log.length;
                 long ownTerm = log.length == 0 ? 0 : log[log.length - 1];
                 for (long term = ownTerm - 1; term <= ownTerm + 1; term++) {
-                    for (long step : new long[] {-2, -1, 0, 1, 7, (1L << 32) - 1}) {
+                    for (long step : new long[] {-2, -1, 0, 1, 7, far}) {
                         long index = ownIndex + step;
                         boolean possible = index == 0 && term == 0 || index > 0 && term > 0;
                         if (possible) {
@@ -169,8 +170,8 @@ final class OneServer {
     }
 
     @Test
-    @Check(id = "A4", title = "Follows leaders, and steps down for higher terms", points = 5, schedules = 2)
-    @AlsoRuns(stress = "ElectionStress#oneServer", schedules = 30)
+    @Check(id = "A4", title = "Follows leaders, and steps down for higher terms", points = 3, schedules = 2)
+    @AlsoRuns(stress = "ElectionStress#oneServer", schedules = 0)
     void stepDown(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Bench bench = new Bench(solution, 3, schedule, new HardState(500, NONE)).boot();
@@ -299,8 +300,8 @@ final class OneServer {
     @Check(
             id = "A5",
             title = "Re-arms its election timer for the right messages, and for no others",
-            points = 4,
-            schedules = 6)
+            points = 3,
+            schedules = 3)
     void electionTimer(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream gaps = schedule.stream("gaps");
@@ -545,7 +546,7 @@ final class OneServer {
     }
 
     @Test
-    @Check(id = "A7", title = "Draws a new random election timeout every time", points = 2, schedules = 2)
+    @Check(id = "A7", title = "Draws a new random election timeout every time", points = 2, schedules = 1)
     void timeouts(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Bench alone = new Bench(solution, 3, schedule, HardState.INITIAL).boot();
@@ -572,6 +573,26 @@ final class OneServer {
             });
         });
     }
+
+    @Test
+    @Check(
+            id = "A8",
+            title = "Follows the rules under random sequences of messages",
+            points = 3,
+            schedules = 0,
+            keeps = "random histories, which the scripted tests do not reach")
+    @AlsoRuns(stress = "ElectionStress#oneServer", schedules = 30)
+    @AlsoRuns(stress = "ElectionStress#histories", schedules = 800)
+    void randomMessages() {}
+
+    @Test
+    @Check(
+            id = "A9",
+            title = "Handles terms and log indexes that do not fit into an int",
+            points = 1,
+            schedules = 0)
+    @AlsoRuns(stress = "ElectionStress#largeNumbers", schedules = 1)
+    void largeNumbers() {}
 
     private static void vote(Bench bench, int from, RequestVote request, boolean granted, long term, String because) {
         RequestVoteReply reply = bench.ask(from, request, RequestVoteReply.class);

@@ -62,7 +62,7 @@ final class Partitions {
             id = "C2",
             title = "Any four of seven servers elect a leader",
             points = 5,
-            schedules = 30,
+            schedules = 15,
             feedback = Feedback.TRACE)
     void manyElections(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -129,7 +129,7 @@ final class Partitions {
             id = "C4",
             title = "A leader that can only receive is replaced; one that can only send does no harm",
             points = 4,
-            schedules = 30,
+            schedules = 15,
             feedback = Feedback.TRACE,
             keeps = "the only scripted test of one-way links; E3 has them by luck")
     void oneWay(RaftSolution solution, Schedules schedules) {
@@ -166,7 +166,7 @@ final class Partitions {
             id = "C5",
             title = "The majority's side of a partition elects a leader, and the healed cluster has one",
             points = 4,
-            schedules = 30,
+            schedules = 15,
             feedback = Feedback.TRACE,
             keeps = "the only scripted split in which a follower stays with the old leader")
     void partition(RaftSolution solution, Schedules schedules) {

@@ -349,8 +349,8 @@ final class RaftElectionTest {
     @Check(
             id = "P19",
             title = "Pre-votes change no term",
-            hint = "PreVote and PreVoteReply are the exception to the rule of higher terms. If you do not use"
-                    + " pre-votes, ignore both messages before you compare terms.",
+            hint = "A PreVote and a granted PreVoteReply are exceptions to the rule of higher terms. If you do not"
+                    + " use pre-votes, ignore both messages before you compare terms.",
             hintFor = "role")
     void preVotes(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -358,7 +358,7 @@ final class RaftElectionTest {
             bench.deliver(1, new PreVote(4, 0, 0));
             bench.requireRole(Role.FOLLOWER, 0, "the term of a PreVote must not be adopted");
             bench.deliver(2, new PreVoteReply(4, true));
-            bench.requireRole(Role.FOLLOWER, 0, "the term of a PreVoteReply must not be adopted");
+            bench.requireRole(Role.FOLLOWER, 0, "the term of a granted PreVoteReply must not be adopted");
             vote(bench, 2, new RequestVote(1, 0, 0), true, 1, "a pre-vote does not use up S0's vote");
         });
     }

@@ -4,6 +4,7 @@ import dev.assay.exam.Check;
 import dev.assay.exam.Explore;
 import dev.assay.exam.GradedIn;
 import dev.assay.exam.Part;
+import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.raft.AppendEntries;
 import dev.assay.labs.raft.AppendEntriesReply;
@@ -11,10 +12,13 @@ import dev.assay.labs.raft.HardState;
 import dev.assay.labs.raft.RaftNode;
 import dev.assay.labs.raft.RaftSolution;
 import dev.assay.labs.raft.RequestVote;
+import dev.assay.labs.raft.RequestVoteReply;
 import dev.assay.labs.raft.testbed.Bench;
+import dev.assay.labs.raft.testbed.Disk;
 import dev.assay.labs.raft.testbed.ElectionTimeouts;
 import dev.assay.labs.raft.testbed.RaftCluster;
 import dev.assay.labs.raft.testbed.Repeatability;
+import dev.assay.labs.raft.testbed.Situation;
 import dev.assay.labs.raft.testbed.SteadyState;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.LinkOptions;
@@ -31,7 +35,9 @@ final class ElectionStress {
     @Test
     @Check(id = "X1", title = "One server receives random messages and crashes at random points", schedules = 40)
     @GradedIn(part = "A")
-    @GradedIn(part = "D", rules = "disk")
+    @GradedIn(
+            part = "D",
+            rules = {"disk", "M2", "M3"})
     @GradedIn(part = "E", others = true)
     void oneServer(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> new RandomPeers(solution, schedule).run());
@@ -42,6 +48,10 @@ final class ElectionStress {
             id = "X2",
             title = "A cluster of any size survives random faults, and any majority elects a leader",
             schedules = 8)
+    @GradedIn(
+            part = "D",
+            rules = {"disk", "M2", "M3"})
+    @GradedIn(part = "E", others = true)
     void faults(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> disturb(cluster(solution, schedule).checkEachServer(), schedule));
     }
@@ -97,6 +107,79 @@ final class ElectionStress {
                     ElectionTimeouts.requireRandom(
                             "stepping down as leader",
                             round -> bench.deliver(1, new AppendEntriesReply(bench.elect() + 1, false)));
+            }
+        });
+    }
+
+    @Test
+    @Check(
+            id = "X6",
+            title = "After any short history, a server keeps its deadline and can still follow and lead",
+            schedules = 100)
+    @GradedIn(part = "A")
+    @GradedIn(
+            part = "D",
+            rules = {"disk", "M2", "M3"})
+    @GradedIn(part = "E", others = true)
+    void histories(RaftSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            if (schedule.stream("audit").chance(250)) {
+                RandomPeers.requireSameDeadline(solution, schedule);
+            } else {
+                new RandomPeers(solution, schedule).runAndAudit();
+            }
+        });
+    }
+
+    @Test
+    @Check(id = "X7", title = "A bare majority with different terms, votes and logs elects a leader", schedules = 8)
+    void unevenStart(RaftSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("cluster");
+            RaftCluster cluster = new RaftCluster(solution, 2 + random.nextInt(4), schedule);
+            int first = random.nextInt(cluster.size());
+            int[] majority = IntStream.rangeClosed(0, cluster.size() / 2)
+                    .map(i -> (first + i) % cluster.size())
+                    .toArray();
+            for (int id : majority) {
+                long[] log = new long[random.nextInt(4)];
+                Arrays.fill(log, 1);
+                cluster.disk(
+                        id,
+                        new HardState(Draw.oneOf(random, 2, 3, 4, 500), random.nextInt(cluster.size() + 1) - 1),
+                        log);
+            }
+            Disk one = cluster.disk(majority[0]);
+            Disk other = cluster.disk(majority[1]);
+            Situation.TERM_AGAINST_LOG.reachedIf(
+                    (one.hardState().term() - other.hardState().term()) * (one.lastLogIndex() - other.lastLogIndex())
+                            < 0);
+            IntStream.of(majority).forEach(cluster.world()::boot);
+            cluster.awaitLeader("a bare majority booted with different terms and logs", majority);
+        });
+    }
+
+    @Test
+    @Check(id = "X8", title = "Terms and log indexes that do not fit into an int")
+    void largeNumbers(RaftSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            for (long jump : new long[] {1L << 31, (1L << 32) - 1, 1L << 40}) {
+                Bench bench = new Bench(solution, 3, schedule, new HardState(jump, RaftNode.NONE), jump, jump).boot();
+                long term = jump;
+                for (long[] log : new long[][] {{2 + jump, jump}, {1, 2 * jump}, {jump, 1}}) {
+                    term += jump;
+                    RequestVote request = new RequestVote(term, log[0], log[1]);
+                    Require.matches(
+                            "vote",
+                            "A server gave the wrong answer to a vote request with very large numbers.",
+                            "The answer to " + request,
+                            new RequestVoteReply(term, log[1] >= jump),
+                            bench.ask(1, request, RequestVoteReply.class));
+                }
+                bench.deliver(1, new AppendEntries(term + jump))
+                        .runFor(25)
+                        .restart()
+                        .makeLeader();
             }
         });
     }

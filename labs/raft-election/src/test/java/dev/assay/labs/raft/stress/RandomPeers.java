@@ -1,5 +1,6 @@
 package dev.assay.labs.raft.stress;
 
+import dev.assay.exam.Require;
 import dev.assay.exam.WorkloadPart;
 import dev.assay.labs.raft.AppendEntries;
 import dev.assay.labs.raft.AppendEntriesReply;
@@ -15,7 +16,9 @@ import dev.assay.labs.raft.Role;
 import dev.assay.labs.raft.testbed.Bench;
 import dev.assay.labs.raft.testbed.Disk;
 import dev.assay.labs.raft.testbed.ElectionTimeouts;
+import dev.assay.labs.raft.testbed.Situation;
 import dev.assay.simulator.Draw;
+import dev.assay.simulator.FinalAudit;
 import dev.assay.simulator.Monitor;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
@@ -25,6 +28,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Plays all other servers for one server on a bench: sends it random messages of older, current and higher terms, and
@@ -61,11 +65,12 @@ final class RandomPeers {
         this.schedule = schedule;
         random = schedule.stream("server");
         size = 2 + random.nextInt(6);
-        long term = Draw.oneOf(random, 0L, 0L, 3L, 5L, 500L, 1L << 40);
+        long term = Draw.oneOf(random, 0L, 0L, 3L, 5L, 500L, schedule.includes("ordinary terms") ? 1_000L : 1L << 40);
         int vote = term == 0 || random.chance(500) ? RaftNode.NONE : random.nextInt(size);
         long[] log = new long[term == 0 ? 0 : random.nextInt(4)];
         Arrays.fill(log, term - 1);
         bench = new Bench(solution, size, schedule, new HardState(term, vote), log);
+        bench.cluster().world().watch(new SituationMonitor(bench.cluster()));
         bench.cluster().checkEachServer().world().watch(new Monitor<>() {
             @Override
             public void sent(int from, int to, RaftMessage message) {
@@ -84,6 +89,119 @@ final class RandomPeers {
     /** Until its first crash, the server only has to follow the rules of part A. */
     void run() {
         WorkloadPart.run(() -> hasCrashed ? "E" : "A", this::takeSteps);
+    }
+
+    /** A short history, followed by a check that the server can still follow or lead. */
+    void runAndAudit() {
+        WorkloadPart.run(() -> hasCrashed ? "E" : "A", () -> {
+            takeFewSteps();
+            new FinalAudit(this::pass)
+                    .requireProgress(this::audit)
+                    .runAfter(random.chance(20) ? 60_000 : Draw.oneOf(random, 0, 0, 1_150));
+        });
+    }
+
+    private void audit() {
+        long term = bench.status().term();
+        if (random.chance(200) || bench.status().role() == Role.LEADER) {
+            term += term == 0 || termsWithVotes.contains(term) ? 1 : 0;
+            RoleAudit.follow(bench, leaderOf(term), term);
+        }
+        do {
+            term = bench.awaitCampaign("the last message that it received", ElectionTimeouts.LATEST_CAMPAIGN_MILLIS);
+        } while (termsWithHeartbeats.contains(term)); // a crash made it forget that this term has a leader
+        bench.runFor(20).elect();
+        if (random.chance(200)) {
+            RoleAudit.lead(bench, random.chance(150) ? 12 : 2);
+        } else {
+            pass(25);
+        }
+    }
+
+    /** Runs a history twice. The second time, a message that must not arm the timer comes just before the campaign. */
+    static void requireSameDeadline(RaftSolution solution, Schedule schedule) {
+        RandomPeers twin = new RandomPeers(solution, schedule);
+        WorkloadPart.run(() -> twin.hasCrashed ? "E" : "A", () -> {
+            twin.takeFewSteps();
+            if (twin.bench.status().role() != Role.LEADER && twin.campaignsWithin(1_200)) {
+                new RandomPeers(solution, schedule).distractBefore(twin.bench.now());
+            }
+        });
+    }
+
+    private void distractBefore(long deadlineMillis) {
+        takeFewSteps();
+        if (bench.now() > deadlineMillis - 40) {
+            return;
+        }
+        pass(deadlineMillis - 40 - bench.now());
+        long own = bench.status().term();
+        long term = Math.max(0, own + Draw.oneOf(random, -1, 0, 1, 1));
+        List<RaftMessage> messages = new ArrayList<>(List.of(
+                new RequestVoteReply(term, false), new AppendEntriesReply(term, false), new PreVote(term, 0, 0)));
+        int peer = 1 + random.nextInt(size - 1);
+        Disk disk = bench.cluster().disk(0);
+        if (term < own) {
+            messages.add(new AppendEntries(term));
+        }
+        if (disk.lastLogIndex() > 0 && disk.hardState().votedFor() != peer) {
+            messages.add(new RequestVote(term, 0, 0));
+        }
+        RaftMessage message = Draw.from(random, messages);
+        bench.deliver(peer, message);
+        Situation.BEFORE_TIMEOUT.reached();
+        Require.that(
+                "timeout",
+                campaignsWithin(140),
+                "A message that must not restart the election timer delayed a server's next campaign.",
+                "Without S" + peer + "'s " + message + ", S0 campaigns at " + deadlineMillis
+                        + " ms. With it, S0 has not campaigned 100 ms later.");
+    }
+
+    private boolean campaignsWithin(long millis) {
+        int before = campaigns.size();
+        return bench.cluster().world().runUntil(() -> campaigns.size() > before, millis);
+    }
+
+    /** Uses only some kinds of step, in quick succession, so that several of them fall into one term. */
+    private void takeFewSteps() {
+        RandomStream swarm = schedule.stream("kinds");
+        List<Step> kinds = Stream.of(Step.values())
+                .filter(step -> step == Step.ASK_FOR_VOTE || swarm.chance(step == Step.RESTART ? 300 : 600))
+                .toList();
+        bench.boot();
+        for (int number = 3 + swarm.nextInt(14); number > 0; number--) {
+            random = schedule.stream("step", number);
+            if (!schedule.includes("step", number)) {
+                continue;
+            }
+            Step step = random.chance(campaigns.isEmpty() ? 300 : 50) ? Step.ELECT : Draw.from(random, kinds);
+            long term = Math.max(1, bench.status().term() + Draw.oneOf(random, -2, -1, 0, 0, 0, 0, 0, 1, 1, 3));
+            int peer = random.chance(300) ? size - 1 : 1 + random.nextInt(size - 1);
+            switch (step) {
+                case NONE -> {
+                    // A late answer to a pre-vote, which is no vote.
+                    bench.deliver(
+                            peer, new PreVoteReply(term, term <= bench.status().term()));
+                }
+                case WAIT -> pass(random.nextLong(0, 700));
+                case RESTART -> bench.restart();
+                case ELECT -> elect(random.chance(600));
+                default -> {
+                    if (kinds.contains(Step.RESTART)) {
+                        maybeCrash();
+                    }
+                    send(step, peer, term, random);
+                }
+            }
+            pass(Draw.oneOf(random, 0, 25, 25));
+        }
+        random = schedule.stream("end");
+        pass(25);
+    }
+
+    private int leaderOf(long term) {
+        return 1 + (int) (term % (size - 1));
     }
 
     private void takeSteps() {
@@ -106,7 +224,7 @@ final class RandomPeers {
                 pass(random.nextLong(0, 1_300));
             }
             case RESTART -> bench.restart();
-            case ELECT -> elect();
+            case ELECT -> elect(false);
             default -> send(step);
         }
     }
@@ -138,7 +256,7 @@ final class RandomPeers {
             case HEARTBEAT -> {
                 if (!termsWithVotes.contains(term)) {
                     termsWithHeartbeats.add(term);
-                    bench.deliver(1 + (int) (term % (size - 1)), new AppendEntries(term));
+                    bench.deliver(leaderOf(term), new AppendEntries(term));
                 }
             }
             case GRANT -> {
@@ -175,15 +293,15 @@ final class RandomPeers {
         }
     }
 
-    /** Waits for the next campaign, and grants it the votes of some or all peers. */
-    private void elect() {
+    /** Waits for the next campaign, and grants it the votes of some or all peers, or one too few to win. */
+    private void elect(boolean isOneShort) {
         if (bench.status().role() == Role.LEADER) {
             return;
         }
         int before = campaigns.size();
         bench.cluster().world().runUntil(() -> campaigns.size() > before, ElectionTimeouts.LATEST_CAMPAIGN_MILLIS);
         pass(0);
-        int voters = random.chance(600) ? size - 1 : random.nextInt(size);
+        int voters = isOneShort ? size / 2 - 1 : random.chance(600) ? size - 1 : random.nextInt(size);
         for (int peer = size - 1; peer >= size - voters && campaigns.size() > before; peer--) {
             grant(peer, campaigns.getLast());
         }
