@@ -41,6 +41,7 @@ public interface FileService {
      *       together or not at all, and only if the upload is still open at that moment.
      *       The caller must also still have write access at that moment.
      *   <li>Afterwards {@link NamespaceChanged} is published; a failure to publish is ignored.
+     *       If the request finds that it was committed already, for example after a timeout, it need not publish.
      *   <li>A manifest with a chunk of less than 1 byte, or whose size is not the sum of its chunks' lengths, is an
      *       {@link IllegalArgumentException}. So is a manifest without an {@code uploadId}.
      *   <li>Without concurrent writers, it makes at most eight port calls plus one per chunk.

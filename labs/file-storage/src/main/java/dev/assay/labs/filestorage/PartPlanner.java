@@ -6,6 +6,7 @@ import java.util.List;
  * Plans how a new version of an object is made from the old one: parts are copied inside the store, or sent. Both files
  * are cut into logical chunks of one size c, {@code minPart <= c <= maxPart}; only a file's last chunk may be shorter.
  * A chunk that occurs anywhere in the old file, at whatever offset, need not be sent.
+ * A file can have 12,288 chunks, so searching the whole old file for each new chunk takes too long.
  */
 public interface PartPlanner {
     /**

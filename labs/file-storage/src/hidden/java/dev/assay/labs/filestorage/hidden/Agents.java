@@ -1,5 +1,6 @@
 package dev.assay.labs.filestorage.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -147,4 +148,14 @@ final class Agents {
                 "run() did not call syncOnce() within a minute after the connection came back.");
         lounge.during(HOUR); // fails if run has ended
     }
+
+    @Test
+    @Check(
+            id = "D11",
+            title = "The agent keeps its deadlines through random events, outages and slow syncs",
+            points = 1,
+            schedules = 0)
+    @AlsoRuns(stress = "SyncStress#busyAgent", schedules = 25, submitted = "syncAgent")
+    @AlsoRuns(stress = "SyncStress#agent", schedules = 5, submitted = "syncAgent")
+    void randomEvents() {}
 }

@@ -84,12 +84,11 @@ final class Chunking {
     @Check(
             id = "A1",
             title = "Chunk sizes are within their bounds for every input",
-            points = 4,
+            points = 3,
             schedules = 2,
             hint = "Check the edge cases: empty data, data shorter than min, a short last chunk, and data in which the"
                     + " hash never matches.",
             hintFor = {"bounds", "partition"})
-    @AlsoRuns(stress = "TransferStress#bounds", schedules = 10)
     void bounds(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("inputs");
@@ -352,7 +351,7 @@ final class Chunking {
     @Test
     @Check(
             id = "A7",
-            title = "Invalid arguments are rejected",
+            title = "Invalid and extreme arguments are handled",
             points = 1,
             hint = "Throw IllegalArgumentException for an invalid size, and NullPointerException for null data.",
             hintFor = "refusal")
@@ -389,4 +388,14 @@ final class Chunking {
         Cuts.partition("random data", cuts, data.length, 1, Integer.MAX_VALUE);
         return cuts;
     }
+
+    @Test
+    @Check(
+            id = "A8",
+            title = "Chunkers keep their bounds and their locality for random data and settings",
+            points = 1,
+            schedules = 0,
+            keeps = "random inputs, which find mistakes that no fixed example anticipates")
+    @AlsoRuns(stress = "TransferStress#bounds", schedules = 60)
+    void randomInputs() {}
 }

@@ -26,6 +26,7 @@ import dev.assay.labs.filestorage.testbed.Cloud;
 import dev.assay.labs.filestorage.testbed.Device;
 import dev.assay.labs.filestorage.testbed.Garbage;
 import dev.assay.labs.filestorage.testbed.Office;
+import dev.assay.labs.filestorage.testbed.Situation;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
@@ -115,13 +116,12 @@ final class Collecting {
     @Check(
             id = "E1",
             title = "An upload pauses during collections, and a collection pauses during uploads",
-            points = 6,
+            points = 4,
             hint = "An upload can pause for minutes between any two calls. Abort old uploads before you read the"
                     + " files, respect graceMs, and delete only the generation that you listed.",
             hintFor = "J1")
     void races(FileStorageSolution solution) {
         races(solution, reference(), Office.setup(solution, Schedule.of(1)));
-        lastMoment(solution);
     }
 
     /** Calls take no time here, so the upload has exactly the age that it may have while the collector works. */
@@ -227,11 +227,16 @@ final class Collecting {
     @Check(
             id = "E2",
             title = "A collection crashes or times out at any call, and later ones finish the job",
-            points = 2,
+            points = 1,
             keeps = "every single interruption of a collection, with the call in its message")
     void interrupted(FileStorageSolution solution) {
         World.Setup setup = Office.setup(solution, Schedule.of(1));
         new Explorer(setup).everyCallOf(call -> call.instance().equals("collector"), Fault.COMMON, world -> {
+            world.onCall((call, outcome) -> {
+                if (call.operation().startsWith("deleteIf")) {
+                    Situation.DELETE.reached(outcome);
+                }
+            });
             Cloud cloud = new Cloud(world, Schedule.of(1));
             for (int i = 0; i < 3; i++) {
                 cloud.blobs().seed(Schema.chunkKey("orphan" + i), new byte[1]);
@@ -255,12 +260,11 @@ final class Collecting {
     @Check(
             id = "E3",
             title = "Three devices that pause and save old contents again, with a collection every half minute",
-            points = 3,
-            schedules = 8,
+            points = 2,
+            schedules = 3,
             hint = "Keep every chunk of every current file. A chunk that is garbage now may be in use again a second"
                     + " later.",
             hintFor = "J1")
-    @AlsoRuns(stress = "ServiceStress#races", schedules = 40, submitted = "garbageCollector")
     void chance(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("users");
@@ -328,7 +332,7 @@ final class Collecting {
     @Check(
             id = "E4",
             title = "Pages have at most 100 entries, the call limit is met, and nothing is deleted twice",
-            points = 2,
+            points = 1,
             hint = "Read the tables and the chunk list once per collection, in pages of at most 100 entries.",
             hintFor = {"pages", "calls"})
     void calls(FileStorageSolution solution) {
@@ -409,13 +413,14 @@ final class Collecting {
     @Test
     @Check(
             id = "E5",
-            title = "Chunks of replaced or deleted versions are garbage, unless another file uses them",
+            title = "Only chunks that no current file uses are garbage, and recent chunks and uploads stay",
             points = 1,
             hint = "A chunk stays if a current file uses it or if it is younger than config.graceMs(). Journal entries"
                     + " and tombstones keep no chunk alive.",
             hintFor = "garbage",
             keeps = "what garbage is, without races")
     void replaced(FileStorageSolution solution) {
+        lastMoment(solution);
         Cloud cloud = new Cloud(new World(Office.setup(solution, Schedule.of(1))), Schedule.of(1));
         Office office = new Office(reference(), cloud);
         office.put(Cloud.owner(), "a", 0, "first", "a1");
@@ -505,4 +510,24 @@ final class Collecting {
                 "collect() did not return, although no call failed.",
                 "A collection does not end (" + collection.state() + ").");
     }
+
+    @Test
+    @Check(
+            id = "E6",
+            title = "Collections that pause and fail keep every needed chunk, and later delete the rest",
+            points = 4,
+            schedules = 0)
+    @AlsoRuns(stress = "ServiceStress#disturbedCollections", schedules = 12, submitted = "garbageCollector")
+    @AlsoRuns(stress = "ServiceStress#races", schedules = 30, submitted = "garbageCollector")
+    void disturbed() {}
+
+    @Test
+    @Check(
+            id = "E7",
+            title = "Ages and page limits are exact for random settings",
+            points = 1,
+            schedules = 0,
+            keeps = "random inputs, which find mistakes that no fixed example anticipates")
+    @AlsoRuns(stress = "ServiceStress#collections", schedules = 4, submitted = "garbageCollector")
+    void randomSettings() {}
 }

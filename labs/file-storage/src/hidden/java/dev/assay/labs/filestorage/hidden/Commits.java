@@ -91,7 +91,7 @@ final class Commits {
     @Check(
             id = "C1",
             title = "The result of a commit in each case",
-            points = 4,
+            points = 3,
             hint = "Compare this case with the Javadoc of FileService and CommitResult, including the order of the"
                     + " cases.",
             hintFor = "commit")
@@ -228,7 +228,6 @@ final class Commits {
         is("changes() with a limit of 2", all.subList(4, 6), office.changes(ANN, 4, 2));
         is("changes() after the last entry", List.of(), office.changes(ANN, 11, 5));
         is("changes() after a seq that does not exist yet", List.of(), office.changes(ANN, 99, 5));
-        is("changes() after Long.MAX_VALUE", List.of(), office.changes(ANN, Long.MAX_VALUE, 5));
         is(
                 "changes() for another namespace",
                 List.of(new Change(1, "h", new FileEntry(1, Cloud.manifest(new byte[0])))),
@@ -267,12 +266,11 @@ final class Commits {
     @Check(
             id = "C2",
             title = "Four instances commit to two files at the same time",
-            points = 5,
-            schedules = 25,
+            points = 3,
+            schedules = 12,
             hint = "Anything that you have read may change before you write. Check all of it in the transaction that"
                     + " writes.",
             hintFor = {"J5", "commit"})
-    @AlsoRuns(stress = "ServiceStress#requests", schedules = 8, submitted = "fileService")
     void stress(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Office office =
@@ -589,12 +587,13 @@ final class Commits {
     @Test
     @Check(
             id = "C7",
-            title = "Invalid arguments are rejected, and persistent failures are reported",
+            title = "Invalid and extreme arguments are handled, and persistent failures are reported",
             points = 1,
             hint = "Count the failed port calls of a request, and let the eighth exception propagate.",
             hintFor = "answer")
     void refusals(FileStorageSolution solution) {
         Office office = office(solution, Office.setup(solution, Schedule.of(1)), 1_000);
+        is("changes() after Long.MAX_VALUE", List.of(), office.changes(ANN, Long.MAX_VALUE, 5));
         office.asks("misuse", service -> {
             refused("a null caller", () -> service.openUpload(null, Cloud.NS, "u"));
             refused("no namespace", () -> service.openUpload(ANN, null, "u"));
@@ -658,4 +657,14 @@ final class Commits {
     private static void refused(String what, Runnable call) {
         Require.refused(FixedText.of("A call with ", what), IllegalArgumentException.class, call);
     }
+
+    @Test
+    @Check(
+            id = "C9",
+            title = "Random requests get the right results, also with failed calls and rivals together",
+            points = 4,
+            schedules = 0)
+    @AlsoRuns(stress = "ServiceStress#requests", schedules = 0, submitted = "fileService")
+    @AlsoRuns(stress = "ServiceStress#histories", schedules = 350, submitted = "fileService")
+    void histories() {}
 }

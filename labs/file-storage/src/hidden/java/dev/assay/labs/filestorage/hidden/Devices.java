@@ -48,8 +48,8 @@ final class Devices {
     @Check(
             id = "D1",
             title = "Users edit in turn and devices crash: no conflict copies appear, and nothing is lost",
-            points = 3,
-            schedules = 24,
+            points = 2,
+            schedules = 8,
             hint = "Check that deletions are synced in both directions, that you read every page of changes, and that"
                     + " a crash cannot make the device skip a change.",
             hintFor = "J3",
@@ -130,8 +130,8 @@ final class Devices {
     @Check(
             id = "D2",
             title = "Two or three devices edit the same files, online and offline: they converge, and nothing is lost",
-            points = 4,
-            schedules = 24,
+            points = 3,
+            schedules = 12,
             keeps = "the whole of a device against the whole of a service: the parts have to fit together")
     void concurrent(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> together(solution, schedule, Trouble.of(schedule, 0, 0)));
@@ -183,8 +183,8 @@ final class Devices {
     @Check(
             id = "D3",
             title = "Devices edit the same files while they crash and responses are lost",
-            points = 5,
-            schedules = 16)
+            points = 4,
+            schedules = 8)
     void hostile(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> together(solution, schedule, Trouble.of(schedule, 10, 10)));
         for (Fault death : List.of(new Fault.CrashBefore(), new Fault.CrashAfter())) {
@@ -201,14 +201,12 @@ final class Devices {
     @Check(
             id = "D4",
             title = "With one writer, crashes and lost responses do not make a device conflict with itself",
-            points = 3,
-            schedules = 24,
+            points = 2,
+            schedules = 12,
             hint = "A device must recognise its own work after a crash or a timeout. Repeat a saved commit with the same"
                     + " opId before you fetch remote changes. A file that was downloaded just before a crash is not a"
                     + " local edit, even if the journal has a newer version by now.",
             hintFor = "J4")
-    @AlsoRuns(stress = "SyncStress#turns", schedules = 6, submitted = {"syncEngine", "syncAgent"})
-    @AlsoRuns(stress = "SyncStress#anyMoment", schedules = 8, submitted = {"syncEngine", "syncAgent"})
     void alone(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("users");
@@ -328,7 +326,7 @@ final class Devices {
     @Check(
             id = "D6",
             title = "Corrupted chunks are downloaded again, and versions with deleted chunks are skipped",
-            points = 3,
+            points = 2,
             hint = "If a chunk is gone, skip that change and continue. If a chunk is damaged, fetch it again, and do"
                     + " not move the cursor past its change.",
             hintFor = {"gone", "J3"})
@@ -387,4 +385,15 @@ final class Devices {
     private static void lose(Household household, String path, int device) {
         household.device(device).line().lose(household.cloud().entry(path).manifest().chunks().getFirst().hash());
     }
+
+    @Test
+    @Check(
+            id = "D10",
+            title = "No edit is lost or duplicated when failures, edits, expiry and a full quota coincide",
+            points = 4,
+            schedules = 0)
+    @AlsoRuns(stress = "SyncStress#histories", schedules = 240, submitted = "syncEngine")
+    @AlsoRuns(stress = "SyncStress#turns", schedules = 6, submitted = "syncEngine")
+    @AlsoRuns(stress = "SyncStress#anyMoment", schedules = 4, submitted = "syncEngine")
+    void histories() {}
 }

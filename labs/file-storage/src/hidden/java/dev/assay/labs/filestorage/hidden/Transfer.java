@@ -87,12 +87,11 @@ final class Transfer {
     @Check(
             id = "B1",
             title = "A plan produces the new file and uploads only the chunks that the old file lacks",
-            points = 4,
+            points = 2,
             schedules = 150,
             hint = "A chunk that has moved can still be copied, and the last chunk of a file may be short. A CopyPart"
                     + " has an offset in the old file, and an UploadPart one in the new file.",
             hintFor = "plan")
-    @AlsoRuns(stress = "TransferStress#plans", schedules = 600, submitted = {"partPlanner", "uploader"})
     void minimum(FileStorageSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("files");
@@ -117,21 +116,13 @@ final class Transfer {
     @Test
     @Check(
             id = "B2",
-            title = "Every plan respects the limits of 10,000 parts, 5 MiB and 5 GiB",
-            points = 3,
+            title = "plan() respects the limits on parts, also for files of 12,288 chunks",
+            points = 2,
             hint = "PartPlanner.plan lists the limits and what to do if they conflict. Offsets in large files need a"
                     + " long.",
             hintFor = "plan")
     void limits(FileStorageSolution solution) {
-        int c = 5 << 20;
-        List<FileChunk> large = IntStream.range(0, 12_288).mapToObj(i -> new FileChunk("c" + i, c)).toList();
-        Plans.exact(solution, large, large, S3);
-        Plans.exact(solution, List.of(), large, S3);
-        List<FileChunk> edited = new ArrayList<>(large);
-        for (int i = 0; i < 4_000; i++) {
-            edited.set(i * 3, new FileChunk("n" + i, c));
-        }
-        Plans.exact(solution, large, edited, S3);
+        Plans.largest(solution);
         int giant = (1 << 30) - 4_096;
         List<FileChunk> giants = IntStream.range(0, 23).mapToObj(i -> new FileChunk("g" + i, giant)).toList();
         Plans.exact(solution, giants, giants, S3);
@@ -272,7 +263,7 @@ final class Transfer {
     @Check(
             id = "B3",
             title = "A resumed upload sends only the chunks that had not arrived",
-            points = 3,
+            points = 2,
             keeps = "It is the only test in this part that injects every common fault at every call.",
             hint = "Ask which chunks are missing before you send any.",
             hintFor = "J7")
@@ -298,7 +289,7 @@ final class Transfer {
     @Check(
             id = "B4",
             title = "Chunks that are already stored are not sent again",
-            points = 2,
+            points = 1,
             hint = "A chunk is identified by its content. It may be stored for another file, or occur twice in the"
                     + " same file.",
             hintFor = "J7")
@@ -396,7 +387,6 @@ final class Transfer {
             hint = "Retry after the first two failures, and let the third propagate. This applies to missing() as well"
                     + " as to putChunk().",
             hintFor = {"upload", "refusal"})
-    @AlsoRuns(stress = "TransferStress#uploads", schedules = 20, submitted = {"partPlanner", "uploader"})
     void patience(FileStorageSolution solution) {
         byte[] content = Cloud.bytes("abcdefgh");
         for (boolean isRefusing : new boolean[] {false, true}) {
@@ -456,4 +446,23 @@ final class Transfer {
         Require.refused("upload() with null content", IllegalArgumentException.class,
                 () -> solution.uploader(data, reference().fixedChunker(4), Cloud.DIGEST).upload("u", null));
     }
+
+    @Test
+    @Check(
+            id = "B7",
+            title = "Plans for random files are right under tight limits",
+            points = 4,
+            schedules = 0,
+            keeps = "random inputs, which find mistakes that no fixed example anticipates")
+    @AlsoRuns(stress = "TransferStress#plans", schedules = 1000, submitted = "partPlanner")
+    void randomPlans() {}
+
+    @Test
+    @Check(
+            id = "B8",
+            title = "One uploader serves many uploads while calls fail and chunks are collected",
+            points = 1,
+            schedules = 0)
+    @AlsoRuns(stress = "TransferStress#uploads", schedules = 40, submitted = "uploader")
+    void randomUploads() {}
 }

@@ -5,13 +5,16 @@ import dev.assay.kit.port.OutcomeUnknown;
 import dev.assay.kit.port.Unavailable;
 import dev.assay.labs.filestorage.DataPlane;
 import dev.assay.labs.filestorage.testbed.Cloud;
+import dev.assay.labs.filestorage.testbed.Situation;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Chunks in memory. Each distinct call fails up to three times, without effect, before it works. */
@@ -19,18 +22,26 @@ final class FlakyDataPlane implements DataPlane {
     private static final int TRIES = 3;
 
     private final RandomStream random;
-    private final Map<String, byte[]> stored = new HashMap<>();
+    private final Map<String, byte[]> stored = new TreeMap<>();
+    private final Set<String> everStored = new HashSet<>();
     private final Map<String, Integer> planned = new HashMap<>();
     private final Map<String, Integer> failed = new HashMap<>();
+    private int maxFailures;
 
     FlakyDataPlane(RandomStream random) {
         this.random = random;
     }
 
     /** Failures are drawn and counted again. */
-    void startUpload() {
+    void startUpload(boolean mayFailThrice) {
+        maxFailures = mayFailThrice ? TRIES : TRIES - 1;
         planned.clear();
         failed.clear();
+    }
+
+    /** Deletes some chunks, as a collector may between two uploads. */
+    void collectSome() {
+        stored.keySet().removeIf(_ -> random.chance(300));
     }
 
     boolean hasFailedThrice() {
@@ -40,7 +51,7 @@ final class FlakyDataPlane implements DataPlane {
     private void attempt(String call) {
         int failures = failed.getOrDefault(call, 0);
         Require.that("upload", failures < TRIES, "A call that had failed three times was tried again.");
-        if (failures < planned.computeIfAbsent(call, any -> Draw.oneOf(random, 0, 0, 0, 0, 1, 2, 2, TRIES))) {
+        if (failures < planned.computeIfAbsent(call, any -> Draw.oneOf(random, 0, 0, 0, 0, 1, 2, 2, maxFailures))) {
             failed.put(call, failures + 1);
             throw random.chance(500) ? new Unavailable(call) : new OutcomeUnknown(call);
         }
@@ -62,6 +73,7 @@ final class FlakyDataPlane implements DataPlane {
         Require.that("J7", !stored.containsKey(hash), "An upload sent a chunk that was already stored.");
         attempt("putChunk " + hash);
         stored.put(hash, data.clone());
+        Situation.CHUNK_SENT_AGAIN.reachedIf(!everStored.add(hash));
     }
 
     @Override

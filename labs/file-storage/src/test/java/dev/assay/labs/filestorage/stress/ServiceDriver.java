@@ -51,17 +51,17 @@ import java.util.stream.Stream;
 
 /** Sends random requests to instances of the file service, and compares their answers with {@link Verdicts}. */
 final class ServiceDriver {
-    private static final List<String> NAMESPACES = List.of(Cloud.NS, Cloud.NS + "2", "shared");
-    private static final List<String> CONTENTS = List.of("a", "bb", "ccc", "dddd", "not stored", "not stored either");
+    static final List<String> NAMESPACES = List.of(Cloud.NS, Cloud.NS + "2", "shared");
+    static final List<String> CONTENTS = List.of("a", "bb", "ccc", "dddd", "not stored", "not stored either");
 
-    private final Cloud cloud;
-    private final Office office;
-    private final Verdicts verdicts;
+    final Cloud cloud;
+    final Office office;
+    final Verdicts verdicts;
     private final NotificationChannel channel;
     private final long quotaBytes;
-    private final Office.Desk desk;
-    private final Office.Desk strict;
-    private final Instance admin;
+    final Office.Desk desk;
+    final Office.Desk strict;
+    final Instance admin;
     private final List<CommitRequest> earlier = new ArrayList<>();
     private final List<Commit> inFlight = new ArrayList<>();
     private Faults faults = Faults.none();
@@ -122,6 +122,17 @@ final class ServiceDriver {
             case 11 -> office.answer(share(Draw.oneOf(random, Role.EDITOR, Role.EDITOR, Role.VIEWER)));
             default -> commit(isQuiet && random.chance(150) ? strict : desk, who, request);
         }
+        calm();
+    }
+
+    /** Applies these faults to the calls of {@link #desk}, until {@link #calm}. */
+    void disturb(Faults next) {
+        faults = next;
+        isQuiet = false;
+    }
+
+    /** Stops the faults, and waits for rivals and late effects. */
+    void calm() {
         faults = Faults.none();
         isQuiet = true;
         cloud.world().runFor(5_000);
@@ -198,7 +209,7 @@ final class ServiceDriver {
         return admin.begin("eve becomes " + role, () -> cloud.store().transact(List.of(), List.of(write)));
     }
 
-    private Request<?> abort(String uploadId) {
+    Request<?> abort(String uploadId) {
         return admin.begin("abort " + uploadId, () -> {
             Row<UploadRow> row = uploadId == null ? null : cloud.store().get(Schema.UPLOADS, uploadId);
             return row != null
@@ -215,7 +226,7 @@ final class ServiceDriver {
         });
     }
 
-    private void commit(Office.Desk at, Caller who, CommitRequest request) {
+    void commit(Office.Desk at, Caller who, CommitRequest request) {
         boolean isNew = verdicts.value(Schema.OPERATIONS, request.opId()) == null;
         int calls = at.instance().calls();
         CommitResult result = office.answer(begin(at, who, request));
@@ -226,23 +237,26 @@ final class ServiceDriver {
                 request.manifest() == null ? 0 : request.manifest().chunks().size();
         requireCalls("A commit of " + chunks + " chunks", at.instance().calls() - calls, 8 + chunks);
         if (isNew && result instanceof Committed committed) {
-            Wake event = new Wake.Event(request.ns(), new NamespaceChanged(request.ns(), committed.seq()));
-            List<Wake> heard = office.ask(
-                    "listen",
-                    () -> Stream.generate(() -> channel.await(100))
-                            .takeWhile(Wake.Event.class::isInstance)
-                            .toList());
-            Require.that(
-                    "commit",
-                    heard.contains(event),
-                    "A commit did not publish NamespaceChanged with its journal entry.",
-                    "After " + committed + ", commit() must publish " + event + ", but a listener received " + heard
-                            + ".");
+            requirePublished(request, committed);
         }
     }
 
+    void requirePublished(CommitRequest request, Committed committed) {
+        Wake event = new Wake.Event(request.ns(), new NamespaceChanged(request.ns(), committed.seq()));
+        List<Wake> heard = office.ask(
+                "listen",
+                () -> Stream.generate(() -> channel.await(100))
+                        .takeWhile(Wake.Event.class::isInstance)
+                        .toList());
+        Require.that(
+                "commit",
+                heard.contains(event),
+                "A commit did not publish NamespaceChanged with its journal entry.",
+                "After " + committed + ", commit() must publish " + event + ", but a listener received " + heard + ".");
+    }
+
     @SuppressWarnings("ReferenceEquality") // identity is meant
-    private Request<CommitResult> begin(Office.Desk at, Caller who, CommitRequest request) {
+    Request<CommitResult> begin(Office.Desk at, Caller who, CommitRequest request) {
         Commit commit = new Commit(who, request, at == strict ? 1 : quotaBytes, new ArrayList<>());
         commit.applied().add(verdicts.commit(who, request, commit.quotaBytes()));
         inFlight.add(commit);
@@ -302,11 +316,11 @@ final class ServiceDriver {
                         : " (" + request.manifest().size() + " bytes, upload " + request.uploadId() + ")");
     }
 
-    private <R> R ask(String what, Function<FileService, R> call) {
+    <R> R ask(String what, Function<FileService, R> call) {
         return office.answer(desk.instance().begin(what, () -> call.apply(desk.service())));
     }
 
-    private void open(Caller who, String ns, String id) {
+    void open(Caller who, String ns, String id) {
         String what = "openUpload(" + who.userId() + ", " + ns + ", " + id + ")";
         UploadRow before = verdicts.value(Schema.UPLOADS, id);
         boolean opens = verdicts.mayWrite(who, ns) && (before == null || verdicts.isOpen(id, ns));
@@ -336,8 +350,12 @@ final class ServiceDriver {
         List<String> hashes = IntStream.range(0, random.nextInt(5))
                 .mapToObj(i -> Cloud.DIGEST.sha256(Cloud.bytes(Draw.from(random, CONTENTS))))
                 .toList();
+        missing(Cloud.owner(), id, hashes);
+    }
+
+    void missing(Caller who, String id, List<String> hashes) {
         long since = cloud.world().nowMillis();
-        Set<String> answer = ask("missing", service -> service.missing(Cloud.owner(), id, hashes));
+        Set<String> answer = ask("missing", service -> service.missing(who, id, hashes));
         Require.matches(
                 "commit",
                 "missing() did not return exactly the given hashes whose chunks are not stored.",
@@ -354,7 +372,10 @@ final class ServiceDriver {
 
     private void changes(Caller who, String ns, RandomStream random) {
         long after = random.chance(100) ? Long.MAX_VALUE : Draw.scaled(random, 0, 12);
-        int limit = Draw.scaled(random, 1, 500);
+        changes(who, ns, after, Draw.scaled(random, 1, 500));
+    }
+
+    void changes(Caller who, String ns, long after, int limit) {
         String what = "changes(" + who.userId() + ", " + ns + ", " + after + ", " + limit + ")";
         int calls = desk.instance().calls();
         Object answer = ask(what, service -> {
@@ -413,6 +434,12 @@ final class ServiceDriver {
         refused("changes with a limit of 0", service -> service.changes(ann, Cloud.NS, 0, 0));
         refused("changes with a limit of 501", service -> service.changes(ann, Cloud.NS, 0, 501));
 
+        requireGivingUp(random);
+    }
+
+    void requireGivingUp(RandomStream random) {
+        Caller ann = Cloud.owner();
+        String hash = Cloud.DIGEST.sha256(Cloud.bytes("a"));
         open(ann, Cloud.NS, "last");
         String port = Draw.oneOf(random, "store", "blobs");
         int[] failed = new int[1];

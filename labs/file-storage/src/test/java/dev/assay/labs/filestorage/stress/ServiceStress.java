@@ -188,7 +188,37 @@ final class ServiceStress {
         });
     }
 
-    private static Request<?> collect(GarbageCollector collector, Instance machine) {
+    @Test
+    @Check(
+            id = "X12",
+            title = "Short histories in which a request meets failed calls and rivals together",
+            schedules = 20)
+    void histories(FileStorageSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            ServiceHistory history = new ServiceHistory(solution, schedule);
+            for (int step = 0; step < 8; step++) {
+                if (schedule.includes("step", step)) {
+                    history.step(schedule.stream("step", step));
+                }
+            }
+            RandomStream random = schedule.stream("audit");
+            if (random.chance(250)) {
+                history.audit(random);
+            }
+        });
+    }
+
+    @Test
+    @Check(id = "X15", title = "A collection is paused and fails while uploads expire, commit and reuse chunks")
+    void disturbedCollections(FileStorageSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            CollectorScenario.search(solution, schedule.part("small"), 3, 40);
+            int files = Draw.oneOf(schedule.stream("files"), 100, 110, 110, 110, 260);
+            CollectorScenario.search(solution, schedule.part("large"), files, 6);
+        });
+    }
+
+    static Request<?> collect(GarbageCollector collector, Instance machine) {
         return machine.begin("collect", () -> {
             collector.collect();
             return null;

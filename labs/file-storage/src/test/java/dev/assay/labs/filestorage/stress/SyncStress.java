@@ -16,6 +16,7 @@ import dev.assay.labs.filestorage.testbed.Household;
 import dev.assay.labs.filestorage.testbed.Line;
 import dev.assay.labs.filestorage.testbed.Lounge;
 import dev.assay.labs.filestorage.testbed.Office;
+import dev.assay.labs.filestorage.testbed.Situation;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
@@ -308,6 +309,87 @@ final class SyncStress {
                 }
             }
         });
+    }
+
+    @Test
+    @Check(
+            id = "X13",
+            title = "Short histories of syncs with failures, edits, expiring uploads and a full quota",
+            schedules = 15)
+    void histories(FileStorageSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> new SyncHistory(solution, schedule).run());
+    }
+
+    @Test
+    @Check(
+            id = "X14",
+            title = "Events arrive and the connection changes while the engine is slow or failing",
+            schedules = 4)
+    void busyAgent(FileStorageSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Lounge lounge = new Lounge(solution, schedule);
+            boolean isConnected = true;
+            for (int round = 0; round < 4; round++) {
+                if (schedule.includes("round", round)) {
+                    isConnected = busyRound(lounge, isConnected, schedule.stream("round", round));
+                }
+            }
+        });
+    }
+
+    /** Returns whether the agent is connected afterwards. */
+    private static boolean busyRound(Lounge lounge, boolean wasConnected, RandomStream random) {
+        int failures = Draw.oneOf(random, 0, Integer.MAX_VALUE);
+        long syncMillis = Draw.oneOf(random, 0, 0, 3_000, 70_000, 700_000);
+        lounge.fails(failures);
+        lounge.timesOut(random.chance(500));
+        lounge.takes(syncMillis);
+        boolean isConnected = wasConnected;
+        boolean isDue = false;
+        for (int i = random.nextInt(4); i >= 0; i--) {
+            lounge.during(Draw.oneOf(random, 0, 300, 2_500, 65_000));
+            isDue = true;
+            if (random.chance(250)) {
+                lounge.notifier().tell("device", "local", new NamespaceChanged(Cloud.NS, 0));
+            } else if (!isConnected) {
+                lounge.notifier().reconnect("device");
+                isConnected = true;
+            } else if (random.chance(500)) {
+                lounge.notifier().disconnect("device");
+                isConnected = false;
+                isDue = false;
+            } else {
+                lounge.event();
+            }
+        }
+        lounge.takes(0);
+        if (failures == 0 && isDue) {
+            requireSoon(lounge, syncMillis + 2_000, "an event or a reconnection that may have found it busy");
+        }
+        lounge.during(syncMillis + 10_000);
+        if (lounge.failures() < failures) {
+            Situation.FAILING_OFFLINE.reachedIf(!isConnected);
+            int seconds = random.chance(100) ? 4_500 : 150; // the long outage overflows a backoff that keeps doubling
+            requireRate(lounge, seconds * 1_000L, 60, seconds + 10, "retrying a failing engine");
+        }
+        lounge.fails(0);
+        lounge.during(130_000);
+        if (isConnected) {
+            requireRate(lounge, 3_600_000, 600, 8, "connected and idle");
+            int syncs = 0;
+            for (int i = 0; i < 25; i++) {
+                lounge.event();
+                syncs += lounge.during(90).size();
+            }
+            Require.that(
+                    "agent",
+                    syncs > 0,
+                    "During a steady stream of events, a device did not synchronise within two seconds.");
+            lounge.during(60_000);
+        } else {
+            requireRate(lounge, 300_000, 60, 302, "disconnected");
+        }
+        return isConnected;
     }
 
     private static void requireSoon(Lounge lounge, long millis, String after) {

@@ -17,6 +17,7 @@ import dev.assay.labs.filestorage.testbed.Cloud;
 import dev.assay.labs.filestorage.testbed.Cuts;
 import dev.assay.labs.filestorage.testbed.Office;
 import dev.assay.labs.filestorage.testbed.Plans;
+import dev.assay.labs.filestorage.testbed.Situation;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Violation;
@@ -64,6 +65,7 @@ final class TransferStress {
                         "With " + params + ", a used chunker's result for " + what,
                         Arrays.toString(Cuts.cuts(solution.contentChunker(params), data)),
                         Arrays.toString(cuts));
+                requireLocal(content, data, random);
             }
             int invalid = -Draw.scaled(random, 0, Integer.MAX_VALUE);
             Require.refused("A size below 1", IllegalArgumentException.class, () -> solution.fixedChunker(invalid));
@@ -72,6 +74,27 @@ final class TransferStress {
             Require.refused("cuts(null)", NullPointerException.class, () -> fixed.cuts(null));
             Require.refused("cuts(null)", NullPointerException.class, () -> content.cuts(null));
         });
+    }
+
+    /** Edits the caller's array in place. Once a cut is found again behind the edit, all later cuts must be the same. */
+    private static void requireLocal(Chunker chunker, byte[] data, RandomStream random) {
+        int[] before = chunker.cuts(data).clone();
+        int edited = random.nextInt(data.length / 2 + 1);
+        System.arraycopy(Cuts.random(random, edited), 0, data, 0, edited);
+        int[] after = chunker.cuts(data).clone();
+        Require.that(
+                "pure",
+                Arrays.equals(after, Cuts.cuts(chunker, data)),
+                "cuts() gave different results for an array that was edited and for a copy of that array.");
+        for (int i = 0; i < before.length; i++) {
+            int same = Arrays.binarySearch(after, before[i]);
+            Require.that(
+                    "locality",
+                    before[i] < edited + 64
+                            || same < 0
+                            || Arrays.equals(before, i, before.length, after, same, after.length),
+                    "The end of a chunk depended on more than its own bytes and the 64 bytes before them.");
+        }
     }
 
     @Test
@@ -86,7 +109,7 @@ final class TransferStress {
             int avg = 1_024 << random.nextInt(2);
             CdcParams params = new CdcParams(avg / 4, avg, 8 * avg);
             Chunker chunker = solution.contentChunker(params);
-            byte[] data = Cuts.random(random, 200 * avg);
+            byte[] data = Cuts.random(random, random.chance(250) ? 2 << 20 : 200 * avg);
             long work = Work.of(() -> chunker.cuts(data)).steps() / data.length;
             Require.that(
                     "work",
@@ -148,10 +171,36 @@ final class TransferStress {
                         "old file " + hashes(before) + ", new file " + hashes(after) + ", chunks of " + chunk
                                 + " bytes, " + limits);
             }
-            refused("A plan without an old file", solution, null, after, limits);
-            refused("A plan without a new file", solution, before, null, limits);
-            refused("A plan without limits", solution, before, after, null);
         });
+    }
+
+    @Test
+    @Check(id = "X11", title = "plan() for files of 12,288 chunks, upload() of 512 KiB, and invalid plans")
+    void extremes(FileStorageSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Plans.largest(solution);
+            PartLimits limits = new PartLimits(1, 1, 1);
+            refused("A plan without an old file", solution, null, List.of(), limits);
+            refused("A plan without a new file", solution, List.of(), null, limits);
+            refused("A plan without limits", solution, List.of(), List.of(), null);
+            RandomStream random = schedule.stream("input");
+            FlakyDataPlane plane = new FlakyDataPlane(random);
+            plane.startUpload(false);
+            byte[] content = Cuts.random(random, (512 << 10) + 1);
+            requireStored(
+                    plane,
+                    solution.uploader(plane, solution.fixedChunker(8_192), Cloud.DIGEST)
+                            .upload("u", content));
+        });
+    }
+
+    private static void requireStored(FlakyDataPlane plane, Manifest manifest) {
+        Require.that(
+                "upload",
+                manifest != null
+                        && manifest.chunks().stream()
+                                .allMatch(chunk -> plane.getChunk(chunk.hash()).isPresent()),
+                "upload() returned although one of its chunks was not stored.");
     }
 
     private static void refused(
@@ -213,12 +262,24 @@ final class TransferStress {
                     .map(i -> Math.min(2 * i, data.length))
                     .toArray();
             Uploader uploader = solution.uploader(plane, pairs, Cloud.DIGEST);
-            for (int upload = 0; upload < 3; upload++) {
-                String text = Draw.text(random, "abc", Draw.scaled(random, 0, 15));
+            String id = "";
+            String text = "";
+            for (int upload = 0; upload < 5; upload++) {
+                if (plane.hasFailedThrice() && random.chance(500)) {
+                    Situation.UPLOAD_RESUMED.reached();
+                } else {
+                    id = "u" + upload;
+                    plane.collectSome();
+                    if (random.chance(20)) {
+                        text = Draw.text(random, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ", 3_000);
+                    } else if (random.chance(800)) {
+                        text = Draw.text(random, "abc", Draw.scaled(random, 0, 15));
+                    }
+                }
                 List<String> pieces = text.isEmpty() ? List.of() : List.of(text.split("(?<=\\G..)"));
-                plane.startUpload();
+                plane.startUpload(text.length() <= 15);
                 try {
-                    Manifest manifest = uploader.upload("u" + upload, Cloud.bytes(text));
+                    Manifest manifest = uploader.upload(id, Cloud.bytes(text));
                     Require.matches(
                             "manifest",
                             "upload() did not return a manifest with the content's chunks in order, its"
@@ -226,12 +287,7 @@ final class TransferStress {
                             "The manifest of \"" + text + "\" in chunks of two bytes",
                             Office.manifest(pieces),
                             PlainData.copy(manifest));
-                    Require.that(
-                            "upload",
-                            manifest.chunks().stream()
-                                    .allMatch(chunk ->
-                                            plane.getChunk(chunk.hash()).isPresent()),
-                            "upload returned although one of its chunks was not stored.");
+                    requireStored(plane, manifest);
                 } catch (PortException escaped) {
                     Require.that(
                             "upload",

@@ -1,18 +1,26 @@
 package dev.assay.labs.filestorage.testbed;
 
 import dev.assay.exam.Require;
+import dev.assay.kit.port.Write;
 import dev.assay.labs.filestorage.CommitResult;
 import dev.assay.labs.filestorage.Committed;
 import dev.assay.labs.filestorage.Schema;
+import dev.assay.labs.filestorage.UploadRow;
+import dev.assay.labs.filestorage.UploadState;
 import dev.assay.simulator.Violation;
+import dev.assay.simulator.service.Instance;
 import dev.assay.simulator.service.Request;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
 /** The rules for garbage collection in a {@link Cloud}. */
 public final class Garbage {
+    /** After this time, every upload has expired and every chunk is past its grace period. */
+    public static final long EXPIRY_MS = 130_000;
+
     private static final long SESSION_MS = Cloud.SESSION_MS;
     private static final long SLACK_MS = 2_000;
 
@@ -20,11 +28,7 @@ public final class Garbage {
 
     /** Requires that exactly the chunks of current files are stored. */
     public static void requireClean(Cloud cloud, String when) {
-        Set<String> needed = new TreeSet<>();
-        cloud.store().rows(Schema.FILES).stream()
-                .filter(row -> row.value().manifest() != null)
-                .forEach(row ->
-                        row.value().manifest().chunks().forEach(chunk -> needed.add(Schema.chunkKey(chunk.hash()))));
+        Set<String> needed = needed(cloud);
         long left = cloud.blobs().all().stream()
                 .filter(blob -> !needed.contains(blob.key()))
                 .count();
@@ -82,5 +86,37 @@ public final class Garbage {
                         throw thrown.getCause();
                     }
                 }));
+    }
+
+    private static Set<String> needed(Cloud cloud) {
+        Set<String> needed = new TreeSet<>();
+        cloud.store().rows(Schema.FILES).stream()
+                .filter(row -> row.value().manifest() != null)
+                .forEach(row ->
+                        row.value().manifest().chunks().forEach(chunk -> needed.add(Schema.chunkKey(chunk.hash()))));
+        return needed;
+    }
+
+    /** Waits for {@link #EXPIRY_MS}, aborts all open uploads and deletes all unused chunks. Nothing else may run meanwhile. */
+    public static Request<?> expire(Cloud cloud, Instance machine) {
+        return machine.begin("expire uploads and unused chunks", () -> {
+            machine.time().sleep(EXPIRY_MS);
+            List<Write> aborts = cloud.store().rows(Schema.UPLOADS).stream()
+                    .filter(row -> row.value().state() == UploadState.OPEN)
+                    .map(row -> new Write(
+                            Schema.UPLOADS,
+                            row.id(),
+                            new UploadRow(
+                                    row.value().ns(),
+                                    UploadState.ABORTED,
+                                    row.value().createdAtMs())))
+                    .toList();
+            cloud.store().transact(List.of(), aborts);
+            Set<String> needed = needed(cloud);
+            cloud.blobs().all().stream()
+                    .filter(blob -> !needed.contains(blob.key()))
+                    .forEach(blob -> cloud.blobs().deleteIf(blob.key(), blob.generation()));
+            return null;
+        });
     }
 }

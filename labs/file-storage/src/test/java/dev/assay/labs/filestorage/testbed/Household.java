@@ -50,7 +50,8 @@ public final class Household {
                 latency);
     }
 
-    Household(
+    /** Devices with these names. */
+    public Household(
             FileStorageSolution solution,
             FileStorageSolution backend,
             World world,

@@ -31,7 +31,7 @@ public final class Line implements RemoteFiles {
 
     private final World world;
     private final SimulatedBlobs blobs;
-    private final FileService service;
+    private FileService service;
     private final Caller who;
     private final Service port;
     private final Set<String> gone = new HashSet<>();
@@ -58,6 +58,11 @@ public final class Line implements RemoteFiles {
     /** It is cut in this time, in virtual milliseconds. */
     public void isDown(long fromMillis, long toMillis) {
         port.isDown(fromMillis, toMillis);
+    }
+
+    /** Sends all later requests to another instance, which may have other settings. */
+    public void connectTo(FileService other) {
+        service = other;
     }
 
     /** For this line, a chunk is gone. */
@@ -117,6 +122,7 @@ public final class Line implements RemoteFiles {
         }
         return world.call(port, "getChunk " + hash, TIMEOUT_MILLIS, () -> {
             chunksRead++;
+            Situation.CHUNK_GONE.reachedIf(!gone.contains(hash) && !blobs.has(Schema.chunkKey(hash)));
             return gone.contains(hash) ? Optional.<byte[]>empty() : blobs.bytes(Schema.chunkKey(hash));
         }, SimulatedBlobs::damaged);
     }
@@ -124,14 +130,21 @@ public final class Line implements RemoteFiles {
     @Override
     public CommitResult commit(CommitRequest request) {
         CommitRequest copy = PlainData.copy(request);
-        return call("commit " + copy.path() + " on version " + copy.baseVersion(), () -> service.commit(who, copy));
+        CommitResult result =
+                call("commit " + copy.path() + " on version " + copy.baseVersion(), () -> service.commit(who, copy));
+        Situation.EXPIRED.reachedIf(result instanceof CommitResult.UploadExpired);
+        Situation.OVER_QUOTA.reachedIf(result instanceof CommitResult.QuotaExceeded);
+        Situation.CONFLICT.reachedIf(result instanceof CommitResult.Conflict);
+        return result;
     }
 
     @Override
     public List<Change> changes(String ns, long afterSeq, int limit) {
-        return call("changes after " + Keys.number(afterSeq), () -> {
+        List<Change> page = call("changes after " + Keys.number(afterSeq), () -> {
             changesCalls++;
             return service.changes(who, ns, afterSeq, limit);
         });
+        Situation.JOURNAL_PAGE.reachedIf(page != null && page.size() == limit);
+        return page;
     }
 }

@@ -2,6 +2,7 @@ package dev.assay.labs.filestorage.testbed;
 
 import dev.assay.exam.Require;
 import dev.assay.kit.port.NotificationChannel;
+import dev.assay.kit.port.OutcomeUnknown;
 import dev.assay.kit.port.Unavailable;
 import dev.assay.labs.filestorage.FileStorageSolution;
 import dev.assay.labs.filestorage.NamespaceChanged;
@@ -23,6 +24,7 @@ public final class Lounge {
     private final Request<?> run;
     private long takesMillis;
     private int failures;
+    private boolean timesOut;
     private long entries;
 
     /** The agent starts when time first passes. */
@@ -38,7 +40,7 @@ public final class Lounge {
             }
             if (failures > 0) {
                 failures--;
-                throw new Unavailable("changes");
+                throw timesOut ? new OutcomeUnknown("changes") : new Unavailable("changes");
             }
         };
         run = device.begin("run", () -> {
@@ -65,6 +67,11 @@ public final class Lounge {
     /** The engine's next calls fail. */
     public void fails(int times) {
         failures = times;
+    }
+
+    /** Whether a failing engine throws {@link OutcomeUnknown} instead of {@link Unavailable}. */
+    public void timesOut(boolean isTimeout) {
+        timesOut = isTimeout;
     }
 
     /** How many more calls of the engine will fail. */

@@ -8,10 +8,12 @@ import dev.assay.labs.filestorage.FileStorageSolution;
 import dev.assay.labs.filestorage.PartLimits;
 import dev.assay.labs.filestorage.PartOp;
 import dev.assay.labs.filestorage.UploadPart;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** The rules for plans of uploads in parts. */
 public final class Plans {
@@ -153,5 +155,21 @@ public final class Plans {
         void skip(long bytes) {
             to(at + bytes);
         }
+    }
+
+    /** Requires exact plans for the largest files of any test: 60 GiB in 12,288 chunks, under the limits of S3. */
+    public static void largest(FileStorageSolution solution) {
+        int chunk = 5 << 20;
+        PartLimits limits = new PartLimits(chunk, 5L << 30, 10_000);
+        List<FileChunk> large = IntStream.range(0, 12_288)
+                .mapToObj(i -> new FileChunk("c" + i, chunk))
+                .toList();
+        List<FileChunk> edited = new ArrayList<>(large);
+        for (int i = 0; i < 4_000; i++) {
+            edited.set(i * 3, new FileChunk("n" + i, chunk));
+        }
+        exact(solution, large, large, limits);
+        exact(solution, List.of(), large, limits);
+        exact(solution, large, edited, limits);
     }
 }
