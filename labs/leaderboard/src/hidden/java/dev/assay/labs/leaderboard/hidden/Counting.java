@@ -67,8 +67,8 @@ final class Counting {
     @Check(
             id = "C1",
             title = "Two instances count events in batches, and both boards are correct and up to date",
-            points = 4,
-            schedules = 12)
+            points = 2,
+            schedules = 5)
     void steady(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("traffic");
@@ -127,8 +127,8 @@ final class Counting {
     @Check(
             id = "C2",
             title = "Duplicates count once, but five wins in one millisecond count as five",
-            points = 5,
-            schedules = 30)
+            points = 2,
+            schedules = 10)
     void copies(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("traffic");
@@ -161,7 +161,7 @@ final class Counting {
     @Check(
             id = "C3",
             title = "A crash at any moment loses no event and counts none twice",
-            points = 5,
+            points = 2,
             schedules = 1,
             keeps = "the sweep over the moments at which counting can die; D5's is about publishing, and can see less"
                     + " of it")
@@ -211,8 +211,7 @@ final class Counting {
     }
 
     @Test
-    @Check(id = "C4", title = "Boards stay correct when store calls fail or time out", points = 5, schedules = 16)
-    @AlsoRuns(stress = "LiveBoards#counting", schedules = 8, submitted = "service")
+    @Check(id = "C4", title = "Boards stay correct when store calls fail or time out", points = 2, schedules = 12)
     void storeFails(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("traffic");
@@ -244,7 +243,7 @@ final class Counting {
     }
 
     @Test
-    @Check(id = "C5", title = "A January event that arrives in February counts for January", points = 3, schedules = 10)
+    @Check(id = "C5", title = "A January event that arrives in February counts for January", points = 2, schedules = 4)
     void months(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("traffic");
@@ -404,7 +403,7 @@ final class Counting {
     @Check(
             id = "C8",
             title = "Friends, neighbours and invalid arguments",
-            points = 2,
+            points = 1,
             schedules = 10,
             hint = "Leave out friends who have no points in the month, and rank the others only against each"
                     + " other, by score and time.",
@@ -492,4 +491,43 @@ final class Counting {
                     server.instance().time(), arena.config()), Submission.reference(LeaderboardSolution.class));
         });
     }
+
+    @Test
+    @Check(
+            id = "C9",
+            title = "Random events count once on every instance, with and without faults",
+            points = 4,
+            schedules = 0,
+            keeps = "generated inputs find what the scripted tests miss, as assay stress does")
+    @AlsoRuns(stress = "LiveBoards#counting", schedules = 16, submitted = "service")
+    void randomEvents() {}
+
+    @Test
+    @Check(
+            id = "C10",
+            title = "No event is lost or counted twice when faults coincide or last long",
+            points = 4,
+            schedules = 0,
+            keeps = "the only test of long outages and coinciding faults on two instances")
+    @AlsoRuns(stress = "Recoveries#shortHistories", schedules = 100, submitted = "service")
+    @AlsoRuns(stress = "Recoveries#pairs", schedules = 6, submitted = "service")
+    @AlsoRuns(stress = "Recoveries#outage", schedules = 10, submitted = "service")
+    void recoveries() {}
+
+    @Test
+    @Check(id = "C11", title = "A long history survives disturbed rebuilds and late copies", points = 4, schedules = 0)
+    @AlsoRuns(stress = "Recoveries#rebuilds", schedules = 5, submitted = "service")
+    @AlsoRuns(stress = "Recoveries#longHistory", schedules = 1, submitted = "service")
+    void longHistories() {}
+
+    @Test
+    @Check(
+            id = "C12",
+            title = "Random queries, including extreme ones, follow each change of the board",
+            points = 1,
+            schedules = 0,
+            keeps = "generated inputs find what the scripted tests miss, as assay stress does")
+    @AlsoRuns(stress = "LiveBoards#counting", schedules = 16, submitted = "service")
+    @AlsoRuns(stress = "LiveBoards#repeatedQueries", schedules = 8, submitted = "service")
+    void randomQueries() {}
 }

@@ -30,6 +30,10 @@ final class Packing {
             return new Period(start, start + days * DAY + (random.chance(300) ? random.nextInt(100) : 0), resolution);
         }
 
+        Period inWholeTicks() {
+            return new Period(start, end - (end - start) % resolution, resolution);
+        }
+
         ScoreCodec codec(LeaderboardSolution solution) {
             return solution.codec(start, end, resolution);
         }
@@ -76,22 +80,21 @@ final class Packing {
     @Test
     @Check(
             id = "B1",
-            title = "A larger double means a higher score, or the same score reached earlier",
-            points = 4,
+            title = "Packed numbers are ordered by score and then by earlier time, and can be unpacked",
+            points = 6,
             schedules = 100,
             hint = "Put the score into the upper bits and the number of ticks that remain in the period into the"
                     + " lower bits, using at most 53 bits in all.",
             hintFor = "order")
-    @AlsoRuns(stress = "Libraries#codec", schedules = 2)
     void order(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("pairs");
-            Period period = Period.random(random);
+            Period period = Period.random(random).inWholeTicks();
             ScoreCodec codec = period.codec(solution);
             for (int i = 0; i < 20; i++) {
-                long score = period.anyScore(random);
+                long score = period.anyScore(random) / 2;
                 long other = random.chance(500) ? score : random.chance(500) ? Math.max(0, score - 1)
-                        : period.anyScore(random);
+                        : period.anyScore(random) / 2;
                 long time = period.anyTime(random);
                 long then = random.chance(500) ? period.anyTime(random)
                         : Math.min(period.end - 1, time + period.resolution);
@@ -107,6 +110,7 @@ final class Packing {
                         "In " + period.inWords() + ", " + shown(score, time, period) + " must order "
                                 + (expected > 0 ? "above " : expected < 0 ? "below " : "like ")
                                 + shown(other, then, period) + ".");
+                roundTrip(codec, period, score, time);
             }
         });
     }
@@ -114,8 +118,8 @@ final class Packing {
     @Test
     @Check(
             id = "B2",
-            title = "Limits, round trips, values near 2^53, and invalid arguments",
-            points = 4,
+            title = "Limits, partial ticks, values near 2^53, and invalid arguments",
+            points = 1,
             schedules = 60)
     void limits(LeaderboardSolution solution, Schedules schedules) {
         limit(solution, new Period(JANUARY, JANUARY + 31 * DAY, 1), 2_097_151, "31 days at 1 ms");
@@ -140,24 +144,7 @@ final class Packing {
             for (int i = 0; i < 20; i++) {
                 long score = period.anyScore(random);
                 long time = period.anyTime(random);
-                double packed = codec.pack(score, time);
-                Require.that(
-                        "exact",
-                        packed >= 0 && packed < END && packed == Math.rint(packed),
-                        "pack() returned something other than a whole number from 0 to 2^53 - 1.",
-                        "A packed number must be a whole number from 0 to 2^53 - 1, but is " + packed + ".");
-                Require.matches(
-                        "round trip",
-                        "score() did not return the score that was given to pack().",
-                        "The score of " + shown(score, time, period),
-                        score,
-                        codec.score(packed));
-                Require.matches(
-                        "round trip",
-                        "reachedAt() did not return the start of the tick that contains the time given to pack().",
-                        "The time of " + shown(score, time, period) + " in a period from " + period.start,
-                        period.start + period.tick(time) * period.resolution,
-                        codec.reachedAt(packed));
+                roundTrip(codec, period, score, time);
             }
             Require.refused("A score of -1", IllegalArgumentException.class, () -> codec.pack(-1, period.start));
             Require.refused("A score above the largest", IllegalArgumentException.class,
@@ -168,6 +155,27 @@ final class Packing {
                     () -> codec.pack(1, period.end));
         });
         refusals(solution);
+    }
+
+    private static void roundTrip(ScoreCodec codec, Period period, long score, long time) {
+        double packed = codec.pack(score, time);
+        Require.that(
+                "exact",
+                packed >= 0 && packed < END && packed == Math.rint(packed),
+                "pack() returned something other than a whole number from 0 to 2^53 - 1.",
+                "A packed number must be a whole number from 0 to 2^53 - 1, but is " + packed + ".");
+        Require.matches(
+                "round trip",
+                "score() did not return the score that was given to pack().",
+                "The score of " + shown(score, time, period),
+                score,
+                codec.score(packed));
+        Require.matches(
+                "round trip",
+                "reachedAt() did not return the start of the tick that contains the time given to pack().",
+                "The time of " + shown(score, time, period) + " in a period from " + period.start,
+                period.start + period.tick(time) * period.resolution,
+                codec.reachedAt(packed));
     }
 
     private static void limit(LeaderboardSolution solution, Period period, long maxScore, String what) {
@@ -240,4 +248,9 @@ final class Packing {
         Require.refused("A period longer than a long", IllegalArgumentException.class,
                 () -> solution.codec(Long.MIN_VALUE, Long.MAX_VALUE, 1));
     }
+
+    @Test
+    @Check(id = "B3", title = "Random periods with every number of time bits", points = 1, schedules = 0)
+    @AlsoRuns(stress = "Libraries#codec", schedules = 3)
+    void everyWidth() {}
 }

@@ -62,7 +62,7 @@ final class Publishing {
     @Check(
             id = "D1",
             title = "Under load, pushes are throttled, are never repeated, and keep up with the board",
-            points = 4,
+            points = 3,
             schedules = 5)
     void load(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -109,9 +109,8 @@ final class Publishing {
     @Check(
             id = "D2",
             title = "The last change is pushed, even if it directly follows a push or a push fails",
-            points = 4,
-            schedules = 40)
-    @AlsoRuns(stress = "LiveBoards#publishing", schedules = 4, submitted = "service")
+            points = 2,
+            schedules = 24)
     void trailingEdge(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("traffic");
@@ -160,8 +159,8 @@ final class Publishing {
     @Check(
             id = "D3",
             title = "A new score or nickname is pushed even if the order is unchanged",
-            points = 3,
-            schedules = 12)
+            points = 2,
+            schedules = 8)
     void whatIsAChange(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("traffic");
@@ -230,7 +229,7 @@ final class Publishing {
             id = "D4",
             title = "When the month ends, the new board is pushed although it is empty",
             points = 1,
-            schedules = 4)
+            schedules = 2)
     void newMonth(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             long february = 1_769_904_000_000L;
@@ -275,7 +274,7 @@ final class Publishing {
     @Check(
             id = "D5",
             title = "After a crash at any moment, the publisher pushes again and versions keep increasing",
-            points = 4)
+            points = 3)
     void crashes(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             List<PortCall> calls = crashing(solution, schedule, Faults.none(), 0, "Without a crash");
@@ -337,4 +336,24 @@ final class Publishing {
                         + " nothing has changed.");
         return calls;
     }
+
+    @Test
+    @Check(
+            id = "D6",
+            title = "Every change is pushed in time, under random settings and faults",
+            points = 2,
+            schedules = 0)
+    @AlsoRuns(stress = "LiveBoards#publishing", schedules = 8, submitted = "service")
+    @AlsoRuns(stress = "Publishers#smallChanges", schedules = 14, submitted = "service")
+    void randomChanges() {}
+
+    @Test
+    @Check(
+            id = "D7",
+            title = "Every push is correct when faults coincide with changes or last long",
+            points = 3,
+            schedules = 0)
+    @AlsoRuns(stress = "Publishers#pairs", schedules = 14, submitted = "service")
+    @AlsoRuns(stress = "Publishers#longRuns", schedules = 6, submitted = "service")
+    void disturbed() {}
 }

@@ -96,18 +96,6 @@ final class RankedSets {
                 0L,
                 set.countAbove(7));
         Require.matches(
-                "above",
-                "countAbove(Long.MIN_VALUE) did not return the number of members with a strictly higher score.",
-                "The result of countAbove(Long.MIN_VALUE)",
-                5L,
-                set.countAbove(Long.MIN_VALUE));
-        Require.matches(
-                "above",
-                "countAbove(Long.MAX_VALUE) did not return 0.",
-                "The result of countAbove(Long.MAX_VALUE)",
-                0L,
-                set.countAbove(Long.MAX_VALUE));
-        Require.matches(
                 "add",
                 "add() did not return the member's old score plus the amount.",
                 "The new score that add() returned",
@@ -191,9 +179,8 @@ final class RankedSets {
     @Check(
             id = "A2",
             title = "Any sequence of operations gives the same results as a sorted list",
-            points = 8,
+            points = 7,
             schedules = 50)
-    @AlsoRuns(stress = "Libraries#rankedSet", schedules = 3)
     void likeASortedList(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("operations");
@@ -411,9 +398,9 @@ final class RankedSets {
     @Test
     @Check(
             id = "A5",
-            title = "Ranges and neighbours at the ends of the set, and invalid arguments",
-            points = 5,
-            schedules = 40)
+            title = "Extreme and invalid arguments, and both ends of the set",
+            points = 1,
+            schedules = 15)
     void endsAndArguments(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("set");
@@ -487,6 +474,7 @@ final class RankedSets {
                 "The result of countAbove(Long.MIN_VALUE)",
                 1L,
                 set.countAbove(Long.MIN_VALUE));
+        Require.that("above", set.countAbove(Long.MAX_VALUE) == 0, "countAbove(Long.MAX_VALUE) did not return 0.");
         Require.refused("add() beyond Long.MAX_VALUE", ArithmeticException.class, () -> set.add("max", 1));
         Require.refused("add() below Long.MIN_VALUE", ArithmeticException.class, () -> set.add(longest, -1));
         Require.matches(
@@ -545,4 +533,24 @@ final class RankedSets {
                 2,
                 set.size());
     }
+
+    @Test
+    @Check(
+            id = "A6",
+            title = "Random operations with extreme and invalid arguments",
+            points = 1,
+            schedules = 0,
+            keeps = "generated inputs find what the scripted tests miss, as assay stress does")
+    @AlsoRuns(stress = "Libraries#rankedSet", schedules = 12)
+    void extremes() {}
+
+    @Test
+    @Check(
+            id = "A7",
+            title = "Answers stay current while two sets fill up and drain",
+            points = 4,
+            schedules = 0,
+            keeps = "generated inputs find what the scripted tests miss, as assay stress does")
+    @AlsoRuns(stress = "Libraries#turnover", schedules = 10)
+    void turnover() {}
 }

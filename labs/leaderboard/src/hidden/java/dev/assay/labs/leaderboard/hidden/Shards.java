@@ -122,8 +122,8 @@ final class Shards {
     @Check(
             id = "E1",
             title = "Bands: contents, top k, ranks and call counts, with concurrent readers",
-            points = 4,
-            schedules = 40)
+            points = 3,
+            schedules = 25)
     void bands(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> moves(solution, schedule, false));
     }
@@ -132,7 +132,7 @@ final class Shards {
     @Check(
             id = "E2",
             title = "Hash: contents, top k, ranks and call counts, with concurrent readers",
-            points = 4,
+            points = 3,
             schedules = 40,
             keeps = "a board by the book; the tests after it show the same mistakes later, among faults")
     void hashed(LeaderboardSolution solution, Schedules schedules) {
@@ -143,9 +143,8 @@ final class Shards {
     @Check(
             id = "E3",
             title = "Totals stay exact when failed or timed-out calls are retried",
-            points = 3,
-            schedules = 40)
-    @AlsoRuns(stress = "ShardedBoards#moves", schedules = 6, submitted = {"bands", "hashed"})
+            points = 2,
+            schedules = 20)
     void repeated(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (boolean isHashed : new boolean[] {false, true}) {
@@ -215,8 +214,8 @@ final class Shards {
     @Check(
             id = "E4",
             title = "A crash between the two calls of a move does not lose the user",
-            points = 4,
-            schedules = 6)
+            points = 2,
+            schedules = 2)
     void crashes(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (boolean isHashed : new boolean[] {false, true}) {
@@ -308,4 +307,24 @@ final class Shards {
             Require.refused("No bands", IllegalArgumentException.class, () -> solution.bands(List.of(), List.of()));
         });
     }
+
+    @Test
+    @Check(
+            id = "E6",
+            title = "Random moves with extreme totals and arguments",
+            points = 1,
+            schedules = 0,
+            keeps = "generated inputs find what the scripted tests miss, as assay stress does")
+    @AlsoRuns(stress = "ShardedBoards#moves", schedules = 10, submitted = {"bands", "hashed"})
+    void extremes() {}
+
+    @Test
+    @Check(
+            id = "E7",
+            title = "No user is lost or listed twice while moves overlap or are unfinished",
+            points = 4,
+            schedules = 0,
+            keeps = "the only test in which several moves overlap or stay unfinished")
+    @AlsoRuns(stress = "ShardedBoards#interrupted", schedules = 40, submitted = {"bands", "hashed"})
+    void interrupted() {}
 }

@@ -134,6 +134,10 @@ final class CountingTest {
             for (int i = 0; i < 3; i++) {
                 arena.win("before" + i, "u0", 1);
             }
+            if (schedule.includes("other months")) {
+                arena.append(new ScoreEvent("!", "u0", 5_000, 1_767_225_599_999L)); // the last millisecond of 2025
+                arena.append(new ScoreEvent("~".repeat(100), "u0", 1, 4_102_444_799_999L)); // and that of 2099
+            }
             arena.world().runFor(3_000);
             server.crash();
             for (int i = 0; i < 4; i++) {

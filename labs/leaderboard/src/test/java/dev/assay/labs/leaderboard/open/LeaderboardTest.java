@@ -21,6 +21,8 @@ import dev.assay.labs.leaderboard.testbed.SortedList;
 import dev.assay.labs.leaderboard.testbed.Truth;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
+import dev.assay.simulator.service.Fault;
+import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.Instance;
 import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.Request;
@@ -168,7 +170,22 @@ final class LeaderboardTest {
                     expected, ask(arena, a, service -> service.top(JANUARY, 10)));
             Require.equal("board", "With two instances that read the same 12 events, top() on instance b",
                     expected, ask(arena, b, service -> service.top(JANUARY, 10)));
+            if (schedule.includes("slow instance")) {
+                slowInstance(solution, schedule);
+            }
         });
+    }
+
+    private static void slowInstance(LeaderboardSolution solution, Schedule schedule) {
+        Faults pauses = Faults.streak(call -> call.instance().equals("b") && call.port().equals("log"),
+                read -> read < 4, new Fault.Pause(1_000));
+        Arena arena = CountingTest.arena(solution, schedule, pauses, LeaderboardConfig.standard());
+        arena.counting("a");
+        arena.counting("b");
+        arena.world().runFor(500);
+        arena.win("e0", "u0", 5);
+        arena.world().runFor(9_000);
+        Truth.of(arena).requireAtRest(arena, "After instance a stored an event while instance b was paused");
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.assay.labs.leaderboard.LeaderboardConfig;
 import dev.assay.labs.leaderboard.LeaderboardSolution;
 import dev.assay.labs.leaderboard.ScoreEvent;
 import dev.assay.labs.leaderboard.testbed.Arena;
+import dev.assay.labs.leaderboard.testbed.Situation;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
@@ -33,6 +34,7 @@ final class Games {
                 * 86_400_000;
         users = Libraries.names(random, Draw.oneOf(random, 3, 8, 16));
         arena = new Arena(solution, solution, new World(setup), setup.schedule(), config, monthEnd - untilMonthEnd);
+        Situation.watch(arena);
     }
 
     static World.Setup setup(LeaderboardSolution solution, Schedule schedule, Faults faults) {

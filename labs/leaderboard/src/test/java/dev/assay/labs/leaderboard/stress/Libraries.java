@@ -10,10 +10,13 @@ import dev.assay.labs.leaderboard.RankedSet;
 import dev.assay.labs.leaderboard.ScoreCodec;
 import dev.assay.labs.leaderboard.testbed.Arena;
 import dev.assay.labs.leaderboard.testbed.Costs;
+import dev.assay.labs.leaderboard.testbed.Situation;
 import dev.assay.labs.leaderboard.testbed.SortedList;
 import dev.assay.simulator.Draw;
+import dev.assay.simulator.LastQuery;
 import dev.assay.simulator.RandomStream;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongSupplier;
@@ -24,6 +27,15 @@ import org.junit.jupiter.api.Test;
 @Part(id = Part.STRESS, title = "Stress")
 final class Libraries {
     private static final double EXACT_END = 0x1p53;
+
+    private enum Change {
+        SET,
+        REMOVE,
+        ADD
+    }
+
+    /** The arguments for one call of each query. */
+    private record Query(String name, long score, long from, int count, int above) {}
 
     /** Distinct valid names, short and long. */
     static List<String> names(RandomStream random, int count) {
@@ -51,7 +63,11 @@ final class Libraries {
             for (int step = 1; step <= 250; step++) {
                 String after = "After step " + step + ", "
                         + change(set, list, random, Draw.from(random, names), scores.getAsLong()) + ": ";
-                compare(set, list, random, after, Draw.from(random, names), scores.getAsLong());
+                String name = Draw.from(random, names);
+                long score = scores.getAsLong();
+                long from =
+                        random.chance(50) ? Draw.scaled(random, 0, Long.MAX_VALUE) : random.nextInt(list.size() + 2);
+                compare(set, list, after, new Query(name, score, from, count(random), count(random)));
             }
             Require.matches(
                     "order",
@@ -62,14 +78,65 @@ final class Libraries {
         });
     }
 
+    @Test
+    @Check(
+            id = "X8",
+            title = "Two ranked sets fill up and drain, and each query is repeated after a change",
+            schedules = 2)
+    void turnover(LeaderboardSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("operations");
+            List<String> names = new ArrayList<>(Season.similar("ann"));
+            names.addAll(names(random, Draw.oneOf(random, 0, 0, 60)));
+            long unit = Draw.oneOf(random, 1L, 1_000L, 1L << 32);
+            LongSupplier scores = () -> unit * random.nextLong(-2, 3) + random.nextInt(2);
+            List<RankedSet> sets = List.of(solution.rankedSet(), solution.rankedSet());
+            List<SortedList> lists = List.of(new SortedList(), new SortedList());
+            LastQuery last = new LastQuery();
+            String[] after = {""};
+            for (int step = 0; step < 400; step++) {
+                int which = random.chance(100) ? 1 : 0;
+                RankedSet set = sets.get(which);
+                SortedList list = lists.get(which);
+                boolean drains = step % 200 >= 130 && list.size() > 0;
+                String name = Draw.from(random, drains ? list.members() : names);
+                after[0] = "After step " + step + ", "
+                        + change(
+                                set,
+                                list,
+                                drains ? Change.REMOVE : Draw.oneOf(random, Change.values()),
+                                name,
+                                scores.getAsLong())
+                        + ": ";
+                Situation.SET_EMPTIED.reachedIf(drains && list.size() == 0);
+                last.repeat();
+                Query query = new Query(
+                        Draw.from(random, names),
+                        scores.getAsLong(),
+                        Draw.scaled(random, 0, list.size()),
+                        random.nextInt(6),
+                        random.nextInt(6));
+                last.ask(() -> compare(set, list, after[0], query));
+            }
+        });
+    }
+
     private static String change(RankedSet set, SortedList list, RandomStream random, String name, long score) {
         int kind = random.nextInt(10);
-        if (kind < 4) {
+        if (kind == 6) {
+            misuse(set, random, name);
+            return "which had invalid arguments";
+        }
+        return change(set, list, kind < 4 ? Change.SET : kind < 6 ? Change.REMOVE : Change.ADD, name, score);
+    }
+
+    private static String change(RankedSet set, SortedList list, Change kind, String name, long score) {
+        if (kind == Change.SET) {
             set.set(name, score);
             list.set(name, score);
             return "set(" + name + ", " + score + ")";
         }
-        if (kind < 6) {
+        if (kind == Change.REMOVE) {
             Require.matches(
                     "remove",
                     "remove() did not return whether the member had been in the set.",
@@ -78,10 +145,7 @@ final class Libraries {
                     set.remove(name));
             return "remove(" + name + ")";
         }
-        if (kind < 7) {
-            misuse(set, random, name);
-            return "which had invalid arguments";
-        }
+
         String call = "add(" + name + ", " + score + ")";
         BigInteger old = BigInteger.valueOf(Objects.requireNonNullElse(list.score(name), 0L));
         if (old.add(BigInteger.valueOf(score)).bitLength() < Long.SIZE) {
@@ -122,8 +186,9 @@ final class Libraries {
         return random.chance(60) ? Integer.MAX_VALUE : random.nextInt(6);
     }
 
-    private static void compare(
-            RankedSet set, SortedList list, RandomStream random, String after, String name, long score) {
+    private static void compare(RankedSet set, SortedList list, String after, Query query) {
+        String name = query.name();
+        long score = query.score();
         Require.matches(
                 "size", "size() did not return the number of members.", after + "size()", list.size(), set.size());
         Require.matches(
@@ -144,15 +209,15 @@ final class Libraries {
                 after + "countAbove(" + score + ")",
                 list.countAbove(score),
                 set.countAbove(score));
-        long from = random.chance(50) ? Draw.scaled(random, 0, Long.MAX_VALUE) : random.nextInt(list.size() + 2);
-        int count = count(random);
+        long from = query.from();
+        int count = query.count();
         Require.matches(
                 "range",
                 "range() did not return the members at the requested positions, with their scores and ranks.",
                 after + "range(" + from + ", " + count + ")",
                 list.range(Math.min(from, list.size()), count),
                 set.range(from, count));
-        int above = count(random);
+        int above = query.above();
         Require.matches(
                 "around",
                 "around() did not return the member and the requested neighbours. At either end of the"
@@ -224,6 +289,12 @@ final class Libraries {
                     new Period(Long.MIN_VALUE, time, 1),
                     new Period(0, 9, 1 - time))) {
                 invalid.requireRefused(solution);
+            }
+            // Rounding errors show only at a few of the tick counts where another bit is needed, so try them all.
+            for (int bits = 1; bits <= 52; bits++) {
+                for (long ticks : new long[] {(1L << (bits - 1)) + 1, 1L << bits}) {
+                    new Period(0, ticks, 1).check(solution, random, (1L << (53 - bits)) - 1);
+                }
             }
         });
     }

@@ -1,9 +1,11 @@
 package dev.assay.labs.leaderboard.stress;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.GradedIn;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
+import dev.assay.exam.WorkloadPart;
 import dev.assay.labs.leaderboard.LeaderboardConfig;
 import dev.assay.labs.leaderboard.LeaderboardPorts;
 import dev.assay.labs.leaderboard.LeaderboardService;
@@ -17,11 +19,13 @@ import dev.assay.labs.leaderboard.testbed.Misuse;
 import dev.assay.labs.leaderboard.testbed.Pushes;
 import dev.assay.labs.leaderboard.testbed.Truth;
 import dev.assay.simulator.Draw;
+import dev.assay.simulator.LastQuery;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.FaultSwarm;
 import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.Server;
+import dev.assay.simulator.service.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -54,7 +58,9 @@ final class LiveBoards {
     }
 
     @Test
-    @Check(id = "X4", title = "Random events on several instances, with and without faults", schedules = 10)
+    @Check(id = "X4", title = "Random events on several instances, with and without faults", schedules = 5)
+    @GradedIn(part = "C9", others = true)
+    @GradedIn(part = "C12")
     void counting(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("counting");
@@ -95,14 +101,50 @@ final class LiveBoards {
             server.crash();
             arena.world().runFor(5_700);
             truth.requireAtRest(arena, "After a restart");
-            queries(games, truth, server, random);
+            List<String> months = Stream.concat(truth.monthsWithWins().stream(), Stream.of("1999-12"))
+                    .toList();
+            WorkloadPart.run("C12", () -> {
+                queries(arena, games.users, truth, server, random, months);
+                Truth.ask(arena, server, "invalid queries", Misuse::ofService);
+            });
         });
     }
 
-    private static void queries(Games games, Truth truth, Server<LeaderboardService> server, RandomStream random) {
-        Arena arena = games.arena;
-        for (String month : Stream.concat(truth.monthsWithWins().stream(), Stream.of("1999-12"))
-                .toList()) {
+    @Test
+    @Check(id = "X14", title = "Queries are repeated after each change of the board", schedules = 2)
+    void repeatedQueries(LeaderboardSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("events");
+            Season season = new Season(solution, new World(Season.setup(solution, schedule, Faults.none())), schedule);
+            Arena arena = season.arena;
+            Server<LeaderboardService> server = arena.counting("a");
+            List<String> users = new ArrayList<>(Season.similar("ann"));
+            for (int i = Draw.oneOf(random, 0, 0, 150); i > 0; i--) {
+                users.add("u" + i);
+                season.win(random, "first" + i, users.getLast());
+            }
+            arena.world().runFor(3_000);
+            LastQuery last = new LastQuery();
+            for (int step = 0; step < 20; step++) {
+                season.win(random, "e" + step, Draw.from(random, users));
+                arena.world().runFor(3_100);
+                last.repeat();
+                int number = step;
+                String month = Draw.oneOf(random, "2026-12", "2026-12", "2027-01", "2025-12");
+                last.ask(() -> queries(
+                        arena, users, Truth.of(arena), server, schedule.stream("query", number), List.of(month)));
+            }
+        });
+    }
+
+    private static void queries(
+            Arena arena,
+            List<String> users,
+            Truth truth,
+            Server<LeaderboardService> server,
+            RandomStream random,
+            List<String> months) {
+        for (String month : months) {
             List<Ranked> board = truth.board(month);
             int k = Libraries.count(random);
             Require.matches(
@@ -113,7 +155,7 @@ final class LiveBoards {
                     board.stream().limit(k).toList(),
                     Truth.ask(arena, server, "top", service -> service.top(month, k)));
             Set<String> friends = new TreeSet<>(
-                    games.users.stream().filter(user -> random.chance(500)).toList());
+                    users.stream().filter(user -> random.chance(500)).toList());
             friends.add("no-wins");
             Require.matches(
                     "friends",
@@ -122,7 +164,7 @@ final class LiveBoards {
                     "friends(" + month + ", " + friends + ", " + k + ")",
                     truth.board(month, friends::contains).stream().limit(k).toList(),
                     Truth.ask(arena, server, "friends", service -> service.friends(month, friends, k)));
-            String user = Draw.from(random, games.users);
+            String user = Draw.from(random, users);
             int own = board.stream().map(Ranked::userId).toList().indexOf(user);
             int above = Libraries.count(random);
             Require.matches(
@@ -145,7 +187,6 @@ final class LiveBoards {
                                     .toList(),
                     Truth.ask(arena, server, "around", service -> service.around(month, user, above, k)));
         }
-        Truth.ask(arena, server, "invalid queries", Misuse::ofService);
     }
 
     @Test
@@ -201,7 +242,7 @@ final class LiveBoards {
     }
 
     @Test
-    @Check(id = "X6", title = "Pushes under random settings, wins, nicknames and faults", schedules = 5)
+    @Check(id = "X6", title = "Pushes under random settings, wins, nicknames and faults", schedules = 3)
     void publishing(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("publishing");
@@ -303,7 +344,7 @@ final class LiveBoards {
                 "After a win had reached the board");
     }
 
-    private static void requirePushed(Arena arena, long millis, String when) {
+    static void requirePushed(Arena arena, long millis, String when) {
         arena.world().runFor(millis);
         if (!Truth.month(arena.now()).equals(Truth.month(arena.now() - Pushes.shownAfter(arena)))) {
             arena.world().runFor(Pushes.shownAfter(arena));

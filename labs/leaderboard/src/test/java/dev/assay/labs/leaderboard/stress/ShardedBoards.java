@@ -32,7 +32,7 @@ final class ShardedBoards {
     private static final String LOWEST_HASH = "polygenelubricants";
 
     @Test
-    @Check(id = "X7", title = "Random moves on bands and on hashed shards", schedules = 8)
+    @Check(id = "X7", title = "Random moves on bands and on hashed shards", schedules = 4)
     void moves(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("shards");
@@ -84,10 +84,19 @@ final class ShardedBoards {
                 bench.requireTop(own.nextInt(7));
             }
             bench.requireAnswers();
+            if (schedule.includes("largest k")) {
+                bench.requireTop(Integer.MAX_VALUE);
+            }
             if (!isHashed && !bench.totals().isEmpty()) {
                 bench.requireNobodyBehindGhost();
             }
         });
+    }
+
+    @Test
+    @Check(id = "X18", title = "Two processes move and read users while other moves are unfinished", schedules = 4)
+    void interrupted(LeaderboardSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> new InterruptedMoves(solution, schedule).run());
     }
 
     private static void requireBoundsChecked(

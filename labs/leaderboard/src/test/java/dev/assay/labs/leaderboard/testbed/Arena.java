@@ -3,6 +3,7 @@ package dev.assay.labs.leaderboard.testbed;
 import dev.assay.exam.Require;
 import dev.assay.kit.port.Log;
 import dev.assay.kit.port.LogEntry;
+import dev.assay.kit.port.Time;
 import dev.assay.kit.port.Topic;
 import dev.assay.labs.leaderboard.LeaderboardConfig;
 import dev.assay.labs.leaderboard.LeaderboardPorts;
@@ -54,6 +55,9 @@ public final class Arena {
     private long calledAt;
     private int batches;
     private int entriesRead;
+    private int storedEvents;
+    private long skippedMillis;
+    private long maxReadWaitMillis;
 
     /**
      * An arena without instances.
@@ -72,6 +76,8 @@ public final class Arena {
         this.log = new SimulatedLog(world, "log");
         this.push = new SimulatedPush(world, schedule, Latency.NONE);
         push.connect(Schema.CHANNEL, frame -> frames.add(new Frame((Snapshot) frame, sender, calledAt)));
+        store.onCommit(changes -> changes.forEach(change ->
+                storedEvents += change.before() == null && change.table().equals(Schema.USER_SCORE.name()) ? 1 : 0));
     }
 
     /** Adds an instance that counts all partitions, and boots it. */
@@ -105,7 +111,41 @@ public final class Arena {
             sender = life;
             calledAt = world.nowMillis();
             push.send(to, frame);
-        }, instance.clock(), config), parts);
+        }, new SkippingClock(instance.clock()), config), parts);
+    }
+
+    /** A machine's clock, plus the time that was {@linkplain #skip skipped}. */
+    private final class SkippingClock implements Time {
+        private final Time machine;
+
+        SkippingClock(Time machine) {
+            this.machine = machine;
+        }
+
+        @Override
+        public long now() {
+            return machine.now() + skippedMillis;
+        }
+
+        @Override
+        public void sleep(long millis) {
+            machine.sleep(millis);
+        }
+    }
+
+    /** Sets all clocks forward, without simulating the idle time. The rules for pushes do not allow for this. */
+    public void skip(long millis) {
+        skippedMillis += millis;
+    }
+
+    /** The longest wait that a read of the log has asked for. It delays the timeout of a lost read. */
+    public long maxReadWaitMillis() {
+        return maxReadWaitMillis;
+    }
+
+    /** How many rows have been added to {@link Schema#USER_SCORE}. */
+    public int storedEvents() {
+        return storedEvents;
     }
 
     /** The log, and how it is read. */
@@ -122,6 +162,7 @@ public final class Arena {
 
         @Override
         public <V> List<LogEntry<V>> read(Topic<V> topic, int partition, long from, int max, long waitMillis) {
+            maxReadWaitMillis = Math.max(maxReadWaitMillis, waitMillis);
             List<LogEntry<V>> read = log.read(topic, partition, from, max, waitMillis);
             batches += read.isEmpty() ? 0 : 1;
             entriesRead += read.size();
@@ -197,7 +238,7 @@ public final class Arena {
 
     /** What the clocks show. */
     public long now() {
-        return clock + world.nowMillis();
+        return clock + skippedMillis + world.nowMillis();
     }
 
     /** The world that all this is in. */

@@ -14,13 +14,13 @@ import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Request;
 import dev.assay.simulator.service.Server;
 import java.time.LocalDateTime;
+import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -92,7 +92,7 @@ public final class Truth {
     /** The period of a time in milliseconds since 1970. */
     public static String month(long millis) {
         LocalDateTime time = LocalDateTime.ofEpochSecond(Math.floorDiv(millis, 1_000L), 0, ZoneOffset.UTC);
-        return String.format(Locale.ROOT, "%04d-%02d", time.getYear(), time.getMonthValue());
+        return YearMonth.from(time).toString();
     }
 
     private List<Total> totals(String month) {
