@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 final class Algorithms {
     private static final long DAY_MS = 24L * 60 * 60 * 1_000;
 
-    private static final List<Long> PERIODS = List.of(3L, 7L, 700L, 1_000L, 60_000L, 31 * DAY_MS);
-    private static final List<Long> WINDOWS = List.of(7L, 50L, 1_000L, 60_000L, 31 * DAY_MS);
+    private static final List<Long> PERIODS = List.of(3L, 7L, 700L, 1_000L, 60_000L, DAY_MS);
+    private static final List<Long> WINDOWS = List.of(7L, 50L, 1_000L, 60_000L, DAY_MS);
     private static final long[] BAD_TIMES = {-1, 4_000_000_000_001L, Long.MIN_VALUE, Long.MAX_VALUE};
 
     private static <T> T oneOf(RandomStream random, List<T> list) {
@@ -44,8 +44,9 @@ final class Algorithms {
     @Check(
             id = "A1",
             title = "Token bucket: decisions, remaining and retry-after match the definition",
-            points = 4,
+            points = 3,
             schedules = 60,
+            keeps = "the token bucket on its own",
             hint = "The level starts at the capacity and rises continuously, but never above the capacity. A"
                     + " request passes if the level is at least its permits. Keep the level exact, in a long.",
             hintFor = "decision")
@@ -55,9 +56,8 @@ final class Algorithms {
             long capacity = 1 + random.nextInt(8);
             long tokens = 1 + random.nextInt(7);
             long period = oneOf(random, PERIODS);
-            Definition.tokenBucket(capacity, tokens, period)
+            Definition.tokenBucket(capacity, tokens, period).withSlack()
                     .compareAtRandom(solution.tokenBucket(capacity, tokens, period), schedule, 120, 0);
-            LimiterKind.TOKEN_BUCKET.compareInWholeRange(solution, schedule);
         });
     }
 
@@ -65,7 +65,7 @@ final class Algorithms {
     @Check(
             id = "A1b",
             title = "Token bucket: no fraction is lost, and no gap is too long",
-            points = 3,
+            points = 2,
             keeps = "fractions and long gaps alone, so that a mistake there has a sentence of its own")
     void longTokenBucket(RateLimiterSolution solution) {
         Limiter thirds = solution.tokenBucket(1, 1, 3);
@@ -82,14 +82,14 @@ final class Algorithms {
                 1_000,
                 passed);
 
-        Definition book = Definition.tokenBucket(7, 7, 1_000);
+        Definition book = Definition.tokenBucket(7, 7, 1_000).withSlack();
         Limiter drifting = solution.tokenBucket(7, 7, 1_000);
         for (long now = 0; now < 100_000; now += 141) {
             book.compare(drifting, now, 1);
         }
 
         for (long gap : List.of(25 * DAY_MS, 35 * DAY_MS, 36_500 * DAY_MS)) {
-            Definition rare = Definition.tokenBucket(5, 3, 1_000);
+            Definition rare = Definition.tokenBucket(5, 3, 1_000).withSlack();
             Limiter limiter = solution.tokenBucket(5, 3, 1_000);
             for (long now = 1_000; now <= 1_000 + gap; now += gap) {
                 for (int i = 0; i < 4; i++) {
@@ -123,7 +123,8 @@ final class Algorithms {
             id = "A2",
             title = "Leaking bucket: which requests are accepted, when they leave, and how many wait",
             points = 4,
-            schedules = 60,
+            schedules = 20,
+            keeps = "the leaking bucket on its own",
             hint = "A request leaves at max(now, last departure + drainEvery), and waits until then. It is dropped"
                     + " if as many requests as the capacity are waiting, and then changes nothing.",
             hintFor = {"decision", "departure", "waiting"})
@@ -131,7 +132,7 @@ final class Algorithms {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("bucket");
             int capacity = 1 + random.nextInt(6);
-            long every = random.chance(100) ? 31 * DAY_MS : 1 + random.nextInt(50);
+            long every = random.chance(100) ? DAY_MS : 1 + random.nextInt(50);
             Departures book = new Departures(capacity, every);
             LeakingBucket bucket = solution.leakingBucket(capacity, every);
             long now = random.nextInt(100) + (random.chance(500) ? 0 : Definition.TODAY_MS);
@@ -151,9 +152,8 @@ final class Algorithms {
     @Check(
             id = "A2b",
             title = "Leaking bucket: a burst, an idle time, another burst",
-            points = 2,
+            points = 1,
             keeps = "the picture of the handout; A2 finds the same by chance")
-    @AlsoRuns(stress = "AlgorithmStress#leakingBucket", schedules = 8)
     void burstAfterIdle(RateLimiterSolution solution) {
         Departures book = new Departures(3, 100);
         LeakingBucket bucket = solution.leakingBucket(3, 100);
@@ -180,9 +180,8 @@ final class Algorithms {
             RandomStream random = schedule.stream("window");
             long limit = 1 + random.nextInt(6);
             long window = oneOf(random, WINDOWS);
-            Definition.fixedWindow(limit, window)
+            Definition.fixedWindow(limit, window).withSlack()
                     .compareAtRandom(solution.fixedWindow(limit, window), schedule, 150, 0);
-            LimiterKind.FIXED_WINDOW.compareInWholeRange(solution, schedule);
         });
         Limiter shortest = solution.fixedWindow(3, 1);
         Costs.ofCalls(shortest, shortest::tryAcquire);
@@ -194,6 +193,7 @@ final class Algorithms {
             title = "Sliding log: decisions, remaining and retry-after match the definition",
             points = 4,
             schedules = 60,
+            keeps = "the sliding log on its own",
             hint = "A request passes if its permits plus those admitted in (now - window, now] are at most the"
                     + " limit. Rejected requests do not count.",
             hintFor = "decision")
@@ -202,8 +202,8 @@ final class Algorithms {
             RandomStream random = schedule.stream("window");
             long limit = 1 + random.nextInt(6);
             long window = oneOf(random, WINDOWS);
-            Definition.slidingLog(limit, window).compareAtRandom(solution.slidingLog(limit, window), schedule, 150, 0);
-            LimiterKind.SLIDING_LOG.compareInWholeRange(solution, schedule);
+            Definition.slidingLog(limit, window).withSlack()
+                    .compareAtRandom(solution.slidingLog(limit, window), schedule, 150, 0);
         });
     }
 
@@ -217,8 +217,9 @@ final class Algorithms {
     @Check(
             id = "A5",
             title = "Sliding counter: decisions, remaining and retry-after match the definition",
-            points = 5,
+            points = 4,
             schedules = 80,
+            keeps = "the sliding counter on its own",
             hint = "The condition is cur*W + prev*(W - e) + (permits - 1)*W < limit*W, computed in longs. Only"
                     + " admitted permits count, and prev is 0 unless the window directly before this one had any.",
             hintFor = "decision")
@@ -227,19 +228,12 @@ final class Algorithms {
             RandomStream random = schedule.stream("window");
             long limit = 1 + random.nextInt(6);
             long window = oneOf(random, WINDOWS);
-            Definition.slidingCounter(limit, window)
+            Definition.slidingCounter(limit, window).withSlack()
                     .compareAtRandom(solution.slidingCounter(limit, window), schedule, 200, 0);
-            LimiterKind.SLIDING_COUNTER.compareInWholeRange(solution, schedule);
             // More permits than milliseconds: what one window has admitted can fill all of the next.
-            Definition.slidingCounter(20, 3)
+            Definition.slidingCounter(20, 3).withSlack()
                     .compareAtRandom(solution.slidingCounter(20, 3), schedule.part("short"), 40, 0);
         });
-        // 471,175 * 2/3 and 162,023 make just the limit; in floating point they may make a little less.
-        Definition book = Definition.slidingCounter(482_422, 21_000);
-        Limiter large = solution.slidingCounter(482_422, 21_000);
-        book.compare(large, 0, 471_175);
-        book.compare(large, 27_720, 162_023);
-        book.compare(large, 27_720, 1);
         Limiter shortest = solution.slidingCounter(3, 1);
         Costs.ofCalls(shortest, shortest::tryAcquire);
     }
@@ -248,10 +242,10 @@ final class Algorithms {
     @Check(
             id = "A5b",
             title = "Sliding counter: a limit of seven per minute, five earlier requests and three current ones",
-            points = 2,
+            points = 1,
             keeps = "the example that everybody knows")
     void knownExample(RateLimiterSolution solution) {
-        Definition book = Definition.slidingCounter(7, 60_000);
+        Definition book = Definition.slidingCounter(7, 60_000).withSlack();
         Limiter counter = solution.slidingCounter(7, 60_000);
         for (long now : new long[] {
             1_000, 2_000, 3_000, 4_000, 5_000, 61_000, 62_000, 63_000, 78_000, 78_000, 84_000, 119_999, 120_000
@@ -276,22 +270,15 @@ final class Algorithms {
             long tokens = 1 + random.nextInt(7);
             long period = oneOf(random, PERIODS);
             Limiter gcra = solution.gcra(burst, tokens, period);
-            Definition.gcra(burst, tokens, period).compareAtRandom(gcra, schedule, 120, 0);
-            LimiterKind.GCRA.compareInWholeRange(solution, schedule);
+            Definition.gcra(burst, tokens, period).withSlack().compareAtRandom(gcra, schedule, 120, 0);
             Costs.ofGcra(gcra);
         });
-        // The time multiplied by so many tokens fits a long, but not the 53 bits of a double.
-        Definition book = Definition.gcra(1_000_000, 999_983, 3);
-        Limiter fast = solution.gcra(1_000_000, 999_983, 3);
-        book.compare(fast, Definition.TODAY_MS, 1_000_000);
-        book.compare(fast, Definition.TODAY_MS + 1, 1);
     }
 
     // ---------------------------------------------------------------------------------------------------- keys, clocks
 
     @Test
-    @Check(id = "A7", title = "A limiter for each key, forgotten when it is idle", points = 4)
-    @AlsoRuns(stress = "AlgorithmStress#keyed", schedules = 10)
+    @Check(id = "A7", title = "A limiter for each key, forgotten when it is idle", points = 3)
     void keyed(RateLimiterSolution solution) {
         KeyedLimiter many = solution.keyed(() -> Definition.fixedWindow(2, 1_000_000_000), 5_000);
         OptionalLong early = OptionalLong.empty();
@@ -383,25 +370,25 @@ final class Algorithms {
     @Test
     @Check(
             id = "A8",
-            title = "A clock that steps back counts as the largest time seen; bad arguments are refused",
-            points = 3,
-            schedules = 20)
-    @AlsoRuns(stress = "AlgorithmStress#limiters", schedules = 10)
+            title = "A clock that steps back counts as the largest time seen",
+            points = 2,
+            schedules = 20,
+            keeps = "small and frequent steps of the clock")
     void clocksAndArguments(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("parameters");
             long limit = 1L << random.nextInt(3);
             long window = 1L << (4 + random.nextInt(6));
             int back = 300;
-            Definition.tokenBucket(limit, 1, window)
+            Definition.tokenBucket(limit, 1, window).withSlack()
                     .compareAtRandom(solution.tokenBucket(limit, 1, window), schedule.part("bucket"), 80, back);
-            Definition.gcra(limit, 1, window)
+            Definition.gcra(limit, 1, window).withSlack()
                     .compareAtRandom(solution.gcra(limit, 1, window), schedule.part("gcra"), 80, back);
-            Definition.fixedWindow(limit, window)
+            Definition.fixedWindow(limit, window).withSlack()
                     .compareAtRandom(solution.fixedWindow(limit, window), schedule.part("window"), 80, back);
-            Definition.slidingLog(limit, window)
+            Definition.slidingLog(limit, window).withSlack()
                     .compareAtRandom(solution.slidingLog(limit, window), schedule.part("log"), 80, back);
-            Definition.slidingCounter(limit, window)
+            Definition.slidingCounter(limit, window).withSlack()
                     .compareAtRandom(solution.slidingCounter(limit, window), schedule.part("counter"), 80, back);
             Traffic traffic = new Traffic(schedule.part("leaking"), window, 1, back);
             Departures departures = new Departures((int) limit, window);
@@ -410,6 +397,33 @@ final class Algorithms {
                 departures.compare(bucket, traffic.nextTime());
             }
         });
+    }
+
+    @Test
+    @Check(
+            id = "A9",
+            title = "Results are exact over the whole range of arguments, and bad arguments are refused",
+            points = 2,
+            schedules = 60)
+    @AlsoRuns(stress = "AlgorithmStress#limiters", schedules = 60)
+    @AlsoRuns(stress = "AlgorithmStress#leakingBucket", schedules = 40)
+    void wholeRange(RateLimiterSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            for (LimiterKind kind : LimiterKind.values()) {
+                kind.compareInWholeRange(solution, schedule);
+            }
+        });
+        // 471,175 * 2/3 and 162,023 make just the limit; in floating point they may make a little less.
+        Definition book = Definition.slidingCounter(482_422, 21_000);
+        Limiter large = solution.slidingCounter(482_422, 21_000);
+        book.compare(large, 0, 471_175);
+        book.compare(large, 27_720, 162_023);
+        book.compare(large, 27_720, 1);
+        // The time multiplied by so many tokens fits a long, but not the 53 bits of a double.
+        Definition exact = Definition.gcra(1_000_000, 999_983, 3);
+        Limiter fast = solution.gcra(1_000_000, 999_983, 3);
+        exact.compare(fast, Definition.TODAY_MS, 1_000_000);
+        exact.compare(fast, Definition.TODAY_MS + 1, 1);
         refusals(solution);
     }
 
@@ -476,4 +490,23 @@ final class Algorithms {
                     () -> make.apply(span)));
         }
     }
+
+    @Test
+    @Check(
+            id = "A10",
+            title = "Large limits under traffic that rises and falls",
+            points = 3,
+            schedules = 0)
+    @AlsoRuns(stress = "LoadStress#waves", schedules = 24)
+    void waves() {}
+
+    @Test
+    @Check(
+            id = "A11",
+            title = "Each key keeps its own limiter under random traffic and among thousands of keys",
+            points = 2,
+            schedules = 0)
+    @AlsoRuns(stress = "AlgorithmStress#keyed", schedules = 60)
+    @AlsoRuns(stress = "LoadStress#crowd", schedules = 5)
+    void manyKeys() {}
 }

@@ -19,8 +19,8 @@ final class Edge {
     @Check(
             id = "E1",
             title = "Each region learns of the others' admissions in time, despite duplicate messages",
-            points = 3,
-            schedules = 60,
+            points = 2,
+            schedules = 24,
             keeps = "copies without any cut, which is where most go wrong first")
     void duplicates(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -41,11 +41,10 @@ final class Edge {
     @Check(
             id = "E2",
             title = "Bursts in all regions at once, and messages that overtake each other",
-            points = 3,
-            schedules = 60,
+            points = 2,
+            schedules = 15,
             keeps = "bursts in all regions at one moment, in which more passes than the limit allows until they are"
                     + " told")
-    @AlsoRuns(stress = "FleetStress#edge", schedules = 8, submitted = "edge")
     void bursts(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("requests");
@@ -70,7 +69,12 @@ final class Edge {
     }
 
     @Test
-    @Check(id = "E2b", title = "Twenty keys, and messages that are a second late", points = 2, schedules = 8)
+    @Check(
+            id = "E2b",
+            title = "Twenty keys, and messages that are a second late",
+            points = 1,
+            schedules = 3,
+            keeps = "many keys under heavy reordering")
     void late(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("requests");
@@ -88,8 +92,8 @@ final class Edge {
             id = "E3",
             title = "Partitioned regions each enforce the limit alone, and agree again in the next window after"
                     + " healing",
-            points = 2,
-            schedules = 40,
+            points = 1,
+            schedules = 8,
             keeps = "regions that are cut off and come back")
     void partition(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -112,7 +116,8 @@ final class Edge {
     }
 
     @Test
-    @Check(id = "E4", title = "Few messages, and memory for a few windows", points = 2, schedules = 5)
+    @Check(id = "E4", title = "Few messages, and memory for a few windows", points = 2, schedules = 2)
+    @AlsoRuns(stress = "FleetStress#economy", schedules = 6, submitted = "edge")
     void economy(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("requests");
@@ -131,4 +136,14 @@ final class Edge {
             edge.requireMemoryWithin(early);
         });
     }
+
+    @Test
+    @Check(
+            id = "E5",
+            title = "Regions report in time and use every report, on random networks and with many keys",
+            points = 4,
+            schedules = 0)
+    @AlsoRuns(stress = "FleetStress#edge", schedules = 16, submitted = "edge")
+    @AlsoRuns(stress = "FleetStress#reports", schedules = 60, submitted = "edge")
+    void randomNetworks() {}
 }

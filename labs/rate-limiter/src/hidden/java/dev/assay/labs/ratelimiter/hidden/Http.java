@@ -50,7 +50,8 @@ final class Http {
     @Check(
             id = "C1",
             title = "Status and headers of each kind of verdict",
-            points = 3,
+            points = 4,
+            keeps = "each kind of verdict on its own",
             hint = "Compare your response with the four cases in the Javadoc of HttpGate. A header that is not"
                     + " listed for a case must be absent.",
             hintFor = "http")
@@ -72,8 +73,11 @@ final class Http {
     }
 
     @Test
-    @Check(id = "C2", title = "Retry times are in whole seconds, and never too short", points = 3)
-    @AlsoRuns(stress = "RuleStress#http", schedules = 20, submitted = "httpGate")
+    @Check(
+            id = "C2",
+            title = "Retry times are in whole seconds, and never too short",
+            points = 1,
+            keeps = "waits on both sides of a whole second")
     void waits(RateLimiterSolution solution) {
         long[] millis = {1, 499, 500, 999, 1_000, 1_001, 1_999, 2_000, 59_999, 60_001, 86_400_000, 2_678_400_000L};
         for (long wait : millis) {
@@ -96,4 +100,14 @@ final class Http {
                                     seconds)));
         }
     }
+
+    @Test
+    @Check(
+            id = "C3",
+            title = "Responses to random verdicts",
+            points = 1,
+            schedules = 0,
+            keeps = "the only test with random limits and waits")
+    @AlsoRuns(stress = "RuleStress#http", schedules = 40, submitted = "httpGate")
+    void randomVerdicts() {}
 }

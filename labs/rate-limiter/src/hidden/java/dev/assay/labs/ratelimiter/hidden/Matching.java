@@ -31,8 +31,12 @@ final class Matching {
     private static final List<String> VALUES = List.of("x", "y", "X");
 
     @Test
-    @Check(id = "B1", title = "The most specific rule wins", points = 5, schedules = 200)
-    @AlsoRuns(stress = "RuleStress#matching", schedules = 20)
+    @Check(
+            id = "B1",
+            title = "The most specific rule wins",
+            points = 3,
+            schedules = 60,
+            keeps = "matching without any change of the rules")
     void mostSpecific(RateLimiterSolution solution, Schedules schedules) {
         RuleMatcher matcher = solution.rules();
         schedules.forEach(schedule -> {
@@ -101,9 +105,9 @@ final class Matching {
     @Check(
             id = "B2",
             title = "Different callers never share a counter, and a caller always gets the same one",
-            points = 3,
-            schedules = 20)
-    @AlsoRuns(stress = "RuleStress#counterKeys", schedules = 8)
+            points = 2,
+            schedules = 3,
+            keeps = "two values that contain each common separator")
     void counterKeys(RateLimiterSolution solution, Schedules schedules) {
         RuleMatcher matcher = solution.rules();
         Rule users = perUser("api", null, Algorithm.FIXED_WINDOW, 5, 1_000);
@@ -243,7 +247,11 @@ final class Matching {
     }
 
     @Test
-    @Check(id = "B3", title = "A list of rules is refused as a whole if one rule is invalid", points = 2)
+    @Check(
+            id = "B3",
+            title = "A list of rules is refused as a whole if one rule is invalid",
+            points = 1,
+            keeps = "each kind of invalid rule on its own")
     void allOrNothing(RateLimiterSolution solution, Schedules schedules) {
         List<Rule> invalid = List.of(
                 new Rule("api", List.of(), Algorithm.FIXED_WINDOW, 0, 1_000),
@@ -318,9 +326,9 @@ final class Matching {
     @Check(
             id = "B4",
             title = "New rules apply after the refresh interval, and old ones stay while the source is down",
-            points = 4,
-            schedules = 20)
-    @AlsoRuns(stress = "RuleStress#cache", schedules = 6, submitted = "ruleCache")
+            points = 2,
+            schedules = 8,
+            keeps = "the refresh interval without invalid lists")
     void refreshes(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("changes");
@@ -368,4 +376,34 @@ final class Matching {
             cache.requireFewLoads();
         });
     }
+
+    @Test
+    @Check(
+            id = "B5",
+            title = "Requests are matched against random and changing rules",
+            points = 2,
+            schedules = 0)
+    @AlsoRuns(stress = "RuleStress#matching", schedules = 40)
+    @AlsoRuns(stress = "SimilarRules#matching", schedules = 60)
+    void changingRules() {}
+
+    @Test
+    @Check(
+            id = "B6",
+            title = "Similar callers and rules get different counters",
+            points = 2,
+            schedules = 0)
+    @AlsoRuns(stress = "RuleStress#counterKeys", schedules = 40)
+    @AlsoRuns(stress = "SimilarRules#counterKeys", schedules = 1)
+    void similarCallers() {}
+
+    @Test
+    @Check(
+            id = "B7",
+            title = "The rule cache follows random changes, invalid lists and long outages",
+            points = 2,
+            schedules = 0)
+    @AlsoRuns(stress = "RuleStress#cache", schedules = 10, submitted = "ruleCache")
+    @AlsoRuns(stress = "SimilarRules#cache", schedules = 30, submitted = "ruleCache")
+    void changingSource() {}
 }

@@ -59,11 +59,9 @@ final class Shared {
     @Check(
             id = "D1",
             title = "Exactly as many requests as the limit allows pass, however machines interleave",
-            points = 6,
-            schedules = 100,
+            points = 4,
+            schedules = 30,
             keeps = "the race by itself, at one limit and in one window")
-    @AlsoRuns(stress = "FleetStress#oneByOne", schedules = 6, submitted = "distributed")
-    @AlsoRuns(stress = "FleetStress#races", schedules = 15, submitted = "distributed")
     void exactlyTheLimit(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("fleet");
@@ -119,7 +117,12 @@ final class Shared {
     }
 
     @Test
-    @Check(id = "D2", title = "Costs, rules and callers do not interfere with each other", points = 3, schedules = 60)
+    @Check(
+            id = "D2",
+            title = "Costs, rules and callers do not interfere with each other",
+            points = 2,
+            schedules = 30,
+            keeps = "exact verdicts of a fixed window without faults")
     void costsAndCallers(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("fleet");
@@ -173,7 +176,12 @@ final class Shared {
     }
 
     @Test
-    @Check(id = "D3", title = "A sliding log that machines share", points = 4, schedules = 80)
+    @Check(
+            id = "D3",
+            title = "A sliding log that machines share",
+            points = 3,
+            schedules = 25,
+            keeps = "exact verdicts of a sliding log without faults")
     void slidingLog(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("fleet");
@@ -227,7 +235,12 @@ final class Shared {
     }
 
     @Test
-    @Check(id = "D4", title = "The store's clock counts, not the machine's", points = 3, schedules = 60)
+    @Check(
+            id = "D4",
+            title = "The store's clock counts, not the machine's",
+            points = 2,
+            schedules = 30,
+            keeps = "skewed clocks without any other fault")
     void skewedClocks(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("fleet");
@@ -256,8 +269,9 @@ final class Shared {
     @Check(
             id = "D5",
             title = "Machines that die leave nothing behind, and slow traffic is never rejected",
-            points = 3,
-            schedules = 60)
+            points = 2,
+            schedules = 60,
+            keeps = "steady traffic for many windows")
     void nothingIsLeft(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("fleet");
@@ -303,8 +317,9 @@ final class Shared {
     @Check(
             id = "D6",
             title = "If the store does not reply, requests pass promptly and are marked as degraded",
-            points = 3,
-            schedules = 40)
+            points = 2,
+            schedules = 14,
+            keeps = "timeouts without any other fault")
     void degraded(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("fleet");
@@ -340,6 +355,7 @@ final class Shared {
             title = "One round trip for each check",
             points = 2,
             schedules = 10,
+            keeps = "the number of round trips on its own",
             hint = "A script that you pass to atomically() can read, decide and write in one round trip.",
             hintFor = "calls")
     void oneRoundTrip(RateLimiterSolution solution, Schedules schedules) {
@@ -366,4 +382,24 @@ final class Shared {
                             + " or none.");
         });
     }
+
+    @Test
+    @Check(
+            id = "D8",
+            title = "Random requests, in turn and racing, while calls are lost and machines crash",
+            points = 3,
+            schedules = 0,
+            keeps = "the only test in which racing checks take effect after their timeout")
+    @AlsoRuns(stress = "FleetStress#oneByOne", schedules = 6, submitted = "distributed")
+    @AlsoRuns(stress = "FleetStress#races", schedules = 50, submitted = "distributed")
+    void randomRequests() {}
+
+    @Test
+    @Check(
+            id = "D9",
+            title = "Similar callers share a store through timeouts, restarts and rerun scripts",
+            points = 4,
+            schedules = 0)
+    @AlsoRuns(stress = "FleetStress#histories", schedules = 80, submitted = "distributed")
+    void histories() {}
 }

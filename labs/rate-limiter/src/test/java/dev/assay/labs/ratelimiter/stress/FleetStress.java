@@ -9,19 +9,26 @@ import dev.assay.labs.ratelimiter.Algorithm;
 import dev.assay.labs.ratelimiter.Descriptor;
 import dev.assay.labs.ratelimiter.RateLimiterSolution;
 import dev.assay.labs.ratelimiter.Rule;
+import dev.assay.labs.ratelimiter.testbed.Definition;
 import dev.assay.labs.ratelimiter.testbed.EdgeMonitor;
+import dev.assay.labs.ratelimiter.testbed.EdgeReports;
 import dev.assay.labs.ratelimiter.testbed.Fleet;
+import dev.assay.labs.ratelimiter.testbed.SharedHistory;
 import dev.assay.labs.ratelimiter.testbed.SharedRequests;
 import dev.assay.labs.ratelimiter.testbed.SharedRules;
 import dev.assay.simulator.Draw;
+import dev.assay.simulator.FinalAudit;
 import dev.assay.simulator.LinkOptions;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.FaultSwarm;
+import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.SimulatedCounters;
 import dev.assay.simulator.service.World;
 import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -151,10 +158,12 @@ final class FleetStress {
     void economy(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             EdgeMonitor edge = new EdgeMonitor(solution, 3, 100, 500, 200, 10, LinkOptions.LAN, schedule);
+            // Region 0 may have no requests of its own, and must still drop old counts.
+            boolean onlyListens = schedule.choose(2, "only listens") == 1;
             long slotsOfOneWindow = 0;
             for (int window = 10; window < 24; window++) {
                 for (int step = 0; step < 50; step++) {
-                    edge.request(step % 3, window + ":" + step % 10);
+                    edge.request(onlyListens ? 1 + step % 2 : step % 3, window + ":" + step % 10);
                     if (window == 10 && step == 49) {
                         slotsOfOneWindow = edge.slots();
                     }
@@ -163,6 +172,131 @@ final class FleetStress {
             }
             edge.requireFewMessages();
             edge.requireMemoryWithin(slotsOfOneWindow);
+        });
+    }
+
+    @Test
+    @Check(
+            id = "X19",
+            title = "Similar callers share a store through timeouts, restarts and rerun scripts",
+            schedules = 6)
+    void histories(RateLimiterSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("history");
+            long window = Draw.oneOf(random, 300L, 1_500L, 60_000L, 172_800_000L);
+            long limit = random.chance(50) ? 1_100 : Draw.oneOf(random, 2, 3, 5, 14, 30, 130);
+            Rule rule = new Rule(
+                    "api",
+                    List.of(new Descriptor("user", null)),
+                    Draw.oneOf(random, Algorithm.values()),
+                    limit,
+                    window);
+            Rule other = new Rule(
+                    "api",
+                    rule.descriptors(),
+                    Draw.oneOf(random, Algorithm.values()),
+                    limit + random.nextInt(2),
+                    window / Draw.oneOf(random, 1, 3));
+            String user = random.chance(300) && schedule.includes("long name") ? "a".repeat(300) : "ann";
+            List<SharedHistory.Caller> callers = List.of(
+                    new SharedHistory.Caller(rule, user),
+                    new SharedHistory.Caller(other, user),
+                    new SharedHistory.Caller(rule, Draw.from(random, Draw.confusables(user, ":"))));
+            SharedHistory history =
+                    new SharedHistory(solution, schedule, Draw.oneOf(random, 0L, window / 3, 3 * window));
+            World world = history.fleet().world();
+            world.runFor(Definition.TODAY_MS);
+            IntPredicate isDown = random.chance(250) ? Draw.streak(random, 20, 24) : _ -> false;
+            int faultPermille = Draw.oneOf(random, 0, 100, 300);
+            for (int step = 0; step < 70; step++) {
+                if (schedule.includes("check", step)) {
+                    RandomStream move = schedule.stream("check", step);
+                    world.runFor(gapMillis(move, world.nowMillis(), window));
+                    SharedHistory.Caller caller = move.chance(600) ? callers.getFirst() : Draw.from(move, callers);
+                    Fault fault = !move.chance(faultPermille)
+                            ? Faults.NONE
+                            : Draw.oneOf(
+                                    move,
+                                    new Fault.LostRequest(),
+                                    new Fault.LostReply(),
+                                    new Fault.CrashBefore(),
+                                    new Fault.CrashAfter(),
+                                    new Fault.Pause(Draw.scaled(move, 1, window)));
+                    history.check(
+                            isDown.test(step) ? 0 : move.nextInt(2),
+                            Stream.of(caller.rule(), rule).distinct().toList(),
+                            caller,
+                            Draw.oneOf(move, 1L, Draw.scaled(move, 1, limit + 1), move.nextLong(1, limit / 2 + 1)),
+                            isDown.test(step) ? new Fault.LostRequest() : fault,
+                            move.chance(150) && schedule.includes("reruns"));
+                }
+            }
+            new FinalAudit(world::runFor)
+                    .readBack(
+                            callers, caller -> history.check(0, List.of(caller.rule()), caller, 1, Faults.NONE, false))
+                    .runAfter(0, window - 1);
+            if (random.chance(500)) {
+                history.check(
+                        1, List.of(rule), new SharedHistory.Caller(rule, "greedy"), limit + 1, Faults.NONE, false);
+            }
+            world.runFor(2 * window);
+            SharedRules.requireNothingLeft(history.fleet());
+        });
+    }
+
+    /** Mostly no wait or a short one; otherwise up to the edge of a window, one window, or several. */
+    private static long gapMillis(RandomStream random, long now, long window) {
+        return random.chance(850)
+                ? Draw.oneOf(random, 0L, 0L, 1L, random.nextLong(0, window / 3))
+                : Draw.oneOf(
+                                random,
+                                window - now % window,
+                                window - now % window,
+                                window,
+                                random.nextLong(1, 5 * window))
+                        + random.nextLong(-1, 2);
+    }
+
+    @Test
+    @Check(
+            id = "X20",
+            title = "Edge regions report many keys in time, and use every report that arrives",
+            schedules = 4)
+    void reports(RateLimiterSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("reports");
+            int crowdAt = random.chance(150) ? random.nextInt(100) : -1;
+            int regions = crowdAt >= 0 ? 2 : Draw.oneOf(random, 2, 3, 3, 6);
+            long sync = Draw.oneOf(random, 20L, 100L, 3_000L);
+            long window = sync * Draw.oneOf(random, 7, 25, 40, 63) / 10;
+            long limit = Draw.oneOf(random, 1, 2, 4, 7, 7, crowdAt >= 0 ? 1 : 140);
+            long delay = Draw.oneOf(random, 1L, sync / 2, 3 * sync);
+            LinkOptions links = LinkOptions.delay(MICROS_PER_MILLI, delay * MICROS_PER_MILLI)
+                    .withDuplicates(400, Draw.oneOf(random, 1, 6) * window * MICROS_PER_MILLI)
+                    .withLoss(Draw.oneOf(random, 0, 0, 300));
+            EdgeMonitor edge = new EdgeMonitor(solution, regions, limit, window, sync, delay, links, schedule);
+            edge.freshFrom(Long.MAX_VALUE);
+            EdgeReports reports = new EdgeReports(edge, limit, window, sync);
+            List<String> keys = List.of("key", "key", Draw.from(random, Draw.confusables("key", ":|")));
+            for (int step = 0; step < 100; step++) {
+                if (schedule.includes("request", step)) {
+                    RandomStream move = schedule.stream("request", step);
+                    int region = move.nextInt(regions);
+                    String key = Draw.from(move, keys);
+                    for (long i = move.chance(80) ? limit : 1; i > 0; i--) {
+                        reports.request(region, key);
+                    }
+                    if (step == crowdAt) {
+                        IntStream.range(0, 1_100).forEach(i -> reports.request(region, "crowd" + i));
+                        edge.runFor(sync + 2);
+                        IntStream.range(0, 100).forEach(i -> reports.request(i % 2, "crowd" + 11 * i));
+                    }
+                    edge.runFor(move.chance(400) ? gapMillis(move, edge.now(), window) : move.nextLong(0, sync / 2));
+                }
+            }
+            edge.runFor(sync + 2);
+            reports.requireReported();
+            edge.requireFewMessages();
         });
     }
 }

@@ -72,11 +72,6 @@ final class RuleStress {
     @Test
     @Check(id = "X5", title = "Random requests are matched against random rules", schedules = 30)
     void matching(RateLimiterSolution solution, Schedules schedules) {
-        Comparator<Rule> specificity = Comparator.<Rule>comparingInt(
-                        rule -> rule.descriptors().size())
-                .thenComparingLong(rule -> rule.descriptors().stream()
-                        .filter(one -> one.value() != null)
-                        .count());
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("rules");
             RuleMatcher matcher = solution.rules();
@@ -88,23 +83,36 @@ final class RuleStress {
                         .filter(_ -> random.chance(800))
                         .forEach(key -> attributes.put(key, Draw.from(random, values)));
                 Request request = new Request("api", attributes, 1);
-                Optional<Rule> match = matcher.match(rules, request);
-                List<Rule> fitting =
-                        rules.stream().filter(rule -> fits(rule, request)).toList();
-                // Among equally specific rules, the earlier one stays.
-                Optional<Rule> best =
-                        fitting.stream().reduce((one, next) -> specificity.compare(next, one) > 0 ? next : one);
-                if (!best.equals(match)) {
-                    throw Violation.of(
-                            "rule",
-                            "match() did not return the most specific rule that matches the request.",
-                            "match() for " + Describe.request(request) + " must be " + Describe.match(best)
-                                    + ", but was "
-                                    + Describe.match(match) + ". The matching rules, in their order, are "
-                                    + Describe.rules(fitting) + ".");
-                }
+                requireMatch(rules, request, matcher.match(rules, request));
             }
         });
+    }
+
+    static Optional<Rule> best(List<Rule> rules, Request request) {
+        Comparator<Rule> specificity = Comparator.<Rule>comparingInt(
+                        rule -> rule.descriptors().size())
+                .thenComparingLong(rule -> rule.descriptors().stream()
+                        .filter(one -> one.value() != null)
+                        .count());
+        // Among equally specific rules, the earlier one stays.
+        return rules.stream()
+                .filter(rule -> fits(rule, request))
+                .reduce((one, next) -> specificity.compare(next, one) > 0 ? next : one);
+    }
+
+    static void requireMatch(List<Rule> rules, Request request, Optional<Rule> match) {
+        Optional<Rule> best = best(rules, request);
+        if (!best.equals(match)) {
+            List<Rule> fitting =
+                    rules.stream().filter(rule -> fits(rule, request)).toList();
+            throw Violation.of(
+                    "rule",
+                    "match() did not return the most specific rule that matches the request.",
+                    "match() for " + Describe.request(request) + " must be " + Describe.match(best)
+                            + ", but was "
+                            + Describe.match(match) + ". The matching rules, in their order, are "
+                            + Describe.rules(fitting) + ".");
+        }
     }
 
     /** What a counter belongs to. */
@@ -168,7 +176,7 @@ final class RuleStress {
         });
     }
 
-    private static Rule invalid(RandomStream random) {
+    static Rule invalid(RandomStream random) {
         long belowOne = Draw.oneOf(random, 0L, -1L);
         List<Descriptor> repeated = Draw.shuffled(
                 random, List.of(new Descriptor("user", "x"), new Descriptor("ip", null), new Descriptor("user", null)));

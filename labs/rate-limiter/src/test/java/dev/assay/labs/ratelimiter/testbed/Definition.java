@@ -37,9 +37,10 @@ public abstract class Definition implements Limiter {
     private final List<Pass> passes = new ArrayList<>();
     private long seen;
     private boolean isShared;
+    private long slack;
 
-    /** Permits that were admitted at a time. */
-    record Pass(long time, long permits) {}
+    /** Permits that were admitted at a time, and the total of all permits up to and including them. */
+    record Pass(long time, long permits, long total) {}
 
     /**
      * A definition.
@@ -96,14 +97,18 @@ public abstract class Definition implements Limiter {
         require("API", decision != null, call, " returned null.");
         if (decision instanceof Allowed allowed) {
             require("decision", allows(seen, permits), call, " allowed a request that it had to reject.");
-            passes.add(new Pass(seen, permits));
+            passes.add(new Pass(seen, permits, totalUpTo(passes, seen) + permits));
             long left = allowed.remaining();
             require(
                     "remaining",
-                    left == 0 || (left > 0 && allows(seen, left)),
+                    left >= 0 && (left <= slack || allows(seen, left - slack)),
                     call,
                     " reported more remaining permits than were left, or a negative number.");
-            require("remaining", !allows(seen, left + 1), call, " reported fewer remaining permits than were left.");
+            require(
+                    "remaining",
+                    !allows(seen, left + 1 + slack),
+                    call,
+                    " reported fewer remaining permits than were left.");
         } else if (decision instanceof Rejected rejected) {
             require("decision", !allows(seen, permits), call, " rejected a request that it had to allow.");
             requireHonest(call, rejected.retryAfterMs());
@@ -111,6 +116,12 @@ public abstract class Definition implements Limiter {
     }
 
     private record Call(long time, long permits, Decision decision, int earlierPasses) {}
+
+    /** Accepts remaining permits and retry times that are off by one, for tests that are not about rounding. */
+    public Definition withSlack() {
+        slack = 1;
+        return this;
+    }
 
     /** Makes failures speak of {@code check()}, for a limiter that stands for machines with a shared store. */
     Definition shared() {
@@ -129,17 +140,17 @@ public abstract class Definition implements Limiter {
         }
         require(
                 "retry-after",
-                retry >= 1 && retry < Long.MAX_VALUE / 2,
+                retry >= 1 - slack && retry < Long.MAX_VALUE / 2,
                 call,
                 " gave a retry time below 1 ms, or NEVER, for a request that would be allowed later.");
         require(
                 "retry-after",
-                allows(seen + retry, call.permits()),
+                allows(seen + retry + slack, call.permits()),
                 call,
                 " gave a retry time that was too short: the request would be rejected again.");
         require(
                 "retry-after",
-                !allows(seen + retry - 1, call.permits()),
+                retry <= slack || !allows(seen + retry - 1 - slack, call.permits()),
                 call,
                 " gave a retry time that was too long: the request would be allowed earlier.");
     }
@@ -194,7 +205,7 @@ public abstract class Definition implements Limiter {
         if (!allows(seen, permits)) {
             return new Rejected(Rejected.NEVER);
         }
-        passes.add(new Pass(seen, permits));
+        passes.add(new Pass(seen, permits, totalUpTo(passes, seen) + permits));
         return new Allowed(remaining(seen));
     }
 
@@ -260,10 +271,17 @@ public abstract class Definition implements Limiter {
     }
 
     private static long sum(List<Pass> passes, long from, long to) {
-        long sum = 0;
-        for (int i = passes.size() - 1; i >= 0 && passes.get(i).time() >= from; i--) {
-            sum += passes.get(i).time() <= to ? passes.get(i).permits() : 0;
+        return totalUpTo(passes, to) - totalUpTo(passes, from - 1);
+    }
+
+    private static long totalUpTo(List<Pass> passes, long time) {
+        int count = 0;
+        for (int more = Integer.highestOneBit(passes.size()); more > 0; more /= 2) {
+            count += count + more <= passes.size()
+                            && passes.get(count + more - 1).time() <= time
+                    ? more
+                    : 0;
         }
-        return sum;
+        return count == 0 ? 0 : passes.get(count - 1).total();
     }
 }

@@ -23,7 +23,9 @@ public final class Departures {
     }
 
     private int after(long time) {
-        return (int) departures.stream().filter(departure -> departure > time).count();
+        return (int) departures.reversed().stream()
+                .takeWhile(departure -> departure > time)
+                .count();
     }
 
     /** Offers a request to the student's bucket, and compares all that it says. */

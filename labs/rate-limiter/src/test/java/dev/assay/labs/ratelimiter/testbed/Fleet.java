@@ -1,5 +1,6 @@
 package dev.assay.labs.ratelimiter.testbed;
 
+import dev.assay.kit.port.Counters;
 import dev.assay.labs.ratelimiter.DistributedLimiter;
 import dev.assay.labs.ratelimiter.RateLimiterSolution;
 import dev.assay.labs.ratelimiter.Rule;
@@ -12,6 +13,7 @@ import dev.assay.simulator.service.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntToLongFunction;
+import java.util.function.UnaryOperator;
 
 /**
  * Machines that share limits through one store. A machine that dies starts again at once, with nothing in its memory.
@@ -35,15 +37,22 @@ public final class Fleet {
      */
     public Fleet(
             RateLimiterSolution solution, RuleMatcher rules, World world, int machines, IntToLongFunction skewMillis) {
+        this(solution, rules, world, machines, skewMillis, store -> store);
+    }
+
+    /** Machines that reach the store through a wrapper. */
+    Fleet(RateLimiterSolution solution, RuleMatcher rules, World world, int machines, IntToLongFunction skewMillis,
+            UnaryOperator<Counters> wrapper) {
         this.world = world;
         this.store = new SimulatedCounters(world);
+        Counters port = wrapper.apply(store);
         for (int machine = 0; machine < machines; machine++) {
             int number = machine;
             Instance instance = world.instance("n" + machine, skewMillis.applyAsLong(machine));
             instances.add(instance);
-            limiters.add(solution.distributed(instance.name(), store, instance.clock(), rules));
+            limiters.add(solution.distributed(instance.name(), port, instance.clock(), rules));
             instance.whenDead(
-                    () -> limiters.set(number, solution.distributed(instance.name(), store, instance.clock(), rules)));
+                    () -> limiters.set(number, solution.distributed(instance.name(), port, instance.clock(), rules)));
         }
     }
 

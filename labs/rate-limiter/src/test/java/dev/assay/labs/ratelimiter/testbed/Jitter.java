@@ -3,6 +3,7 @@ package dev.assay.labs.ratelimiter.testbed;
 import dev.assay.exam.Require;
 import dev.assay.labs.ratelimiter.RateLimiterSolution;
 import dev.assay.labs.ratelimiter.RetryPolicy;
+import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
 import java.math.BigInteger;
 import java.util.OptionalLong;
@@ -25,7 +26,10 @@ public final class Jitter {
         long least = Long.MAX_VALUE;
         long most = 0;
         for (int i = 0; i < tries; i++) {
-            long asked = i % 2 == 0 ? 0 : 30_000;
+            long asked = i % 2 == 0 ? 0 : Draw.oneOf(random, 1L, 30_000L, 604_800_000L);
+            if (i % 10 == 0) {
+                policy.nextDelayMs(random.nextInt(8), OptionalLong.of(5), random); // must not affect later calls
+            }
             OptionalLong retryAfter = asked == 0 ? OptionalLong.empty() : OptionalLong.of(asked);
             OptionalLong result = policy.nextDelayMs(attempt, retryAfter, random);
             long delay = result.orElse(-1);
@@ -33,8 +37,9 @@ public final class Jitter {
                     "retry",
                     delay >= asked && delay <= asked + span,
                     "nextDelayMs() returned no delay, or one that was not the server's delay plus 0 to min(cap, base * 2^attempt).",
-                    what + (asked == 0 ? "" : " and a server delay of 30000 ms") + " must be from " + asked + " to "
-                            + (asked + span) + " ms, but was " + (result.isEmpty() ? "empty" : delay + " ms") + ".");
+                    what + (asked == 0 ? "" : " and a server delay of " + asked + " ms") + " must be from " + asked
+                            + " to " + (asked + span) + " ms, but was " + (result.isEmpty() ? "empty" : delay + " ms")
+                            + ".");
             sum += delay - asked;
             least = Math.min(least, delay - asked);
             most = Math.max(most, delay - asked);

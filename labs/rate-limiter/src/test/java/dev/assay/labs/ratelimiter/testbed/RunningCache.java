@@ -57,6 +57,11 @@ public final class RunningCache {
         return cache.match(new Request("api", Map.of("user", "u"), 1)).map(Rule::limit);
     }
 
+    /** The rule in force for a request. */
+    public Optional<Rule> match(Request request) {
+        return cache.match(request);
+    }
+
     /** Requires at most one load per refresh interval. */
     public void requireFewLoads() {
         int loads = world.calls().size();

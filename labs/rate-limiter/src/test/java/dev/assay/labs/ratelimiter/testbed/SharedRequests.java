@@ -25,7 +25,11 @@ public final class SharedRequests {
     public void offer(ClientMoves moves, String name, int machine, Rule rule, String user, long cost) {
         Request request = new Request(rule.domain(), Map.of("user", user), cost);
         List<Asked> ofRule = asked.computeIfAbsent(rule, _ -> new ArrayList<>());
-        moves.request(name, () -> ofRule.add(new Asked(user, cost, fleet.check(machine, rules, rule, request))));
+        moves.request(name, () -> {
+            Situation.RIVAL_CHECK.reachedIf(ofRule.stream()
+                    .anyMatch(one -> one.isRunning() && one.caller().equals(user)));
+            ofRule.add(new Asked(user, cost, fleet.check(machine, rules, rule, request)));
+        });
     }
 
     /** Visits every check that has ended, with its rule. Those of a machine that died have not. */
