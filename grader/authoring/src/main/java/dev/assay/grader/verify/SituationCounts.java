@@ -48,7 +48,7 @@ public record SituationCounts(List<Row> rows) {
         return new SituationCounts(listed.stream()
                 .flatMap(situation -> bySeed.stream()
                         .map(outcomes -> row(situation, outcomes))
-                        .min(Comparator.comparing(Row::isCovered).thenComparing(Row::schedules))
+                        .min(Comparator.comparing(Row::isCovered).thenComparingInt(Row::schedules))
                         .stream())
                 .toList());
     }
