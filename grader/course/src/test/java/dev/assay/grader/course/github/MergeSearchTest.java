@@ -14,21 +14,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The ways to bring a branch's work to main, with the real git. Both have changed the same file. */
 @DisabledOnOs(OS.WINDOWS)
 class MergeSearchTest {
-    private static final String SCRIPT = """
-            cd "$0"
-            save() { git add -A; git commit -m "$1"; }
-            edit() { sed "s/^$1$/$2/" A.java > new; mv new A.java; save "$2"; }
-            on() { git checkout "$@"; }
-            squash() { on main; git merge --squash "$1"; save squash; }
-            {
-                git init -b main; git config user.name Ada; git config user.email ada@example.invalid
-                seq 20 > A.java; save start
-                on -b work; edit 1 first; edit 10 second; git branch next
-                on main; edit 20 other
-                %s
-            } >&2
-            git rev-parse main work next
-            """;
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -46,7 +31,21 @@ class MergeSearchTest {
             """)
     void findsTheWork(boolean isMerged, String commands, @TempDir Path folder) throws Exception {
         Host host = new Subprocess(Map.of("PATH", System.getenv("PATH")));
-        Host.Output made = host.run(List.of("sh", "-ec", SCRIPT.formatted(commands), folder.toString()), "");
+        Host.Output made = host.run(List.of("sh", "-ec", """
+            cd "$0"
+            save() { git add -A; git commit -m "$1"; }
+            edit() { sed "s/^$1$/$2/" A.java > new; mv new A.java; save "$2"; }
+            on() { git checkout "$@"; }
+            squash() { on main; git merge --squash "$1"; save squash; }
+            {
+                git init -b main; git config user.name Ada; git config user.email ada@example.invalid
+                seq 20 > A.java; save start
+                on -b work; edit 1 first; edit 10 second; git branch next
+                on main; edit 20 other
+                %s
+            } >&2
+            git rev-parse main work next
+            """.formatted(commands), folder.toString()), "");
         assertEquals(0, made.exitCode(), made.err());
         List<String> heads = made.out().lines().toList();
 
