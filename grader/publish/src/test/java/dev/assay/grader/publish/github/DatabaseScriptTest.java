@@ -30,7 +30,7 @@ class DatabaseScriptTest {
         try (InputStream script = GitHubRepositories.class.getResourceAsStream("database.sh")) {
             Files.copy(script, folder.resolve("database"));
         }
-        // Stands in for `assay class check`, which LostDatabaseTest and GitHubIT cover.
+        // A stub for `assay class check`, which LostDatabaseTest and GitHubIT cover.
         Files.writeString(folder.resolve("assay"), "grep -q '^SQLite format 3' \"${4-../server}\"");
         shell(0, """
                 git init -q --bare origin

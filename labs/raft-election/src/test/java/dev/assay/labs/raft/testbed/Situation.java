@@ -18,7 +18,7 @@ public enum Situation implements DangerousSituation {
     LATE_VOTE,
     @When("A candidate receives the same vote twice")
     DUPLICATE_VOTE,
-    @When("The candidate that has the vote asks again")
+    @When("The candidate that has the vote repeats its request")
     REPEATED_REQUEST,
     @When("A rival asks for a vote that was cast before the latest boot")
     RIVAL_REQUEST,
