@@ -46,7 +46,9 @@ jobs:
         id: cache
         continue-on-error: true
         with:
-          path: .cache/assay
+          path: |
+            .cache/assay/*/*
+            !.cache/assay/*/drafts
           key: assay-${{ runner.os }}-${{ runner.arch }}-${{ steps.java.outputs.version }}-${{ hashFiles('.assay/**/*.jar') }}
       # By sh, for a project that came from Windows or from a browser has lost the mark that it can be started.
       # What student code says is made inert before it is printed, so it is never a command to the runner.
@@ -64,7 +66,9 @@ jobs:
         if: ${{ !cancelled() && steps.cache.outputs.cache-hit != 'true' && hashFiles('.cache/assay/*/javac-*.aot') != '' }}
         continue-on-error: true
         with:
-          path: .cache/assay
+          path: |
+            .cache/assay/*/*
+            !.cache/assay/*/drafts
           key: ${{ steps.cache.outputs.cache-primary-key }}
       - uses: actions/upload-artifact@v7
         if: always()

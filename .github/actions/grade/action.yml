@@ -67,7 +67,9 @@ runs:
       if: steps.install.outputs.cache != ''
       continue-on-error: true
       with:
-        path: ${{ steps.install.outputs.cache }}
+        path: |
+          ${{ steps.install.outputs.cache }}/*
+          !${{ steps.install.outputs.cache }}/drafts
         key: ${{ steps.install.outputs.key }}
     - id: grade
       shell: bash
@@ -85,5 +87,7 @@ runs:
       if: always() && steps.grade.outputs.filled == 'true'
       continue-on-error: true
       with:
-        path: ${{ steps.install.outputs.cache }}
+        path: |
+          ${{ steps.install.outputs.cache }}/*
+          !${{ steps.install.outputs.cache }}/drafts
         key: ${{ steps.install.outputs.key }}

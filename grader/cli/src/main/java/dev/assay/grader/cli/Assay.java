@@ -158,6 +158,9 @@ public final class Assay {
         CommandLine command = wrong.getCommandLine();
         PrintWriter err = command.getErr();
         err.println("assay: " + withoutUrls(wrong.getMessage(), arguments));
+        if (wrong.getCause() instanceof UserFacingException) {
+            return ExitCode.USAGE; // The message has the remedy, and the help does not.
+        }
         UnmatchedArgumentException.printSuggestions(wrong, err);
         String words = command.getCommandSpec().qualifiedName();
         err.println("See: " + Terminal.program() + words.substring(command.getCommandSpec().root().name().length())

@@ -12,13 +12,17 @@ public final class DiskFailure extends RuntimeException {
     private static final Pattern REASON =
             Pattern.compile("No space left on device|Dis[ck] quota exceeded|Input/output error"
                     + "|Too many open files( in system)?|Stale (NFS )?file handle|Read-only file system|Cannot allocate memory"
-                    + "|There is not enough space on the disk");
+                    + "|File too large|There is not enough space on the disk");
 
     DiskFailure(Throwable cause) {
         super(
                 "this machine failed to read or unpack a file (%s); check its disks and the free space in the temporary folder %s"
                         .formatted(cause.getMessage(), System.getProperty("java.io.tmpdir")),
                 cause);
+    }
+
+    DiskFailure(String message, Throwable cause) {
+        super(message, cause);
     }
 
     /** Throws one if the machine has caused a failure, and otherwise returns. */

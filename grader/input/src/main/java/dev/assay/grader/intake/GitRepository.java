@@ -247,9 +247,10 @@ final class GitRepository implements AutoCloseable {
         try {
             process = git.start();
         } catch (IOException e) {
-            throw Rejected.usage(
-                    ("%s: git cannot be run on this machine; install git, or give the path of a folder" + " instead")
-                            .formatted(name));
+            throw Rejected.cannotStart(
+                    "%s: git cannot be run on this machine (%s); install git, or give the path of a folder instead"
+                            .formatted(name, e.getMessage()),
+                    e);
         }
         answers = new BufferedInputStream(process.getInputStream());
         Process started = process;

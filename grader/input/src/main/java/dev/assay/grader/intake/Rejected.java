@@ -1,5 +1,6 @@
 package dev.assay.grader.intake;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -33,6 +34,13 @@ public final class Rejected extends Exception {
 
     static Rejected usage(String message) {
         return new Rejected(Kind.USAGE, List.of(Diagnostic.error("", message)));
+    }
+
+    /** A program could not be started. A command about one submission reports that like a wrong path. */
+    static Rejected cannotStart(String message, IOException cause) {
+        Rejected rejected = usage(message);
+        rejected.initCause(new DiskFailure(message, cause));
+        return rejected;
     }
 
     static Rejected ungradable(String message) {

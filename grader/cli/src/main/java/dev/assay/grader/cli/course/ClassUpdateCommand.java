@@ -75,6 +75,11 @@ final class ClassUpdateCommand extends LabCommand {
                     + " earlier attempts are then missing. This option deletes nothing.")
     private boolean startsOver;
 
+    @Option(
+            names = "--restored",
+            description = "Continue with a backup that you have put in place of the grade database.")
+    private boolean isRestored;
+
     @Mixin
     private GitHubOptions github;
 
@@ -95,8 +100,8 @@ final class ClassUpdateCommand extends LabCommand {
         if (accepted.isEmpty() != reason.isBlank()) {
             throw usage("--accept and --reason must be given together");
         }
-        if (startsOver && isDryRun) {
-            throw usage("--start-over cannot be combined with --dry-run");
+        if ((startsOver || isRestored) && isDryRun) {
+            throw usage("--start-over and --restored cannot be combined with --dry-run");
         }
         level.validate(spec);
         CourseFile course = store.course()
@@ -113,7 +118,9 @@ final class ClassUpdateCommand extends LabCommand {
                 .map(id -> CourseChoices.withoutOptions(spec)
                         .on(program.labFolders().lab(id), store.course()))
                 .toList();
-        if (startsOver) {
+        if (isRestored) {
+            new CourseDatabase(course, place, store::say).acceptRestored();
+        } else if (startsOver) {
             new CourseDatabase(course, place, store::say).forget();
         }
         int threads = jobs.count(spec);

@@ -217,7 +217,7 @@ public final class GradeCommand extends LabCommand {
         Graded graded;
         if (lab.lacksHiddenTests()) {
             throw usage("cannot grade %s, because its hidden tests are not installed; %s".formatted(
-                    labId, "`assay check` runs the public tests"));
+                    labId, "add --public to grade without them (`assay check` runs the public tests too)"));
         }
         // Whatever ends this, nobody takes an earlier submission's grade for this one's.
         forget(folder, Set.of());

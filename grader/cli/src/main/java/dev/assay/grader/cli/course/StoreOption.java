@@ -146,10 +146,10 @@ final class StoreOption {
             try {
                 check(where);
             } catch (StoreException lost) {
-                throw usage(lost.getMessage());
+                throw new ParameterException(spec.commandLine(), lost.getMessage(), lost);
             }
             throw usage(("the grade database %s does not exist; `assay class update` or `assay class grade`"
-                    + " creates it, or use --store to select another").formatted(where));
+                    + " creates it, or use --store to select another. If it is lost, restore it from a backup").formatted(where));
         }
         return withLists(where);
     }
@@ -157,7 +157,7 @@ final class StoreOption {
     /** Throws a {@link StoreException} if the database is damaged, or the course has lost it. */
     void check(String where) throws IOException {
         if (course().isPresent()) {
-            new CourseDatabase(course, where, this::say).check();
+            new CourseDatabase(course, where, this::say).check(place != null);
         } else {
             StoreCheck.inspect(where);
         }

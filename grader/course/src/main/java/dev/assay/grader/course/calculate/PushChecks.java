@@ -124,11 +124,20 @@ final class PushChecks {
             if (branch.isDeleted() && isFollowed && !hasNoPoints) {
                 continue;
             }
+            // Points from a late push do not settle this. If a branch was on time, LATE_MERGE reports it.
+            boolean hadNoPoints = !hasNoPoints
+                    && mark.daysLate() > 0
+                    && onTimeBranch(mark).isEmpty()
+                    && mark.basis().standing().attempts().stream()
+                            .filter(Attempt::hasPoints)
+                            .allMatch(one -> one.submittedAt()
+                                    .filter(branch.pushedAt().orElse(Instant.MAX)::isBefore)
+                                    .isPresent());
             problems.add(
-                    hasNoPoints ? ProblemType.ONLY_OTHER_BRANCH : ProblemType.OTHER_BRANCH,
+                    hasNoPoints || hadNoPoints ? ProblemType.ONLY_OTHER_BRANCH : ProblemType.OTHER_BRANCH,
                     labId,
                     student,
-                    "branch " + branch.name(),
+                    "branch " + branch.name() + (hadNoPoints ? ", not counting late pushes after it" : ""),
                     Evidence.of(branch.submission()));
         }
     }

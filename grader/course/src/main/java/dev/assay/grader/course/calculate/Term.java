@@ -221,6 +221,17 @@ public final class Term {
         return policy.attempts() == Policy.Attempts.BEST;
     }
 
+    /** The last moments that are on time in a lab, for the class and for students with extensions; earliest first. */
+    public List<Instant> cutoffs(String labId) {
+        return Stream.concat(
+                        Stream.ofNullable(policy.due().get(labId)).map(due -> due.toInstant()),
+                        marks(labId).stream().flatMap(mark -> mark.basis().deadline().stream()))
+                .map(time -> time.plus(policy.grace()))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
     /** Whether work that is this many days late does not count. */
     public boolean isTooLate(int daysLate) {
         return daysLate > policy.mostDays();

@@ -39,11 +39,13 @@ import java.util.stream.Stream;
  * Stores the pushes to a lab's repositories with the times that GitHub recorded. It does not decide which of them are
  * attempts, so no grade depends on when it runs. A repository that cannot be read is recorded as a problem.
  *
+ * @param cutoffs the last moments that are on time for any student, earliest first
  * @param receive stores the sources of submissions; called from several threads
  */
 public record PushCollector(
         GitHub github,
         LabRepositories lab,
+        List<Instant> cutoffs,
         ClassStore store,
         Function<List<Upload>, List<Result>> receive,
         Consumer<String> say) {
@@ -60,8 +62,6 @@ public record PushCollector(
 
     /** A branch's last pushes may change only other files, such as a README. */
     private static final int MAX_BRANCH_PUSHES = 4;
-
-    private static final int MAX_EARLIER_VERSIONS = 5;
 
     private static final String HEADS = "refs/heads/";
     private static final String TEMPLATE_VERSION = "github template version";
@@ -216,9 +216,12 @@ public record PushCollector(
         return remote.version() + (store.history().takesTests(lab.labId()) ? " with tests" : "");
     }
 
-    /** Earlier releases did not search for merges, so they left a different version. */
+    /** A repository with branches is also read again when a deadline before its last push changes. */
     private String version(GitHub.Repository remote, List<Push.Branch> branches) {
-        return version(remote) + (branches.isEmpty() ? "" : " with merges");
+        List<Instant> passed = cutoffs.stream()
+                .filter(remote.pushedAt().orElse(Instant.MIN)::isAfter)
+                .toList();
+        return version(remote) + (branches.isEmpty() ? "" : " with merges at " + passed);
     }
 
     /** The owner of the token is staff. Returns a failure if no member of staff is known; otherwise nothing. */
@@ -312,6 +315,7 @@ public record PushCollector(
                         .toList());
                 branches = branches(reusable, history.otherBranches(), digests, unread);
                 boolean isSearched = resolveMerges(remote, all, branches, temporary.folder());
+                recordMerges(remote, all, branches, history.otherBranches());
                 failure = String.join("; ", unread);
                 Duration wait = history.pushes().size() == 1 && known.size() <= 1 ? FIRST_RECORD_WAIT : RECORD_WAIT;
                 isComplete = history.pushes().stream()
@@ -424,6 +428,37 @@ public record PushCollector(
         return heads.size() == wanted.size();
     }
 
+    /** Records which pushes merged a student's branch on time, so that they count even if staff made them. */
+    private void recordMerges(GitHub.Repository remote, List<Push> pushes, List<Push.Branch> branches, List<Tip> tips)
+            throws GitHubException {
+        Set<String> commits = new TreeSet<>();
+        for (Tip tip : tips) {
+            Optional<Push> merge = tip.storedIn(branches)
+                    .flatMap(branch -> pushes.stream()
+                            .filter(push -> push.submission().equals(branch.submission()))
+                            .findFirst()
+                            .filter(push -> branch.pushedAt()
+                                    .filter(push.pushedAt()::isAfter)
+                                    .isPresent()))
+                    .filter(push -> cutoffs.stream().noneMatch(push.pushedAt()::isAfter));
+            if (merge.isPresent() && isByStudents(tip, merge.get().pusher())) {
+                commits.add(merge.get().commit());
+            }
+        }
+        if (!tips.isEmpty()) {
+            store.history().record(lab.labId(), Setting.githubMerges(remote.id()), String.join(" ", commits));
+        }
+    }
+
+    private boolean isByStudents(Tip tip, String merger) throws GitHubException {
+        Set<String> others = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        others.addAll(lab.settings().staff());
+        Optional<String> owners = store.history().setting("", Setting.GITHUB_TOKEN_OWNERS);
+        others.addAll(owners.isEmpty() && others.contains(merger) ? List.of(github.viewer()) : Setting.words(owners));
+        others.addAll(List.of(merger, ""));
+        return !tip.moves().isEmpty() && tip.moves().stream().map(Move::pusher).noneMatch(others::contains);
+    }
+
     /** The default branch's pushes include each commit that it is known to have had, even without a record of its push. */
     private History history(GitHub.Repository remote, List<Push> known) throws GitHubException {
         if (remote.pushedAt().isPresent()) {
@@ -461,34 +496,32 @@ public record PushCollector(
                 .filter(move -> !move.ref().equals(HEADS + remote.branch()))
                 .sorted(Comparator.comparing(Move::time))
                 .collect(Collectors.groupingBy(move -> move.ref().substring(HEADS.length())));
+        Map<String, Tip> tips = tips(byBranch, branches);
+        Stream<Tip> atDeadlines = cutoffs.stream()
+                .flatMap(time -> newest(tips.values().stream()
+                        .flatMap(tip -> versionAt(time, tip, byBranch.getOrDefault(tip.name(), List.of())).stream())));
         return new History(
                 history,
-                Stream.concat(newestTips(byBranch, branches), earlierVersions(byBranch, history))
+                Stream.concat(newest(tips.values().stream()), atDeadlines)
+                        .distinct()
                         .sorted(Comparator.comparing(Tip::name))
                         .toList());
     }
 
-    /** What branches had when the default branch got a push. A later edit of the branch must not hide a late merge. */
-    private static Stream<Tip> earlierVersions(Map<String, List<Move>> byBranch, List<Activity> pushes) {
-        Map<Move, Tip> byNextMove = new LinkedHashMap<>();
-        for (Activity push : pushes.reversed()) {
-            byBranch.forEach((name, all) -> {
-                List<Move> before = all.stream()
-                        .takeWhile(move -> !move.time().isAfter(push.time()))
-                        .toList();
-                if (before.size() == all.size()) {
-                    return;
-                }
-                Move next = all.get(before.size());
-                String recorded = before.isEmpty() ? "" : before.getLast().after();
-                String commit = BranchHistory.exists(next.before()) ? next.before() : recorded;
-                if (!commit.isEmpty()) {
-                    List<Move> last = commit.equals(recorded) ? lastMoves(before) : List.of();
-                    byNextMove.putIfAbsent(next, new Tip(Push.Branch.nameAt(name, push.time()), commit, last, true));
-                }
-            });
+    /** What a branch had at a deadline, which no later push can change; empty if it did not exist. */
+    private static Optional<Tip> versionAt(Instant time, Tip current, List<Move> all) {
+        List<Move> before =
+                all.stream().takeWhile(move -> !move.time().isAfter(time)).toList();
+        if (before.size() == all.size()) {
+            return Optional.of(current);
         }
-        return byNextMove.values().stream().limit(MAX_EARLIER_VERSIONS);
+        Move next = all.get(before.size());
+        String recorded = before.isEmpty() ? "" : before.getLast().after();
+        String commit = BranchHistory.exists(next.before()) ? next.before() : recorded;
+        List<Move> last = commit.equals(recorded) ? lastMoves(before) : List.of();
+        return commit.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Tip(Push.Branch.nameAt(current.name(), next.time()), commit, last, true));
     }
 
     private static List<Move> lastMoves(List<Move> all) {
@@ -496,7 +529,7 @@ public record PushCollector(
     }
 
     /** A merged branch is often deleted, so those that only GitHub's records name are included. */
-    private static Stream<Tip> newestTips(Map<String, List<Move>> byBranch, Map<String, String> branches) {
+    private static Map<String, Tip> tips(Map<String, List<Move>> byBranch, Map<String, String> branches) {
         Map<String, Tip> tips = new TreeMap<>();
         byBranch.forEach((name, all) ->
                 tips.put(name, new Tip(name, all.getLast().after(), lastMoves(all), !branches.containsKey(name))));
@@ -504,8 +537,11 @@ public record PushCollector(
                 name,
                 new Tip(name, commit, List.of(), false),
                 (recorded, current) -> recorded.commit().equals(commit) ? recorded : current));
-        return tips.values().stream()
-                .sorted(Comparator.comparing((Tip tip) -> tip.moves().isEmpty()
+        return tips;
+    }
+
+    private static Stream<Tip> newest(Stream<Tip> tips) {
+        return tips.sorted(Comparator.comparing((Tip tip) -> tip.moves().isEmpty()
                                 ? Instant.MAX
                                 : tip.moves().getFirst().time())
                         .reversed())

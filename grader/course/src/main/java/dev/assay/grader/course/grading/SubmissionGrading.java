@@ -14,6 +14,7 @@ import dev.assay.grader.course.model.Upload;
 import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.intake.DiskFailure;
 import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SubmittedSources;
@@ -66,6 +67,7 @@ final class SubmissionGrading {
             store.keep(submission);
             return new Result(upload.student(), upload.stored(submission.digest()), Status.RECEIVED, notes(submission));
         } catch (Rejected rejected) {
+            DiskFailure.throwIfCauseOf(rejected);
             ProcessEnd.stopIfNear();
             return rejected.kind() == Rejected.Kind.USAGE
                     ? Result.unreceived(upload, Status.MISSING, rejected.getMessage())
@@ -81,6 +83,7 @@ final class SubmissionGrading {
             storeVerdict(key, verdict, json);
             return new Result(upload.student(), upload.stored(key.submission()), Status.RECEIVED, "");
         } catch (Rejected gone) {
+            DiskFailure.throwIfCauseOf(gone);
             return Result.unreceived(upload, Status.MISSING, gone.getMessage());
         }
     }

@@ -44,7 +44,7 @@ public record Push(
             Optional<Instant> pushedAt,
             boolean isDeleted,
             boolean isPosted) {
-        /** The name for the version that a branch had when the default branch got a push. Git allows no such name. */
+        /** The name for the version that a branch had until a push at this time. Git allows no such name. */
         public static String nameAt(String branch, Instant time) {
             return branch + "@{" + time + "}";
         }

@@ -46,4 +46,9 @@ public record Setting(String labId, String name) {
     public static String leftOver(Entry award) {
         return "left over " + award.number();
     }
+
+    /** The commits of a repository with which one account merged a student's branch before the deadline. */
+    public static String githubMerges(long repository) {
+        return "github merges " + repository;
+    }
 }

@@ -29,6 +29,7 @@ public final class ClassStore implements AutoCloseable {
     private final Readings readings;
     private final History history;
     private final SnapshotLoader snapshots;
+    private volatile Runnable afterLastWrite = () -> {};
 
     ClassStore(StoreDatabase database) {
         this.database = database;
@@ -47,13 +48,14 @@ public final class ClassStore implements AutoCloseable {
         return new ClassStore(StoreDatabase.open(place));
     }
 
-    /**
-     * Identifies this database and all its backups, by the time at which it first recorded a course file.
-     *
-     * @return empty if it has not recorded one
-     */
-    public Optional<String> id() {
-        return database.query("select recorded_at from revision where id = 1", row -> row.getString(1)).stream().findFirst();
+    /** How far the history goes; empty if it has not recorded a course file. */
+    public Optional<StorePosition> position() {
+        return StorePosition.of(database);
+    }
+
+    /** Sets what runs when this store closes after a write, while it can still be read. */
+    public void afterLastWrite(Runnable action) {
+        afterLastWrite = action;
     }
 
     /**
@@ -272,6 +274,7 @@ public final class ClassStore implements AutoCloseable {
         try (database) {
             if (writes() > 0 && !database.isClosed()) {
                 HistoryChecksum.extend(database);
+                afterLastWrite.run();
             }
         }
     }

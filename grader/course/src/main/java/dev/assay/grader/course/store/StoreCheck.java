@@ -7,7 +7,8 @@ import java.util.Optional;
 
 /** Looks for damage in a grade database of any version, without creating or upgrading it. */
 public final class StoreCheck {
-    static final String REMEDY = "Restore it from a backup; in a grading repository, run `./database restore FILE`."
+    static final String REMEDY = "Restore it from a backup and run `assay class update --restored`;"
+            + " in a grading repository, run `./database restore FILE`."
             + " To start again without its corrections and earlier attempts, move away what is left of it and run"
             + " `assay class update --start-over`.";
 
@@ -19,10 +20,10 @@ public final class StoreCheck {
      * Checks the structure and the history. Scores, sources and traces are checked whenever they are read.
      *
      * @param place see {@link ClassStore#open}
-     * @return its {@linkplain ClassStore#id id}; empty if it is missing or has none yet
+     * @return its position; empty if it is missing or has none yet
      * @throws StoreException if it is damaged or cannot be read
      */
-    public static Optional<String> inspect(String place) {
+    public static Optional<StorePosition> inspect(String place) {
         return StoreDatabase.openUnchanged(place).flatMap(database -> {
             try (database) {
                 return inspect(place, database);
@@ -30,7 +31,7 @@ public final class StoreCheck {
         });
     }
 
-    private static Optional<String> inspect(String place, StoreDatabase database) {
+    private static Optional<StorePosition> inspect(String place, StoreDatabase database) {
         if (StoreDatabase.fileOf(place).isPresent()) {
             String finding = database.query("pragma integrity_check(1)", row -> row.getString(1))
                     .getFirst();
@@ -42,7 +43,7 @@ public final class StoreCheck {
             return Optional.empty();
         }
         HistoryChecksum.verify(database);
-        return new ClassStore(database).id();
+        return StorePosition.of(database);
     }
 
     /**

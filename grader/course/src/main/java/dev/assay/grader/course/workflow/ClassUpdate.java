@@ -88,7 +88,7 @@ public record ClassUpdate(
      */
     public Outcome run(String place, Function<String, Gradebook> connect)
             throws IOException, InterruptedException, UnusableDataException {
-        new CourseDatabase(request.course(), place, say).check();
+        new CourseDatabase(request.course(), place, say).check(request.isDryRun());
         if (request.isDryRun()) {
             try (TemporaryFolder temporary = new TemporaryFolder()) {
                 Path copy = temporary.folder().resolve("class.db");
@@ -174,7 +174,12 @@ public record ClassUpdate(
         LabRepositories repositories = request.repositories().get(labId);
         boolean isFetched = repositories == null
                 || new PushCollector(
-                                request.github(), repositories, grades.store(), one -> grading.receive(one, 1), say)
+                                request.github(),
+                                repositories,
+                                Term.of(grades.ledger(), List.of(labId)).cutoffs(labId),
+                                grades.store(),
+                                one -> grading.receive(one, 1),
+                                say)
                         .collect();
         return grade(labId, grading, imports.needingScore()) && isRead && isFetched;
     }

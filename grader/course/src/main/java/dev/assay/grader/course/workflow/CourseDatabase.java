@@ -4,8 +4,11 @@ import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Place;
 import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.course.store.StoreCheck;
+import dev.assay.grader.course.store.StorePosition;
 import dev.assay.grader.io.Sha256;
+import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,34 +26,39 @@ import java.util.function.Consumer;
  * @param place see {@link ClassStore#open}
  */
 public record CourseDatabase(CourseFile course, String place, Consumer<String> say) {
-    /** Has a line {@code PLACE=ID} for each database. The place is a digest, because a URL may be a secret. */
+    /** Has a line {@code PLACE=POSITION} for each database. The place is a digest, because a URL may be a secret. */
     private static final String FILE = ".assay-databases";
 
     private static final String ANY = "any";
+    private static final String TO_KEEP = " (to keep it anyway, run `assay class update --restored`)";
 
     /**
      * Checks the database before it is opened, and changes nothing.
      *
-     * @throws StoreException if it is damaged, or is not the one that the course has used
+     * @param allowsSecond whether a place that the course has not used may have a new database, or an older copy
+     * @throws StoreException if it is damaged, or is not the one that the course has used, or an older copy of it
      */
-    public void check() throws IOException {
-        Optional<String> id = StoreCheck.inspect(place);
+    public void check(boolean allowsSecond) throws IOException {
+        // In this order, another command's progress cannot make the database look old.
         Map<String, String> known = read();
+        Optional<StorePosition> found = StoreCheck.inspect(place);
         String expected = known.get(key(place));
+        if (ANY.equals(expected)) {
+            return;
+        }
         if (expected != null) {
-            if (!expected.equals(ANY) && !id.equals(Optional.of(expected))) {
-                throw StoreCheck.lost(
-                        place,
-                        id.isEmpty()
-                                ? "is missing or empty, although this course has used it"
-                                : "is not the one that this course has used (to keep it anyway, delete %s)"
-                                        .formatted(file()));
+            StorePosition position = found.orElseThrow(
+                    () -> StoreCheck.lost(place, "is missing or empty, although this course has used it"));
+            if (!(expected + " ").startsWith(position.id() + " ")) {
+                throw StoreCheck.lost(place, "is not the one that this course has used" + TO_KEEP);
             }
-        } else if (id.isEmpty() && (!known.isEmpty() || FeedbackFolder.exists(course))) {
-            // Before version 0.5.0, feedback was the only sign of an update.
+            checkIsCurrent(position, expected);
+        } else if (found.isPresent() && !allowsSecond) {
+            known.values().forEach(other -> checkIsCurrent(found.get(), other));
+        } else if (found.isEmpty() && (!known.isEmpty() || hasSignsOfUse())) {
             String usual = course.store()
                     .orElse(course.file().resolveSibling("class.db").toString());
-            if (known.isEmpty() || key(place).equals(key(usual))) {
+            if (!allowsSecond || known.isEmpty() || key(place).equals(key(usual))) {
                 throw StoreCheck.lost(
                         place, "is missing or empty, although this course has had one; check --store and ASSAY_STORE");
             }
@@ -59,9 +67,33 @@ public record CourseDatabase(CourseFile course, String place, Consumer<String> s
         }
     }
 
-    /** Records the id of the open database, once that has recorded the course file. */
+    private void checkIsCurrent(StorePosition found, String recorded) {
+        if (StorePosition.parse(recorded).filter(found::isBehind).isPresent()) {
+            throw StoreCheck.lost(place, "is an older copy, without the latest corrections or attempts" + TO_KEEP);
+        }
+    }
+
+    /** Versions before 0.5.0 left only feedback, and SQLite's log after a crash. */
+    private boolean hasSignsOfUse() {
+        return FeedbackFolder.exists(course) || (new File(place + "-wal").exists() && !new File(place).exists());
+    }
+
+    /** Records the position of a database that has recorded the course file, now and when it closes. */
     public void remember(ClassStore store) throws IOException {
-        write(store.id().orElseThrow());
+        write(store.position().orElseThrow().text());
+        store.afterLastWrite(() -> {
+            try {
+                write(store.position().orElseThrow().text());
+            } catch (IOException e) {
+                throw new UncheckedIOException("the changes are stored, but %s cannot be written".formatted(file()), e);
+            }
+        });
+    }
+
+    /** Accepts the backup that is now at this place. Throws a {@code StoreException} if it is missing or damaged. */
+    public void acceptRestored() throws IOException {
+        StoreCheck.inspectAll(place);
+        write(StoreCheck.inspect(place).map(StorePosition::text).orElse(ANY));
     }
 
     /** Makes the course accept the next database at this place, including a new one. */
@@ -90,9 +122,9 @@ public record CourseDatabase(CourseFile course, String place, Consumer<String> s
         return known;
     }
 
-    private void write(String id) throws IOException {
+    private void write(String position) throws IOException {
         Map<String, String> known = read();
-        if (id.equals(known.put(key(place), id))) {
+        if (position.equals(known.put(key(place), position))) {
             return;
         }
         if (!Files.isWritable(file().getParent())) {

@@ -70,7 +70,9 @@ final class GitHubCourse implements AutoCloseable {
     boolean run() throws Exception {
         LabRepositories lab = lab();
         GitHub client = new GitHub(github);
-        boolean isRead = new PushCollector(client, lab, course.store, this::receive, log::add).collect();
+        boolean isRead = new PushCollector(
+                        client, lab, course.term().cutoffs("kv"), course.store, this::receive, log::add)
+                .collect();
         course.book.ledger().ungraded("kv").forEach(row -> score(row, points(row.digest())));
         PostQueue queue = new PostQueue(client, log::add);
         new ResultPoster(client, lab, (_, card) -> card, course.book, course.term(), queue).enqueue(log::add);

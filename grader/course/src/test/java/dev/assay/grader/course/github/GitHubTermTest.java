@@ -164,6 +164,40 @@ class GitHubTermTest {
         assertEquals(Set.of("bo"), github.repositories.get("kv-bo").invitations.keySet());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void latePushesToBranchesDoNotHideWorkThatWasOnTime(boolean isSameBranch) throws Exception {
+        ada.push("ada", "work", "work-100");
+        for (int hour = 1; hour < 12; hour++) {
+            term.at(hour);
+            ada.push("ada", isSameBranch ? "work" : "other" + hour, "commented" + hour + "-100");
+        }
+        ada.merge("ada", "work", "combined-100", false);
+        term.run();
+        assertTrue(term.problems().contains(ProblemType.LATE_MERGE), term.problems()::toString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 1})
+    void aLateEditThatEarnsPointsKeepsTheDoubtAboutABranch(int hour) throws Exception {
+        term.at(hour);
+        ada.push("ada", "work", "work-100");
+        push(30, "edit-10");
+        term.run();
+        assertEquals("ada=withheld bo=-", term.grades());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ada", "teacher"})
+    void anOnTimeMergeByStaffCountsIfTheBranchIsAStudents(String author) throws Exception {
+        term.at(-4);
+        ada.push(author, "work", "work-100");
+        term.at(-3);
+        ada.merge("teacher", "work", "combined-100", true);
+        term.run();
+        assertEquals(author.equals("ada") ? "ada=100 bo=-" : "ada=withheld bo=-", term.grades());
+    }
+
     @Test
     void aBranchWithoutARecordMayHaveBeenOnTime() throws Exception {
         ada.push("ada", "work", "work-100");

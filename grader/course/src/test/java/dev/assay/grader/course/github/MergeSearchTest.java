@@ -24,6 +24,12 @@ class MergeSearchTest {
             true  | squash work; on work; echo notes > README; save readme
             true  | on next; edit first improved; squash next
             false | git cherry-pick work~1
+            true  | edit 1 conflict; git merge --squash -X ours work; save resolved
+            true  | edit 10 conflict; git merge --squash -X ours work; git commit --no-edit
+            true  | git merge --squash work; edit first fixed
+            false | git cherry-pick work
+            false | edit 1 conflict; edit 10 competing
+            false | squash work; on work; edit second fixed
             false | edit 1 conflict
             false | squash work; on work; edit 5 more
             false | squash work; on work; echo code > all.zip; save archive

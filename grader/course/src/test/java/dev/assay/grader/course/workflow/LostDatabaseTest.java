@@ -14,6 +14,7 @@ import dev.assay.grader.course.workflow.ClassUpdate.Outcome;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -76,6 +77,8 @@ class LostDatabaseTest {
         assertStops(course, "missing or empty");
 
         SmallCourse trial = new SmallCourse(folder, folder.resolve("trial.db").toString());
+        assertStops(trial, "check --store");
+        new CourseDatabase(trial.file(), trial.place, trial.say).forget();
         assertAdaGets(50, trial);
         Files.copy(Path.of(trial.place), file);
         assertStops(course, "not the one");
@@ -130,5 +133,19 @@ class LostDatabaseTest {
             assertThrows(InterruptedException.class, course::update);
         }
         assertEquals(before, course.export());
+    }
+
+    @Test
+    void anOlderCopyStopsTheCourseUntilItIsDeclaredRestored() throws Exception {
+        SmallCourse course = graded("file");
+        Path backup = Files.copy(Path.of(course.place), folder.resolve("backup.db"));
+        course.submit(20);
+        course.update();
+        assertStops(new SmallCourse(folder, backup.toString()), "older copy");
+        Files.copy(backup, Path.of(course.place), StandardCopyOption.REPLACE_EXISTING);
+        assertStops(course, "older copy");
+
+        new CourseDatabase(course.file(), course.place, course.say).acceptRestored();
+        assertAdaGets(80, course);
     }
 }

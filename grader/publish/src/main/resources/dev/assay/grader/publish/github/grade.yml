@@ -31,7 +31,9 @@ jobs:
         id: cache
         continue-on-error: true
         with:
-          path: assay/cache
+          path: |
+            assay/cache/*
+            !assay/cache/drafts
           key: assay-${{ runner.os }}-${{ runner.arch }}-${{ steps.java.outputs.version }}-${{ hashFiles('assay/*/*.jar', 'assay/labs/**') }}
       - name: Load the grade database
         id: load
@@ -66,5 +68,7 @@ jobs:
         if: ${{ !cancelled() && steps.cache.outputs.cache-hit != 'true' && hashFiles('assay/cache/javac-*.aot') != '' }}
         continue-on-error: true
         with:
-          path: assay/cache
+          path: |
+            assay/cache/*
+            !assay/cache/drafts
           key: ${{ steps.cache.outputs.cache-primary-key }}

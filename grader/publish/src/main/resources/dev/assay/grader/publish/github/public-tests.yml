@@ -31,7 +31,9 @@ jobs:
         id: cache
         continue-on-error: true
         with:
-          path: .cache/assay
+          path: |
+            .cache/assay/*/*
+            !.cache/assay/*/drafts
           key: assay-${{ runner.os }}-${{ runner.arch }}-${{ steps.java.outputs.version }}-${{ hashFiles('.assay/**/*.jar') }}
       # Through sh, because a commit from Windows or a browser can lose the executable bit.
       - name: Public tests
@@ -48,7 +50,9 @@ jobs:
         if: ${{ !cancelled() && steps.cache.outputs.cache-hit != 'true' && hashFiles('.cache/assay/*/javac-*.aot') != '' }}
         continue-on-error: true
         with:
-          path: .cache/assay
+          path: |
+            .cache/assay/*/*
+            !.cache/assay/*/drafts
           key: ${{ steps.cache.outputs.cache-primary-key }}
       - uses: actions/upload-artifact@v7
         if: failure()

@@ -102,6 +102,7 @@ public final class JUnitListener implements TestExecutionListener {
                     && !node.getUniqueIdObject().getLastSegment().getType().equals("runner");
             passedCases += isCase && result.getStatus() == TestExecutionResult.Status.SUCCESSFUL ? 1 : 0;
             result.getThrowable().ifPresent(thrown -> failed(thrown, invocation(node)));
+            result.getThrowable().ifPresent(DiskWatch::noteFailure);
         }
         if (isOtherTest || result.getStatus() == TestExecutionResult.Status.SUCCESSFUL) {
             unconfirmedResults--;

@@ -54,7 +54,7 @@ final class TestWatchdog implements AutoCloseable {
         this.ownThreads = ownThreads;
         this.channel = channel;
         this.folder = folder;
-        this.disk = folder.watchDisk();
+        this.disk = DiskWatch.activate(folder.watchDisk());
         // Most tests end before the first look, and never load the management classes.
         Duration firstLook = INTERVAL.multipliedBy(test.timeoutFactor() > 0 ? 1 : 5);
         watchdog = Thread.ofPlatform().daemon().name("test watchdog").unstarted(() -> watch(firstLook));

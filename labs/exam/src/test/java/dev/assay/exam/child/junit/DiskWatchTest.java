@@ -3,6 +3,7 @@ package dev.assay.exam.child.junit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -28,6 +29,20 @@ class DiskWatchTest {
                 Optional<String> shortage = disk.shortage();
                 assertEquals(isShort && writes, shortage.isPresent());
             }
+        }
+    }
+
+    @Test
+    void aRefusedWriteCountsAfterTheSpaceIsBackUnlessATestDoubleThrewIt(@TempDir Path root) throws Exception {
+        for (String thrower : List.of("sun.nio.fs.UnixException", "shop.FailingWriter")) {
+            Files.setLastModifiedTime(root, FileTime.fromMillis(0));
+            DiskWatch disk = DiskWatch.activate(new DiskWatch(root, List.of(root), () -> Long.MAX_VALUE));
+            Files.delete(Files.createFile(root.resolve("gone")));
+            IOException refusal = new IOException("a.txt (No space left on device)");
+            refusal.setStackTrace(new StackTraceElement[] {new StackTraceElement(thrower, "write", null, 1)});
+            DiskWatch.noteFailure(new UncheckedIOException(refusal));
+            DiskWatch.activate(null);
+            assertEquals(thrower.startsWith("sun."), disk.shortage().isPresent());
         }
     }
 }

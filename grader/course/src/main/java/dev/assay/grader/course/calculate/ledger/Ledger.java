@@ -103,7 +103,12 @@ public final class Ledger {
             return new LabLedger(
                     labId,
                     lab,
-                    PushHistory.of(lab.pushes(), templates(labId), staff),
+                    PushHistory.of(
+                            lab.pushes(),
+                            templates(labId),
+                            staff,
+                            push -> Setting.words(setting(labId, Setting.githubMerges(push.repository())))
+                                    .contains(push.commit())),
                     new Deliveries(lab, runs, withdrawn, replaced),
                     facts,
                     classList,

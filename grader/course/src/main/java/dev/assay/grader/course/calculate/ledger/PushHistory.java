@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Decides which pushes are attempts. The result depends on the stored pushes, and not on the order of storing them. */
 public final class PushHistory {
@@ -34,7 +35,8 @@ public final class PushHistory {
      * @param templates the digests of the template's sources
      * @param staff logins in any case; staff are students in the repositories that are named after them
      */
-    public static List<Item> of(List<Push> pushes, Set<String> templates, List<String> staff) {
+    public static List<Item> of(
+            List<Push> pushes, Set<String> templates, List<String> staff, Predicate<Push> mergesStudentWork) {
         Map<Long, Push> previous = new HashMap<>();
         Map<Long, String> lastAttempt = new HashMap<>();
         List<Item> items = new ArrayList<>();
@@ -56,6 +58,7 @@ public final class PushHistory {
                     || digest.equals(lastAttempt.get(push.repository()))) {
                 items.add(new Item(push, Kind.UNCHANGED));
             } else if (staff.stream().anyMatch(push.pusher()::equalsIgnoreCase)
+                    && !mergesStudentWork.test(push)
                     && !Identifier.github(push.pusher()).equalsIgnoreCase(push.account())) {
                 items.add(new Item(push, Kind.STAFF));
             } else {

@@ -2,6 +2,7 @@ package dev.assay.grader.course.read.submissions;
 
 import dev.assay.grader.course.model.Upload;
 import dev.assay.grader.intake.CommitTime;
+import dev.assay.grader.intake.DiskFailure;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SourceHistory;
 import java.nio.file.Path;
@@ -74,6 +75,7 @@ final class GitAttempts {
             }
             return Optional.of(history);
         } catch (Rejected e) {
+            DiskFailure.throwIfCauseOf(e);
             remarks.say(delivery.origin(), "its commits cannot be listed: " + e.getMessage());
             return Optional.empty();
         }
@@ -101,6 +103,7 @@ final class GitAttempts {
         try {
             return Optional.of(options.intake().read(path).digest());
         } catch (Rejected e) {
+            DiskFailure.throwIfCauseOf(e);
             return Optional.empty(); // Grading reports why.
         }
     }
