@@ -35,10 +35,10 @@ public record CourseDatabase(CourseFile course, String place, Consumer<String> s
     /**
      * Checks the database before it is opened, and changes nothing.
      *
-     * @param allowsSecond whether a place that the course has not used may have a new database, or an older copy
+     * @param allowsOlderCopy whether a place that the course has not used may have an older copy
      * @throws StoreException if it is damaged, or is not the one that the course has used, or an older copy of it
      */
-    public void check(boolean allowsSecond) throws IOException {
+    public void check(boolean allowsOlderCopy) throws IOException {
         // In this order, another command's progress cannot make the database look old.
         Map<String, String> known = read();
         Optional<StorePosition> found = StoreCheck.inspect(place);
@@ -53,12 +53,12 @@ public record CourseDatabase(CourseFile course, String place, Consumer<String> s
                 throw StoreCheck.lost(place, "is not the one that this course has used" + TO_KEEP);
             }
             checkIsCurrent(position, expected);
-        } else if (found.isPresent() && !allowsSecond) {
+        } else if (found.isPresent() && !allowsOlderCopy) {
             known.values().forEach(other -> checkIsCurrent(found.get(), other));
         } else if (found.isEmpty() && (!known.isEmpty() || hasSignsOfUse())) {
             String usual = course.store()
                     .orElse(course.file().resolveSibling("class.db").toString());
-            if (!allowsSecond || known.isEmpty() || key(place).equals(key(usual))) {
+            if (known.isEmpty() || key(place).equals(key(usual))) {
                 throw StoreCheck.lost(
                         place, "is missing or empty, although this course has had one; check --store and ASSAY_STORE");
             }

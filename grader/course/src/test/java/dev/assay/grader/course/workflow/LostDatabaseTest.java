@@ -77,8 +77,6 @@ class LostDatabaseTest {
         assertStops(course, "missing or empty");
 
         SmallCourse trial = new SmallCourse(folder, folder.resolve("trial.db").toString());
-        assertStops(trial, "check --store");
-        new CourseDatabase(trial.file(), trial.place, trial.say).forget();
         assertAdaGets(50, trial);
         Files.copy(Path.of(trial.place), file);
         assertStops(course, "not the one");
