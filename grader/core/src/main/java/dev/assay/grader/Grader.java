@@ -359,6 +359,12 @@ public final class Grader implements AutoCloseable {
                         run(Optional.of(submission), Optional.empty()));
             }
             Optional<String> missing = manifest.has(Capability.LINKED_TESTS) ? missingTest() : Optional.empty();
+            if (missing.isPresent() && lab.lacksHiddenTests()) {
+                return new Graded.Trouble(
+                        "cannot grade %s, because its hidden tests are not installed; pass the full pack to --labs"
+                                .formatted(manifest.id()),
+                        run(Optional.of(submission), Optional.empty()));
+            }
             if (missing.isPresent()) {
                 return new Graded.Trouble(
                         "lab.json lists the test %s, which the lab no longer has; run `assay verify %s` to update it"

@@ -152,6 +152,17 @@ class PipelineIT {
     }
 
     @Test
+    void aClassUpdateWithAPracticePackNamesTheCause() throws Exception {
+        String update = """
+                project=$PWD
+                mkdir -p ../term/subs/ada && cp -R src ../term/subs/ada && cd ../term
+                echo '{"schema": "assay/course/v1", "timeZone": "UTC", "labs": {"cart": {"submissions": "subs"}}}' > course.json
+                "$project/.ci/assay/bin/assay" class update --labs "$project/practice"
+                """;
+        shell(update, Map.of()).expect(4, "its hidden tests are not installed");
+    }
+
+    @Test
     void aPackWithoutItsSolutionsOrHiddenTestsIsRefusedWithTheCause() throws Exception {
         shell(
                         "cp -R pack ../open && rm -r ../open/labs/cart/src/hidden && .ci/assay/bin/assay grade cart . --labs ../open",
