@@ -67,8 +67,8 @@ final class Devices {
     @Check(
             id = "B1",
             title = "Devices disconnect and reconnect three times, half of the time without notice",
-            points = 5,
-            schedules = 24,
+            points = 4,
+            schedules = 12,
             hint = "Report what was shown and read within 2,000 ms, and repeat it after a reconnect. New events must"
                     + " not postpone a timer that is already running.",
             hintFor = {"ack", "read"})
@@ -217,8 +217,8 @@ final class Devices {
     @Check(
             id = "B2",
             title = "The last message arrives while the device is connecting",
-            points = 4,
-            schedules = 40)
+            points = 3,
+            schedules = 30)
     void lastMessage(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("talk");
@@ -260,8 +260,8 @@ final class Devices {
     @Check(
             id = "B3",
             title = "Two users with three devices each: your servers and your devices together",
-            points = 4,
-            schedules = 12,
+            points = 3,
+            schedules = 6,
             keeps = "several servers and several devices at once, where the parts have to fit together")
     void devices(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -312,11 +312,10 @@ final class Devices {
     @Check(
             id = "B4",
             title = "Devices crash at any step, and the network loses a tenth of the traffic",
-            points = 5,
-            schedules = 40,
+            points = 4,
+            schedules = 16,
             hint = "Repeat an acknowledgement until a server has answered it, also after a lost request or a restart.",
             hintFor = "ack")
-    @AlsoRuns(stress = "EndToEndStress#conversations", schedules = 4, submitted = "device")
     void crashes(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("talk");
@@ -328,11 +327,13 @@ final class Devices {
             String h = messenger.conversation("h", "u1", "u0");
             messenger.lose(100);
             phones.getFirst().write("c-nobody", "there is no such conversation");
-            phones.getFirst().write(h, "x".repeat(1_000));
-            phones.getFirst().refuses("userSends of an empty text", there -> there.userSends(g, ""));
-            phones.getFirst().refuses("userSends of 1,001 characters", there -> there.userSends(g, "x".repeat(1_001)));
-            phones.getFirst().refuses("userSends to an invalid name", there -> there.userSends("c/g", "hello"));
-            phones.getFirst().refuses("userReads of message -1", there -> there.userReads(g, -1));
+            if (!schedule.includes("ordinary arguments")) { // for traces from before B10 existed
+                phones.getFirst().write(h, "x".repeat(1_000));
+                phones.getFirst().refuses("userSends of an empty text", there -> there.userSends(g, ""));
+                phones.getFirst().refuses("userSends of 1,001 characters", there -> there.userSends(g, "x".repeat(1_001)));
+                phones.getFirst().refuses("userSends to an invalid name", there -> there.userSends("c/g", "hello"));
+                phones.getFirst().refuses("userReads of message -1", there -> there.userReads(g, -1));
+            }
             for (int i = 0; i < 24; i++) {
                 String text = "t" + i;
                 Phone phone = phones.get(random.nextInt(2));
@@ -364,7 +365,6 @@ final class Devices {
             }
         });
         diesUnheard(solution);
-        input(solution);
         anyText(solution);
     }
 
@@ -395,14 +395,6 @@ final class Devices {
                         + " receipt() for the last message",
                 Tick.DELIVERED,
                 tick(messenger, g, 3));
-    }
-
-    /** The edges of what a device takes from its user. */
-    private static void input(ChatSolution solution) {
-        Phone phone = new Messenger(setup(solution), Schedule.of(9)).phone("u0", "d0");
-        phone.refuses("userSends without a text (null)", there -> there.userSends("c-g", null));
-        phone.refuses("userReads of an invalid name", there -> there.userReads("c/g", 1));
-        phone.reads("c-g", 0); // must not throw: 0 is not negative
     }
 
     @Test
@@ -489,8 +481,8 @@ final class Devices {
     @Check(
             id = "B6",
             title = "Catching up while 40 % of all requests and replies are lost",
-            points = 4,
-            schedules = 24,
+            points = 3,
+            schedules = 12,
             hint = "Send each message, acknowledgement and read position within the time limit. If onFailed reports"
                     + " no reply, retry the request, and do not let later failures postpone that retry.",
             hintFor = "retry")
@@ -660,7 +652,7 @@ final class Devices {
             id = "B8",
             title = "One push is lost, another is duplicated, and a third arrives early",
             points = 3,
-            schedules = 24,
+            schedules = 12,
             hint = "The next frame reveals a gap. Fetch the missing messages immediately, and show no later message"
                     + " until the gap is filled.",
             hintFor = "gap")
@@ -729,4 +721,23 @@ final class Devices {
         messenger.world().runFor(5_000);
         messenger.audit().settle(g, "u0", true);
     }
+
+    @Test
+    @Check(
+            id = "B9",
+            title = "A device finishes its work after replies, pushes, reconnects and crashes in any order",
+            points = 4,
+            schedules = 0)
+    @AlsoRuns(stress = "EndToEndStress#orders", schedules = 1200, submitted = "device")
+    @AlsoRuns(stress = "EndToEndStress#conversations", schedules = 6, submitted = "device")
+    void anyOrder() {}
+
+    @Test
+    @Check(
+            id = "B10",
+            title = "A device refuses invalid arguments, and accepts the longest text",
+            points = 1,
+            schedules = 0)
+    @AlsoRuns(stress = "EndToEndStress#arguments", schedules = 1, submitted = "device")
+    void arguments() {}
 }

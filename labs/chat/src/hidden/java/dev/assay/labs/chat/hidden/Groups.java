@@ -66,8 +66,8 @@ final class Groups {
     @Check(
             id = "C1",
             title = "Users join, leave and rejoin while others write, and see only the messages of their stays",
-            points = 6,
-            schedules = 30,
+            points = 4,
+            schedules = 16,
             hint = "A head reports the newest message that the user may see. For a former member, that is the LEFT of"
                     + " the last stay.",
             hintFor = "heads")
@@ -536,9 +536,9 @@ final class Groups {
     @Check(
             id = "C3",
             title = "Repeated creation of a group, the 101st member, and requests from non-members",
-            points = 3,
-            schedules = 8)
-    @AlsoRuns(stress = "ServiceStress#requests", schedules = 6, submitted = "service")
+            points = 1,
+            schedules = 4)
+    @AlsoRuns(stress = "ServiceStress#requests", schedules = 0, submitted = "service")
     void rules(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             int most = schedule.stream("limits").chance(500) ? 100 : 20;
@@ -792,5 +792,20 @@ final class Groups {
                 what,
                 wanted,
                 messenger.now(what.substring("The reply to ".length()), call));
+    }
+
+    @Test
+    @Check(
+            id = "C4",
+            title = "Membership, privacy and pushes stay correct when requests conflict and fanout fails",
+            points = 4,
+            keeps = "random combinations of faults and rivals, which the scripted tests do not reach")
+    @AlsoRuns(stress = "RivalStress#histories", schedules = 60, submitted = "service")
+    @AlsoRuns(stress = "RivalStress#pairs", schedules = 1, submitted = "service")
+    void conflicts(ChatSolution solution) {
+        // Failures of other parts end the workloads silently, so this test first requires a result of its own.
+        Messenger messenger = new Messenger(setup(solution), Schedule.of(5));
+        String g = messenger.conversation("g", "u0");
+        reply(messenger, "The reply to add of a new member", new Reply.Done(), service -> service.add("u0", g, "u1"));
     }
 }

@@ -188,39 +188,16 @@ final class Ratchets {
     @Check(
             id = "E1",
             title = "Twelve envelopes, byte for byte",
-            points = 3,
+            points = 2,
             hint = "The Javadoc of Session specifies every byte: the labels, the salts, the counters, when a new key"
                     + " pair is made, and the associated data.",
-            hintFor = "vector")
+            hintFor = "vector",
+            keeps = "names the first envelope and field that differ, which E2 cannot")
     void vectors(ChatSolution solution) {
         byte[] secret = plainSecret();
         byte[] bobs = plainKey(9, 0);
         Session alice = made(solution.initiator(CRYPTO, secret, CRYPTO.publicKey(bobs), plainKeys(1)));
         Session bob = made(solution.responder(CRYPTO, secret, bobs, plainKeys(2)));
-        Require.refused(
-                "encrypt of a responder that has not decrypted a message",
-                IllegalStateException.class,
-                () -> bob.encrypt(new byte[1], AD));
-        Require.refused("encrypt of null", IllegalArgumentException.class, () -> alice.encrypt(null, AD));
-        Require.refused("encrypt with associated data that is null", IllegalArgumentException.class,
-                () -> alice.encrypt(new byte[1], null));
-        misuse("decrypt of null", alice, null, AD);
-        misuse("decrypt with associated data that is null", bob, vector(0).envelope(), null);
-        byte[] bobsPublic = CRYPTO.publicKey(bobs);
-        needsBoth("an initiator", (crypto, keys) -> solution.initiator(crypto, secret, bobsPublic, keys));
-        needsBoth("a responder", (crypto, keys) -> solution.responder(crypto, secret, bobs, keys));
-        for (byte[] wrong : Arrays.asList(null, new byte[31], new byte[33])) {
-            Require.refused("a responder whose shared secret does not have 32 bytes", IllegalArgumentException.class,
-                    () -> solution.responder(CRYPTO, wrong, bobs, plainKeys(2)));
-            Require.refused("a responder whose private key does not have 32 bytes", IllegalArgumentException.class,
-                    () -> solution.responder(CRYPTO, secret, wrong, plainKeys(2)));
-            Require.refused("an initiator whose shared secret does not have 32 bytes", IllegalArgumentException.class,
-                    () -> solution.initiator(CRYPTO, wrong, bobsPublic, plainKeys(1)));
-            Require.refused("an initiator for a public key that does not have 32 bytes", IllegalArgumentException.class,
-                    () -> solution.initiator(CRYPTO, secret, wrong, plainKeys(1)));
-        }
-        Require.refused("an initiator for a public key of zeros", IllegalArgumentException.class,
-                () -> solution.initiator(CRYPTO, secret, new byte[32], plainKeys(1)));
         int sent = 0;
         for (String step : STEPS) {
             Session session = step.charAt(0) == 'A' || step.charAt(0) == 'a' ? alice : bob;
@@ -293,13 +270,12 @@ final class Ratchets {
     @Check(
             id = "E2",
             title = "Your session interoperates with another implementation, in both roles",
-            points = 3,
-            schedules = 6,
+            points = 2,
+            schedules = 2,
             hint = "Two sessions with the same bug can still talk to each other. Compare your code with the contract"
                     + " line by line.",
             hintFor = {"vector", "opens"},
             keeps = "the wire format, against messages that the solution has not made itself")
-    @AlsoRuns(stress = "RatchetStress#conversation", schedules = 2)
     void another(ChatSolution solution, Schedules schedules) {
         ChatSolution reference = Submission.reference(ChatSolution.class);
         schedules.forEach(schedule -> {
@@ -356,8 +332,8 @@ final class Ratchets {
     @Check(
             id = "E3",
             title = "Messages arrive in any order, and some never arrive",
-            points = 3,
-            schedules = 5,
+            points = 2,
+            schedules = 3,
             keeps = "skipped keys by themselves, before anybody attacks")
     void anyOrder(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -390,8 +366,8 @@ final class Ratchets {
     @Check(
             id = "E4",
             title = "Forged messages are rejected and do not change the session",
-            points = 4,
-            schedules = 5)
+            points = 2,
+            schedules = 2)
     void forged(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Pair pair = new Pair(solution, solution, schedule);
@@ -416,7 +392,6 @@ final class Ratchets {
             pair.open(0, pair.seal(1));
             pair.warmUp(2);
         });
-        incomplete(new Pair(solution, solution, Schedule.of(4)));
     }
 
     /** An envelope with a null in it is misuse or a forgery, as the solution likes. */
@@ -473,7 +448,7 @@ final class Ratchets {
             id = "E5",
             title = "Replays are rejected, and so is a message that skips too many others",
             points = 2,
-            schedules = 4,
+            schedules = 1,
             hint = "Delete a key once it has decrypted its message. At most MAX_SKIP messages may be missing before a"
                     + " message, in its own chain and at the end of the previous one.",
             hintFor = "refuses")
@@ -559,7 +534,7 @@ final class Ratchets {
             id = "E6",
             title = "A stolen state cannot decrypt messages that were already read",
             points = 2,
-            schedules = 4,
+            schedules = 1,
             hint = "Forward secrecy requires deleting used message keys, chain keys and root keys. The history is"
                     + " stored as text, so it needs no keys.",
             hintFor = "refuses")
@@ -588,7 +563,6 @@ final class Ratchets {
                     () -> solution.restored(CRYPTO, null, keys(schedule, "nobody")));
             Require.refused("restored with the first 20 bytes of a saved session", IllegalArgumentException.class,
                     () -> solution.restored(CRYPTO, Arrays.copyOf(saved, 20), keys(schedule, "nobody")));
-            needsBoth("a restored session", (crypto, keys) -> solution.restored(crypto, saved.clone(), keys));
             for (Sealed one : old) {
                 Session thief = made(solution.restored(CRYPTO, saved.clone(), keys(schedule, "thief")));
                 refuses(thief, one.envelope(), AD, "A session restored from save() decrypted a message that had"
@@ -638,7 +612,7 @@ final class Ratchets {
             id = "E7",
             title = "An attacker with a stolen state is locked out after one round trip",
             points = 1,
-            schedules = 3,
+            schedules = 1,
             hint = "Generate a new key pair for every step of the DH ratchet.",
             hintFor = "refuses",
             keeps = "post-compromise security has no other test that states it")
@@ -663,5 +637,52 @@ final class Ratchets {
                 pair.open(0, pair.seal(1));
             }
         });
+    }
+
+    @Test
+    @Check(
+            id = "E8",
+            title = "Each genuine envelope opens once, however late, among forgeries, replays and restarts",
+            points = 4,
+            schedules = 0)
+    @AlsoRuns(stress = "RatchetStress#conversation", schedules = 8)
+    void longSessions() {}
+
+    @Test
+    @Check(
+            id = "E9",
+            title = "Sessions refuse invalid arguments",
+            points = 1)
+    void arguments(ChatSolution solution) {
+        byte[] secret = plainSecret();
+        byte[] bobs = plainKey(9, 0);
+        Session alice = made(solution.initiator(CRYPTO, secret, CRYPTO.publicKey(bobs), plainKeys(1)));
+        Session bob = made(solution.responder(CRYPTO, secret, bobs, plainKeys(2)));
+        Require.refused(
+                "encrypt of a responder that has not decrypted a message",
+                IllegalStateException.class,
+                () -> bob.encrypt(new byte[1], AD));
+        Require.refused("encrypt of null", IllegalArgumentException.class, () -> alice.encrypt(null, AD));
+        Require.refused("encrypt with associated data that is null", IllegalArgumentException.class,
+                () -> alice.encrypt(new byte[1], null));
+        misuse("decrypt of null", alice, null, AD);
+        misuse("decrypt with associated data that is null", bob, vector(0).envelope(), null);
+        byte[] bobsPublic = CRYPTO.publicKey(bobs);
+        needsBoth("an initiator", (crypto, keys) -> solution.initiator(crypto, secret, bobsPublic, keys));
+        needsBoth("a responder", (crypto, keys) -> solution.responder(crypto, secret, bobs, keys));
+        for (byte[] wrong : Arrays.asList(null, new byte[31], new byte[33])) {
+            Require.refused("a responder whose shared secret does not have 32 bytes", IllegalArgumentException.class,
+                    () -> solution.responder(CRYPTO, wrong, bobs, plainKeys(2)));
+            Require.refused("a responder whose private key does not have 32 bytes", IllegalArgumentException.class,
+                    () -> solution.responder(CRYPTO, secret, wrong, plainKeys(2)));
+            Require.refused("an initiator whose shared secret does not have 32 bytes", IllegalArgumentException.class,
+                    () -> solution.initiator(CRYPTO, wrong, bobsPublic, plainKeys(1)));
+            Require.refused("an initiator for a public key that does not have 32 bytes", IllegalArgumentException.class,
+                    () -> solution.initiator(CRYPTO, secret, wrong, plainKeys(1)));
+        }
+        Require.refused("an initiator for a public key of zeros", IllegalArgumentException.class,
+                () -> solution.initiator(CRYPTO, secret, new byte[32], plainKeys(1)));
+        incomplete(new Pair(solution, solution, Schedule.of(4)));
+        needsBoth("a restored session", (crypto, keys) -> solution.restored(crypto, alice.save(), keys));
     }
 }

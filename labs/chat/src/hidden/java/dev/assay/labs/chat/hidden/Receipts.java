@@ -121,13 +121,12 @@ final class Receipts {
     @Check(
             id = "D1",
             title = "Ticks show whether all recipients have received or read a message",
-            points = 4,
-            schedules = 12,
+            points = 3,
+            schedules = 8,
             hint = "Keep a delivered and a read position per user. They only increase, even under concurrent requests"
                     + " or a rejoin, and never exceed the newest seq. Every other user who may see the message"
                     + " counts, and nobody else.",
             hintFor = "tick")
-    @AlsoRuns(stress = "ServiceStress#requests", schedules = 6, submitted = "service")
     void ticks(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("walk");
@@ -208,9 +207,9 @@ final class Receipts {
             for (long seq = 0; seq <= model.last() + 1; seq++) {
                 check(messenger, g, model, seq);
             }
-            refusals(messenger, g);
-            refused(messenger, "receipt of an invalid name", service -> service.receipt("c/g", 1));
-            refused(messenger, "receipt of message -1", service -> service.receipt(g, -1));
+            if (!schedule.includes("ordinary arguments")) { // for traces from before D6 existed
+                refusals(messenger, g);
+            }
             alone(messenger);
         });
         crowd(solution);
@@ -347,6 +346,8 @@ final class Receipts {
         marks(messenger, "u1", "d0", "c/g", 1, Reply.Code.INVALID);
         marks(messenger, "u/1", "d0", g, 1, Reply.Code.INVALID);
         marks(messenger, "u1", "", g, 1, Reply.Code.INVALID);
+        refused(messenger, "receipt of an invalid name", service -> service.receipt("c/g", 1));
+        refused(messenger, "receipt of message -1", service -> service.receipt(g, -1));
     }
 
     private static void marks(
@@ -385,8 +386,8 @@ final class Receipts {
     @Check(
             id = "D2",
             title = "Reading on one device marks the messages as read on the others",
-            points = 2,
-            schedules = 10,
+            points = 1,
+            schedules = 4,
             hint = "read pushes the user's stored read position to the open connections of that user's other devices,"
                     + " and to nobody else.",
             hintFor = "read")
@@ -550,7 +551,7 @@ final class Receipts {
     @Check(
             id = "D3",
             title = "A user stays online for offlineMillis after the last activity of any device",
-            points = 4,
+            points = 2,
             schedules = 8,
             hint = "A user is online while at least one device is connected and was heard from less than offlineMillis"
                     + " ago. Requests from a closed or older connection do not count as activity.",
@@ -627,11 +628,10 @@ final class Receipts {
             online(messenger, true, "presence(u0).online, after a heartbeat on a new connection whose connected call"
                     + " has not arrived,");
             lastSeen(messenger, seen);
-            refused(messenger, "presence of an invalid name", service -> service.presence("u/0"));
-            refused(messenger, "connected of an invalid name", service -> service.connected("u/0", "d0", "a1"));
-            refused(messenger, "disconnected of an invalid name", service -> service.disconnected("u0", "", "a1"));
+            if (!schedule.includes("ordinary arguments")) { // for traces from before D6 existed
+                invalidNames(messenger);
+            }
         });
-        noSigns(new Messenger(setup(solution), Schedule.of(4)));
         toTheMillisecond(solution);
     }
 
@@ -713,7 +713,7 @@ final class Receipts {
     @Check(
             id = "D4",
             title = "Presence is stable despite two seconds of clock skew, lost heartbeats and a server restart",
-            points = 2,
+            points = 1,
             schedules = 8,
             hint = "Any server must be able to answer from the store, because a server loses its memory when it"
                     + " restarts. A heartbeat keeps a user online for offlineMillis.",
@@ -755,5 +755,41 @@ final class Receipts {
                                         + " not.");
             }
         });
+    }
+
+    @Test
+    @Check(
+            id = "D5",
+            title = "Ticks, heads and presence stay correct when requests conflict, fail and are retried",
+            points = 4,
+            keeps = "random combinations of faults and rivals, which the scripted tests do not reach")
+    @AlsoRuns(stress = "RivalStress#histories", schedules = 60, submitted = "service")
+    @AlsoRuns(stress = "RivalStress#pairs", schedules = 1, submitted = "service")
+    void conflicts(ChatSolution solution) {
+        // Failures of other parts end the workloads silently, so this test first requires a result of its own.
+        Messenger messenger = new Messenger(setup(solution), Schedule.of(5));
+        String g = messenger.conversation("g", "u0");
+        marked(messenger, g, "u0", "d0", 0, false);
+    }
+
+    @Test
+    @Check(
+            id = "D6",
+            title = "Groups, receipts and presence when some arguments are invalid, extreme or very large",
+            points = 1)
+    @AlsoRuns(stress = "ServiceStress#requests", schedules = 6, submitted = "service")
+    @AlsoRuns(stress = "RivalStress#large", schedules = 1, submitted = "service")
+    void arguments(ChatSolution solution) {
+        Messenger messenger = new Messenger(setup(solution), Schedule.of(5));
+        String g = messenger.conversation("g", "u0", "u1");
+        refusals(messenger, g);
+        invalidNames(messenger);
+        noSigns(new Messenger(setup(solution), Schedule.of(4)));
+    }
+
+    private static void invalidNames(Messenger messenger) {
+        refused(messenger, "presence of an invalid name", service -> service.presence("u/0"));
+        refused(messenger, "connected of an invalid name", service -> service.connected("u/0", "d0", "a1"));
+        refused(messenger, "disconnected of an invalid name", service -> service.disconnected("u0", "", "a1"));
     }
 }

@@ -49,8 +49,8 @@ final class Sending {
     @Check(
             id = "A1",
             title = "Twenty messages between two users appear once, in order, on both screens within half a second",
-            points = 4,
-            schedules = 20,
+            points = 3,
+            schedules = 6,
             hint = "send must hand each message to fanout, which pushes it without delay. The sender's devices get a"
                     + " push too.",
             hintFor = "latency",
@@ -77,8 +77,8 @@ final class Sending {
     @Check(
             id = "A2",
             title = "Six concurrent senders on three servers get sequence numbers without gaps or duplicates",
-            points = 5,
-            schedules = 30,
+            points = 4,
+            schedules = 8,
             keeps = "numbering under contention, without a network that could be to blame")
     void atOnce(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -105,8 +105,8 @@ final class Sending {
     @Check(
             id = "A3",
             title = "The network loses a quarter of the traffic and duplicates a third",
-            points = 5,
-            schedules = 30,
+            points = 3,
+            schedules = 14,
             hint = "A repeated request must find the result of the first one, on any server and at any later time.",
             hintFor = "I3",
             keeps = "losses and copies, without a server that dies")
@@ -130,7 +130,7 @@ final class Sending {
             id = "A4",
             title = "One in twenty calls to the database and the log fails",
             points = 4,
-            schedules = 30)
+            schedules = 24)
     void badDatabase(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Messenger messenger =
@@ -163,7 +163,7 @@ final class Sending {
     @Check(
             id = "A5",
             title = "A server crashes before or after any call, or the call times out",
-            points = 4,
+            points = 3,
             keeps = "every single death in turn, with the call that it follows in its message")
     void deaths(ChatSolution solution) {
         Schedule schedule = Schedule.of(5);
@@ -205,12 +205,11 @@ final class Sending {
     @Test
     @Check(
             id = "A6",
-            title = "Repeated and shared message ids, non-members, invalid requests, and paging",
+            title = "Repeated and shared message ids, non-members, and paging",
             points = 2,
-            schedules = 12,
+            schedules = 6,
             hint = "The Javadoc of send lists the reasons for a rejection in the order in which you must check them.",
             hintFor = "code")
-    @AlsoRuns(stress = "ServiceStress#requests", schedules = 6, submitted = "service")
     void ids(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             boolean isUsual = schedule.stream("limits").chance(500);
@@ -261,9 +260,13 @@ final class Sending {
                     + " u0's device d0 has used");
             accepted(messenger, "u1", "d9", h, 1, "The seq of the first message of another conversation");
             refusals(messenger, g, h);
-            accepted(messenger, "u0", "d0", g, "x2", "x".repeat(limits.maxBody()), 5);
+            boolean hasExtremes = !schedule.includes("ordinary arguments"); // for traces from before A8 existed
+            if (hasExtremes) {
+                invalidSends(messenger, g);
+            }
+            accepted(messenger, "u0", "d0", g, "x2", "x".repeat(hasExtremes ? limits.maxBody() : 500), 5);
             for (int i = 6; i <= 123; i++) {
-                accepted(messenger, i % 2 == 0 ? "u0" : "u1", "d0", g, "y" + i, i == 7 ? " " : "text " + i, i);
+                accepted(messenger, i % 2 == 0 ? "u0" : "u1", "d0", g, "y" + i, hasExtremes && i == 7 ? " " : "text " + i, i);
             }
             List<Message> transcript = messenger.audit().transcript(g, "u1");
             Require.matches(
@@ -281,22 +284,9 @@ final class Sending {
                     "The reply to sync for a user who was never a member",
                     new Reply.Page(List.of(), 7, false),
                     messenger.now("sync", service -> service.sync("u9", "d0", g, 7)));
-            Reply beyond = messenger.now("sync", service -> service.sync("u0", "d0", g, Long.MAX_VALUE));
-            Require.that(
-                    "page",
-                    beyond instanceof Reply.Page page && List.of().equals(page.messages()) && !page.more(),
-                    "sync after Long.MAX_VALUE did not answer with an empty page.");
-            noPage(messenger, "The reply to sync of a conversation that does not exist",
-                    Reply.Code.NO_SUCH_CONVERSATION,
-                    service -> service.sync("u0", "d0", "c-nobody", 0));
-            noPage(messenger, "The reply to sync after -1", Reply.Code.INVALID,
-                    service -> service.sync("u0", "d0", g, -1));
-            noPage(messenger, "The reply to sync of a conversation whose name is invalid", Reply.Code.INVALID,
-                    service -> service.sync("u0", "d0", "c/g", 0));
-            noPage(messenger, "The reply to sync of a user whose name is invalid", Reply.Code.INVALID,
-                    service -> service.sync("u/0", "d0", g, 0));
-            noPage(messenger, "The reply to sync of a device whose name is invalid", Reply.Code.INVALID,
-                    service -> service.sync("u0", "", g, 0));
+            if (hasExtremes) {
+                extremeSyncs(messenger, g);
+            }
             if (schedule.stream("patience").chance(300)) {
                 messenger.world().runFor(600_000);
             }
@@ -322,7 +312,6 @@ final class Sending {
 
     /** What send refuses after message x1 of u0's device d0; where two reasons hold, the first of them counts. */
     private static void refusals(Messenger messenger, String g, String h) {
-        String tooLong = "x".repeat(messenger.config().maxBody() + 1);
         rejected(messenger, "The reply to a send with a used clientMessageId and a different text",
                 Reply.Code.ID_REUSED,
                 service -> service.send("u0", "d0", g, "x1", "another text"));
@@ -332,6 +321,10 @@ final class Sending {
                 service -> service.send("u9", "d0", g, "x1", "hello"));
         rejected(messenger, "The reply to a message to a conversation that does not exist, with an old clientMessageId",
                 Reply.Code.NO_SUCH_CONVERSATION, service -> service.send("u0", "d0", "c-nobody", "x1", "hello"));
+    }
+
+    private static void invalidSends(Messenger messenger, String g) {
+        String tooLong = "x".repeat(messenger.config().maxBody() + 1);
         rejected(messenger, "The reply to an empty message", Reply.Code.INVALID,
                 service -> service.send("u0", "d0", g, "x2", ""));
         rejected(messenger, "The reply to a message without a text (null)", Reply.Code.INVALID,
@@ -461,5 +454,56 @@ final class Sending {
                 what,
                 new Reply.Rejected(code),
                 messenger.now("send", send));
+    }
+
+    @Test
+    @Check(
+            id = "A7",
+            title = "send and sync stay correct when requests conflict, fail and are retried",
+            points = 4,
+            keeps = "random combinations of faults and rivals, which the scripted tests do not reach")
+    @AlsoRuns(stress = "RivalStress#histories", schedules = 60, submitted = "service")
+    @AlsoRuns(stress = "RivalStress#pairs", schedules = 1, submitted = "service")
+    void conflicts(ChatSolution solution) {
+        // Failures of other parts end the workloads silently, so this test first requires a result of its own.
+        Messenger messenger = new Messenger(setup(solution), Schedule.of(5));
+        String g = messenger.conversation("g", "u0");
+        accepted(messenger, "u0", "d0", g, 1, "The seq of the first message");
+    }
+
+    @Test
+    @Check(
+            id = "A8",
+            title = "send and sync when some arguments are invalid or extreme",
+            points = 1)
+    @AlsoRuns(stress = "ServiceStress#requests", schedules = 6, submitted = "service")
+    void arguments(ChatSolution solution) {
+        ChatConfig limits = new ChatConfig(100, 50, 30_000, 60_000, 1_000);
+        Messenger messenger = new Messenger(setup(solution).withConfig(limits), Schedule.of(5));
+        String g = messenger.conversation("g", "u0");
+        accepted(messenger, "u0", "d0", g, 1, "The seq of the first message");
+        invalidSends(messenger, g);
+        accepted(messenger, "u0", "d0", g, "x2", "x".repeat(limits.maxBody()), 2);
+        accepted(messenger, "u0", "d0", g, "x3", " ", 3);
+        extremeSyncs(messenger, g);
+    }
+
+    private static void extremeSyncs(Messenger messenger, String g) {
+        Reply beyond = messenger.now("sync", service -> service.sync("u0", "d0", g, Long.MAX_VALUE));
+        Require.that(
+                "page",
+                beyond instanceof Reply.Page page && List.of().equals(page.messages()) && !page.more(),
+                "sync after Long.MAX_VALUE did not answer with an empty page.");
+        noPage(messenger, "The reply to sync of a conversation that does not exist",
+                Reply.Code.NO_SUCH_CONVERSATION,
+                service -> service.sync("u0", "d0", "c-nobody", 0));
+        noPage(messenger, "The reply to sync after -1", Reply.Code.INVALID,
+                service -> service.sync("u0", "d0", g, -1));
+        noPage(messenger, "The reply to sync of a conversation whose name is invalid", Reply.Code.INVALID,
+                service -> service.sync("u0", "d0", "c/g", 0));
+        noPage(messenger, "The reply to sync of a user whose name is invalid", Reply.Code.INVALID,
+                service -> service.sync("u/0", "d0", g, 0));
+        noPage(messenger, "The reply to sync of a device whose name is invalid", Reply.Code.INVALID,
+                service -> service.sync("u0", "", g, 0));
     }
 }

@@ -46,6 +46,14 @@ final class Connections {
         return link;
     }
 
+    /** A connection that is newer than all earlier results. Frames sent to it will be recorded. */
+    Link next(String user, String device) {
+        Link link = new Link(user, device, "k" + (1_000 + known.size()));
+        known.add(link);
+        messenger.listen(link.name(), frame -> arrivals.add(new Arrival(link, frame)));
+        return link;
+    }
+
     /** Servers have handled a connected or a beat, which opens, or a disconnected, between a time and now. */
     void told(Link link, boolean opens, long sinceMillis) {
         String key = link.user() + "/" + link.device();

@@ -108,13 +108,16 @@ final class Draws {
     }
 
     ServiceModel.Change create(String id, String creator, List<String> members) {
-        ServiceModel.Change create = new ServiceModel.Change(
+        earlier.add(creation(id, creator, members));
+        return earlier.getLast();
+    }
+
+    static ServiceModel.Change creation(String id, String creator, List<String> members) {
+        return new ServiceModel.Change(
                 "create",
                 Arrays.asList(id, creator, members),
                 service -> service.create(id, creator, List.copyOf(members)),
                 model -> model.create(id, creator, members));
-        earlier.add(create);
-        return create;
     }
 
     private ServiceModel.Change membership(RandomStream random, String conversation) {

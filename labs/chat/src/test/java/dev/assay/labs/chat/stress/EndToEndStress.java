@@ -8,6 +8,7 @@ import dev.assay.labs.chat.ChatConfig;
 import dev.assay.labs.chat.ChatSolution;
 import dev.assay.labs.chat.Reply;
 import dev.assay.labs.chat.Request;
+import dev.assay.labs.chat.testbed.DeviceBench;
 import dev.assay.labs.chat.testbed.Messenger;
 import dev.assay.labs.chat.testbed.Phone;
 import dev.assay.labs.chat.testbed.Users;
@@ -57,7 +58,9 @@ final class EndToEndStress {
             if (swarm.chance(700)) {
                 (swarm.chance(500) ? messenger.phone("bob", "d1") : messenger.phone("guest", "d0")).online();
             }
-            misuse(ann, config);
+            if (!schedule.includes("ordinary arguments")) {
+                misuse(ann, config); // for traces from before X9 existed
+            }
             messenger.lose(swarm.chance(600) ? swarm.nextInt(600) : 0).repeat(swarm.chance(400) ? 300 : 0);
             if (swarm.chance(400)) {
                 messenger.rewriteReplies(EndToEndStress::shortened);
@@ -85,6 +88,34 @@ final class EndToEndStress {
             messenger.calm();
             users.settle();
             users.chatInTime();
+        });
+    }
+
+    @Test
+    @Check(
+            id = "X8",
+            title = "One device gets replies, pushes, timeouts, reconnects and crashes in any order",
+            schedules = 150)
+    void orders(ChatSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> DeviceBench.run(solution, schedule));
+    }
+
+    @Test
+    @Check(id = "X9", title = "A device refuses invalid arguments, and accepts the longest text")
+    void arguments(ChatSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            for (int maxBody : List.of(1_000, 5_000)) {
+                ChatConfig config = new ChatConfig(100, 50, 30_000, 60_000, maxBody);
+                Messenger messenger =
+                        new Messenger(Messenger.Setup.of(solution, solution).withConfig(config), schedule);
+                String conversation = messenger.conversation("g0", "ann");
+                Phone phone = messenger.phone("ann", "d0").online();
+                misuse(phone, config);
+                phone.reads(conversation, 0);
+                phone.write(conversation, "x".repeat(maxBody));
+                messenger.world().runFor(42_000);
+                messenger.audit().settle(conversation, "ann", true);
+            }
         });
     }
 

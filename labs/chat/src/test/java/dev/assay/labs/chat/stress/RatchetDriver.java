@@ -6,18 +6,22 @@ import dev.assay.kit.port.Crypto;
 import dev.assay.labs.chat.ChatSolution;
 import dev.assay.labs.chat.Envelope;
 import dev.assay.labs.chat.Session;
+import dev.assay.labs.chat.testbed.Situation;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.service.PlainData;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Plays the network between two sessions, and counts their chains to know which envelopes must open. */
 final class RatchetDriver {
@@ -30,8 +34,8 @@ final class RatchetDriver {
     private final Map<String, String> chainsByKey = new HashMap<>();
 
     /** An envelope, and the index of its chain among those of its sender. */
-    @SuppressWarnings("ArrayRecordComponent") // never compared or hashed
-    private record Sealed(Envelope envelope, int chain, byte[] plaintext, byte[] ad) {
+    @SuppressWarnings("ArrayRecordComponent") // the arrays are compared by identity
+    private record Sealed(Envelope envelope, int chain, byte[] plaintext, byte[] ad, List<byte[]> keys) {
         @Override
         public String toString() {
             return "message " + envelope.number() + " of chain " + chain;
@@ -107,6 +111,57 @@ final class RatchetDriver {
         }
     }
 
+    /** Lets many chains pass. Late envelopes must then open once, and the keys of opened ones must be gone. */
+    void audit(RandomStream random) {
+        for (int turn = 0; turn < 22; turn++) {
+            Side receiver = turn % 2 == 0 ? bob : alice;
+            boolean isBurst = turn == 3;
+            for (int i = isBurst ? Session.MAX_SKIP + 1 : random.nextInt(3); i >= 0; i--) {
+                send(turn % 2 == 0 ? alice : bob, random);
+            }
+            if (isBurst) {
+                deliver(receiver, receiver.incoming.getLast());
+            }
+            for (Sealed sealed : List.copyOf(receiver.incoming)) {
+                boolean isAhead = sealed.chain() > receiver.receivingChain
+                        || (sealed.chain() == receiver.receivingChain
+                                && sealed.envelope().number() >= receiver.received);
+                if (isAhead && (sealed.envelope().number() % 50 == 49 || sealed.equals(receiver.incoming.getLast()))) {
+                    deliver(receiver, sealed);
+                }
+            }
+        }
+        for (Side side : List.of(alice, bob)) {
+            requireKeysDeleted(side);
+            if (random.chance(500)) {
+                side.session = restored(side);
+            }
+            for (int i = 0; i < 6 && !side.incoming.isEmpty(); i++) {
+                deliver(side, i == 0 ? side.incoming.getFirst() : Draw.from(random, side.incoming));
+            }
+            Sealed old = side.opened.getLast();
+            requireRefused(side, restored(side), old.envelope(), old.ad(), "a replay of " + old);
+        }
+    }
+
+    /** The format of a saved session is free, so this finds only keys that are stored as bytes, hex or Base64. */
+    private static void requireKeysDeleted(Side side) {
+        String saved = new String(side.session.save(), StandardCharsets.ISO_8859_1);
+        Stream<byte[]> passedChainKeys = side.incoming.stream()
+                .filter(one -> one.chain() < side.receivingChain)
+                .limit(10)
+                .flatMap(one -> one.keys().stream().skip(1));
+        Require.that(
+                "secrecy",
+                Stream.concat(side.opened.stream().flatMap(one -> one.keys().stream()), passedChainKeys)
+                        .flatMap(key -> Stream.of(
+                                new String(key, StandardCharsets.ISO_8859_1),
+                                HexFormat.of().formatHex(key),
+                                Base64.getEncoder().encodeToString(key)))
+                        .noneMatch(saved::contains),
+                "A saved session contained a used message key or an old chain key. Both must be deleted.");
+    }
+
     private Session restored(Side side) {
         return solution.restored(crypto, side.session.save(), keys);
     }
@@ -151,7 +206,8 @@ final class RatchetDriver {
                 "The associated data given to Crypto.seal, in the encryption" + which + ",",
                 HexFormat.of().formatHex(authenticated),
                 HexFormat.of().formatHex(crypto.lastAd().orElse(authenticated)));
-        (side == alice ? bob : alice).incoming.add(new Sealed(envelope, side.sendingChain, plaintext, ad));
+        (side == alice ? bob : alice)
+                .incoming.add(new Sealed(envelope, side.sendingChain, plaintext, ad, crypto.lastKeys()));
     }
 
     private void deliver(Side side, Sealed sealed) {
@@ -169,6 +225,7 @@ final class RatchetDriver {
             gapWithEarlier = Math.max(missing, gap);
         }
         if (gap > Session.MAX_SKIP) {
+            Situation.TOO_MANY_SKIPPED.reached();
             requireRefused(side, side.session, sealed.envelope(), sealed.ad(), sealed + " with " + gap + " missing");
             return;
         }
@@ -185,6 +242,7 @@ final class RatchetDriver {
                         + ", after opening " + side.opened + ".");
         side.incoming.remove(sealed);
         side.opened.add(sealed);
+        Situation.OLD_CHAIN.reachedIf(sealed.chain() + 10 <= side.receivingChain);
         if (isNewChain) {
             side.receivingChain = sealed.chain();
             side.received = 0;

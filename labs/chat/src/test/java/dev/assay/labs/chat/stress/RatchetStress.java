@@ -30,6 +30,9 @@ final class RatchetStress {
                     driver.step(schedule.stream("step", step));
                 }
             }
+            if (schedule.includes("audit")) {
+                driver.audit(schedule.stream("audit"));
+            }
         });
     }
 

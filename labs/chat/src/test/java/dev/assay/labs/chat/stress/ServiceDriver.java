@@ -13,6 +13,7 @@ import dev.assay.labs.chat.Names;
 import dev.assay.labs.chat.Reply;
 import dev.assay.labs.chat.Tick;
 import dev.assay.labs.chat.testbed.Messenger;
+import dev.assay.labs.chat.testbed.Situation;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
@@ -20,6 +21,7 @@ import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.PlainData;
+import dev.assay.simulator.service.Request;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -28,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -35,10 +38,10 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Sends requests to five servers and compares replies, pages, heads, ticks and pushes with a {@link ServiceModel}. */
+/** Sends requests to servers and compares replies, pages, heads, ticks and pushes with a {@link ServiceModel}. */
 final class ServiceDriver {
     /** The one server that runs no fan-out, so that all its port calls belong to requests. */
-    private static final int PLAIN = 4;
+    static final int PLAIN = 4;
 
     private static final long PUSH_MILLIS = 15_000;
     private static final int MAX_TRIES = 40;
@@ -57,6 +60,28 @@ final class ServiceDriver {
     /** Whether a request has met a fault. From then on its push may be missing, or arrive late. */
     private boolean hasFailed;
 
+    /** Null if this driver chooses the servers and the faults itself. */
+    private Caller caller;
+
+    /** Lets another workload decide where requests go, and when their rivals start. */
+    interface Caller {
+        /** Starts one try of a request, and returns when other requests may start. */
+        <R> Request<R> start(String what, Function<ChatService, R> call);
+    }
+
+    /** A request and its reply, or a try without a reply that may or may not have taken effect. */
+    private record Attempt(ServiceModel.Change change, Reply reply, boolean isUnknown) {}
+
+    /** A driver that only checks the requests of another workload. It does not count port calls. */
+    ServiceDriver(Messenger messenger, Connections connections, Schedule schedule, Caller caller) {
+        this.messenger = messenger;
+        this.connections = connections;
+        this.caller = caller;
+        draws = new Draws(messenger.config(), schedule.stream("names"));
+        routes = schedule.stream("routes");
+        model = new ServiceModel(messenger.config());
+    }
+
     ServiceDriver(ChatSolution solution, ChatConfig config, Schedule schedule) {
         Faults faults = call -> call.instance().equals("s" + PLAIN) && plainCalls++ == faultyCall ? fault : Faults.NONE;
         messenger = new Messenger(
@@ -70,6 +95,15 @@ final class ServiceDriver {
         routes = schedule.stream("routes");
         model = new ServiceModel(config);
         apply(draws.create("g", Draws.OWNER, draws.users().subList(1, 2)));
+    }
+
+    ServiceModel model() {
+        return model;
+    }
+
+    /** Says whether a current request has met a fault, so that it may take effect twice and lack its push. */
+    void setFailed(boolean failed) {
+        hasFailed = failed;
     }
 
     /** One request of any kind, or some time without any. */
@@ -194,7 +228,7 @@ final class ServiceDriver {
      */
     private <R> R ask(String what, Function<ChatService, R> call, Runnable meanwhile) {
         int server = isRacing ? routes.nextInt(PLAIN) : faultyCall >= 0 ? PLAIN : routes.nextInt(PLAIN + 1);
-        var request = messenger.server(server).request(what, call);
+        var request = start(server, what, call);
         if (faultyCall >= 0 && fault instanceof Fault.Pause) {
             var first = request;
             messenger.world().runUntil(() -> plainCalls > faultyCall || first.endedNanos() >= 0, 1_000);
@@ -209,13 +243,17 @@ final class ServiceDriver {
                 return PlainData.copy(request.result());
             }
             messenger.world().runFor(500);
-            request = messenger.server(routes.nextInt(PLAIN)).request(what, call);
+            request = start(routes.nextInt(PLAIN), what, call);
         }
         throw Violation.of(
                 "answer", "A request got no answer although it was retried many times.", what + " got no answer.");
     }
 
-    private String partOf(ServiceModel.Change change) {
+    private <R> Request<R> start(int server, String what, Function<ChatService, R> call) {
+        return caller == null ? messenger.server(server).request(what, call) : caller.start(what, call);
+    }
+
+    String partOf(ServiceModel.Change change) {
         return switch (change.name()) {
             case "send" -> partOfUser(change.arguments().getFirst());
             case "create", "add", "remove" -> "C";
@@ -224,14 +262,14 @@ final class ServiceDriver {
     }
 
     /** What a user may write and see is a rule of part C once that user has joined or left a conversation. */
-    private String partOfUser(Object user) {
+    String partOfUser(Object user) {
         boolean hasMoved = model.messages().stream()
                 .anyMatch(one -> (one.kind() == Kind.JOINED || one.kind() == Kind.LEFT)
                         && one.body().equals(user));
         return hasMoved ? "C" : "A";
     }
 
-    private void applyQuietly(ServiceModel.Change change) {
+    void applyQuietly(ServiceModel.Change change) {
         WorkloadPart.run(() -> partOf(change), () -> requireReply(change));
     }
 
@@ -239,19 +277,20 @@ final class ServiceDriver {
         long since = now();
         Reply reply = ask(change.toString(), change.real(), () -> {});
         Reply expected = change.modelled().apply(model);
-        Require.that(
-                "reply",
-                fits(change, expected, reply),
-                "A request got a different reply than the contract requires after the earlier requests.",
-                change + " answered " + reply + "; it should be "
-                        + (expected instanceof Reply.Accepted accepted
-                                ? "Accepted with seq " + accepted.seq()
-                                : expected)
-                        + ".");
+        if (!fits(change, expected, reply)) {
+            throw Violation.of(
+                    "reply",
+                    "A request got a different reply than the contract requires after the earlier requests.",
+                    change + " answered " + reply + "; it should be "
+                            + (expected instanceof Reply.Accepted accepted
+                                    ? "Accepted with seq " + accepted.seq()
+                                    : expected)
+                            + ".");
+        }
         requireTime(change, reply, since);
     }
 
-    private void apply(ServiceModel.Change change) {
+    void apply(ServiceModel.Change change) {
         apply(change, () -> {});
     }
 
@@ -307,49 +346,81 @@ final class ServiceDriver {
     private void requireTime(ServiceModel.Change change, Reply reply, long sinceMillis) {
         if (reply instanceof Reply.Accepted(long seq, long at)) {
             Long first = acceptedAt.putIfAbsent(change.arguments().get(seq == 0 ? 0 : 2) + "/" + seq, at);
-            Require.that(
-                    "at",
-                    first == null ? sinceMillis <= at && at <= now() : first == at,
-                    "The time in Accepted was not the time at which the request was first accepted.",
-                    change + " answered " + reply + ", but it was first accepted "
-                            + (first == null ? "between " + sinceMillis + " and " + now() : "at " + first) + " ms.");
+            boolean isRight = first == null ? sinceMillis <= at && at <= now() : first == at;
+            if (!isRight) {
+                throw Violation.of(
+                        "at",
+                        "The time in Accepted was not the time at which the request was first accepted.",
+                        change + " answered " + reply + ", but it was first accepted "
+                                + (first == null ? "between " + sinceMillis + " and " + now() : "at " + first)
+                                + " ms.");
+            }
         }
     }
 
     /** The replies and the stored messages must be those of some order, with the paused request at any place. */
-    private void race(ServiceModel.Change paused, List<ServiceModel.Change> others) {
+    void race(ServiceModel.Change paused, List<ServiceModel.Change> others) {
         long since = now();
         List<Reply> replies = new ArrayList<>();
         Reply reply = ask(
                 paused.toString(),
                 paused.real(),
                 () -> others.forEach(other -> replies.add(ask(other.toString(), other.real(), () -> {}))));
-        for (int place = 0; place <= others.size(); place++) {
-            List<ServiceModel.Change> order = new ArrayList<>(others);
-            List<Reply> answers = new ArrayList<>(replies);
-            order.add(place, paused);
-            answers.add(place, reply);
-            ServiceModel candidate = model.copy();
-            boolean explains = true;
-            for (int i = 0; i < order.size(); i++) {
-                explains &= fits(order.get(i), order.get(i).modelled().apply(candidate), answers.get(i));
+        if (adoptsOrder(
+                model, attempts(List.of(paused), Collections.singletonList(reply)), attempts(others, replies))) {
+            requireTime(paused, reply, since);
+            for (int i = 0; i < others.size(); i++) {
+                requireTime(others.get(i), replies.get(i), since);
             }
-            if (explains && difference(candidate) == null) {
-                model = candidate;
-                for (int i = 0; i < order.size(); i++) {
-                    requireTime(order.get(i), answers.get(i), since);
-                }
-                long last = model.last("c-g");
-                LongStream.rangeClosed(Math.max(1, last - 2), last)
-                        .forEach(seq -> WorkloadPart.run("D", () -> receipt("c-g", seq)));
-                return;
-            }
+            long last = model.last("c-g");
+            LongStream.rangeClosed(Math.max(1, last - 2), last)
+                    .forEach(seq -> WorkloadPart.run("D", () -> receipt("c-g", seq)));
+            return;
         }
         throw Violation.of(
                 "race",
                 "No order of some concurrent requests explains their replies and the stored messages.",
-                paused + " paused and then answered " + reply + ". Meanwhile " + others + " answered " + replies
+                paused + (caller != null && hasFailed ? " was interrupted" : " paused") + " and then answered " + reply
+                        + ". Meanwhile " + others + " answered " + replies
                         + ". No order of these requests explains the replies and the stored messages.");
+    }
+
+    private List<Attempt> attempts(List<ServiceModel.Change> changes, List<Reply> replies) {
+        List<Attempt> attempts = new ArrayList<>();
+        for (int i = 0; i < changes.size(); i++) {
+            // Unlike the other requests, add and remove have no id, so a retry can take effect again.
+            if (caller != null
+                    && hasFailed
+                    && List.of("add", "remove").contains(changes.get(i).name())) {
+                attempts.add(new Attempt(changes.get(i), null, true));
+            }
+            attempts.add(new Attempt(changes.get(i), replies.get(i), false));
+        }
+        return attempts;
+    }
+
+    /** Searches the interleavings of two sequences, and adopts the first that explains what the servers did. */
+    private boolean adoptsOrder(ServiceModel state, List<Attempt> one, List<Attempt> other) {
+        if (one.isEmpty() && other.isEmpty() && difference(state) == null) {
+            model = state;
+            return true;
+        }
+        return advances(state, one, (next, rest) -> adoptsOrder(next, rest, other))
+                || advances(state, other, (next, rest) -> adoptsOrder(next, one, rest));
+    }
+
+    private static boolean advances(
+            ServiceModel state, List<Attempt> attempts, BiPredicate<ServiceModel, List<Attempt>> then) {
+        if (attempts.isEmpty()) {
+            return false;
+        }
+        Attempt first = attempts.getFirst();
+        List<Attempt> rest = attempts.subList(1, attempts.size());
+        ServiceModel next = state.copy();
+        Reply expected = first.change().modelled().apply(next);
+        return first.isUnknown()
+                ? then.test(state, rest) || then.test(next, rest)
+                : fits(first.change(), expected, first.reply()) && then.test(next, rest);
     }
 
     private void requireTranscripts(String after) {
@@ -388,6 +459,12 @@ final class ServiceDriver {
         String conversation = draws.conversation(random);
         long last = model.last(conversation);
         long after = random.chance(300) ? 0 : Draws.seq(random, random.nextLong(0, last + 1));
+        sync(user, device, conversation, after, meanwhile);
+    }
+
+    /** Requests one page, checks it, and returns the reply. */
+    Reply sync(String user, String device, String conversation, long after, Runnable meanwhile) {
+        long last = model.last(conversation);
         String what = "sync" + Draws.inWords(Arrays.asList(user, device, conversation, after));
         ServiceModel before = model.copy();
         int calls = plainCalls;
@@ -403,7 +480,7 @@ final class ServiceDriver {
                         refusal,
                         reply);
             }
-            return;
+            return reply;
         }
         if (!(reply instanceof Reply.Page(List<Message> messages, long covered, boolean more))
                 || messages == null
@@ -436,6 +513,8 @@ final class ServiceDriver {
                         .filter(one -> one.kind() == Kind.JOINED && one.body().equals(user))
                         .count();
         requireCalls(what, plainCalls - calls, 4 + stays + Math.ceilDiv(messages.size(), 50));
+        Situation.PAGED_STAYS.reachedIf(more && stays > 2);
+        return reply;
     }
 
     private static void requireCalls(String what, int calls, long limit) {
@@ -450,7 +529,7 @@ final class ServiceDriver {
         beat(connections.draw(random, draws.user(random), draws.device(random)), meanwhile);
     }
 
-    private void beat(Connections.Link link, Runnable meanwhile) {
+    void beat(Connections.Link link, Runnable meanwhile) {
         String what = "beat" + Draws.inWords(Arrays.asList(link.user(), link.device(), link.name()));
         messenger.world().runFor(1_000); // heads may lag behind messages that fan-out has yet to push
         ServiceModel before = model.copy();
@@ -483,7 +562,7 @@ final class ServiceDriver {
                 .subList(before.messages().size(), model.messages().size())) {
             boolean isInHeads = areAtMost(List.of(new Reply.Head(message.conversation(), message.seq(), 0)), heads);
             boolean isMember = model.members(message.conversation()).contains(link.user());
-            if (!hasFailed && !isInHeads && isMember && model.audience(message).contains(link.user())) {
+            if (!hasFailed && !isInHeads && isMember && model.isPushDue(message, link.user())) {
                 awaitPush(new Frame.Deliver(message), link::equals);
             }
         }
@@ -499,7 +578,11 @@ final class ServiceDriver {
 
     private void connect(RandomStream random) {
         Connections.Link link = connections.draw(random, draws.user(random), draws.device(random));
-        boolean opens = random.chance(550);
+        connect(link, random.chance(550), () -> {});
+        presence(link.user());
+    }
+
+    void connect(Connections.Link link, boolean opens, Runnable meanwhile) {
         String name = opens ? "connected" : "disconnected";
         String what = name + Draws.inWords(Arrays.asList(link.user(), link.device(), link.name()));
         Function<ChatService, Boolean> call = service -> {
@@ -512,15 +595,14 @@ final class ServiceDriver {
         };
         long since = now();
         if (ServiceModel.areNames(link.user(), link.device(), link.name())) {
-            ask(what, call, () -> {});
+            ask(what, call, meanwhile);
             connections.told(link, opens, since);
         } else {
             requireRefused(name, what, call);
         }
-        presence(link.user());
     }
 
-    private void presence(String user) {
+    void presence(String user) {
         String what = "presence" + Draws.inWords(Collections.singletonList(user));
         if (Names.isName(user)) {
             long since = now();
@@ -530,7 +612,7 @@ final class ServiceDriver {
         }
     }
 
-    private void receipt(String conversation, long seq) {
+    void receipt(String conversation, long seq) {
         String what = "receipt" + Draws.inWords(Arrays.asList(conversation, seq));
         if (Names.isName(conversation) && seq >= 0) {
             Tick tick = ask(what, service -> service.receipt(conversation, seq), () -> {});
@@ -579,30 +661,37 @@ final class ServiceDriver {
     }
 
     private void awaitPush(Frame frame, Predicate<Connections.Link> isRecipient) {
+        awaitPush(frame, isRecipient, PUSH_MILLIS);
+    }
+
+    void awaitPush(Frame frame, Predicate<Connections.Link> isRecipient, long maxMillis) {
         for (Connections.Link link :
                 connections.fresh().stream().filter(isRecipient).toList()) {
             BooleanSupplier hasArrived = () -> connections.arrivals().stream()
                     .anyMatch(arrival -> arrival.link().equals(link) && frame.equals(timeless(arrival.frame())));
-            Require.that(
-                    "fan-out",
-                    messenger.world().runUntil(hasArrived, PUSH_MILLIS),
-                    "A frame was not pushed to an open connection that had to get it.",
-                    frame + " was not pushed to the open connection " + link + ".");
+            boolean isRight = messenger.world().runUntil(hasArrived, maxMillis);
+            if (!isRight) {
+                throw Violation.of(
+                        "fan-out",
+                        "A frame was not pushed to an open connection that had to get it.",
+                        frame + " was not pushed to the open connection " + link + ".");
+            }
         }
     }
 
     /** Every message that has arrived is stored, and its recipient may see it. Clears the arrivals. */
-    private void requireNoLeaks() {
+    void requireNoLeaks() {
         for (Connections.Arrival arrival : connections.arrivals()) {
             if (timeless(arrival.frame()) instanceof Frame.Deliver(Message message)) {
-                Require.that(
-                        "I6",
-                        model.messages().contains(message)
-                                && model.audience(message)
-                                        .contains(arrival.link().user()),
-                        "A message was pushed that is not stored, or to a user who may not see it.",
-                        arrival.frame() + " was pushed to " + arrival.link() + ". It is not stored, or this user may"
-                                + " not see it.");
+                boolean isRight = model.messages().contains(message)
+                        && model.audience(message).contains(arrival.link().user());
+                if (!isRight) {
+                    throw Violation.of(
+                            "I6",
+                            "A message was pushed that is not stored, or to a user who may not see it.",
+                            arrival.frame() + " was pushed to " + arrival.link()
+                                    + ". It is not stored, or this user may" + " not see it.");
+                }
             }
         }
         connections.arrivals().clear();

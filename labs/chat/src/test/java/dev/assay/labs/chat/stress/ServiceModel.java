@@ -198,6 +198,15 @@ final class ServiceModel {
         return users;
     }
 
+    /** Whether a user may see a message and has not left since, which would make its push optional. */
+    boolean isPushDue(Message message, String user) {
+        return audience(message).contains(user)
+                && transcript(message.conversation()).stream()
+                        .skip(message.seq())
+                        .noneMatch(later ->
+                                later.kind() == Kind.LEFT && later.body().equals(user));
+    }
+
     Set<String> members(String conversation) {
         return membersAfter(conversation, Long.MAX_VALUE);
     }

@@ -20,8 +20,7 @@ final class ServiceStress {
             title = "Random requests, valid and invalid, one at a time, racing, and with faults",
             schedules = 8)
     @GradedIn(part = "A")
-    @GradedIn(part = "C", rules = "I6")
-    @GradedIn(part = "D", others = true)
+    @GradedIn(part = "D", rules = "I6", others = true)
     void requests(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream swarm = schedule.stream("swarm");

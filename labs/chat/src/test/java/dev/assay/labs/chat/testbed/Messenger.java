@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -56,6 +57,9 @@ public final class Messenger {
     private int repeatPermille;
     private long ids;
     private BiFunction<Request, Reply, Reply> rewriting = (request, reply) -> reply;
+
+    /** Null unless a test answers the phones itself. */
+    private BiConsumer<Request, Consumer<Reply>> replacement;
 
     /**
      * What a messenger is made of.
@@ -103,18 +107,23 @@ public final class Messenger {
 
     /** Servers that have started, and no phones yet. */
     public Messenger(Setup setup, Schedule schedule) {
-        this(setup, schedule, ChatPorts.FANOUT.partitions());
+        this(setup, schedule, ChatPorts.FANOUT.partitions(), World::new);
+    }
+
+    /** Servers in an explorer's world. That world decides the faults, so the setup's faults do not apply. */
+    public Messenger(Setup setup, Schedule schedule, World world) {
+        this(setup, schedule, ChatPorts.FANOUT.partitions(), _ -> world);
     }
 
     /** Servers that answer requests but never call {@code fanout}, so that nothing is pushed. */
     public static Messenger withoutFanOut(Setup setup, Schedule schedule) {
-        return new Messenger(setup, schedule, 0);
+        return new Messenger(setup, schedule, 0, World::new);
     }
 
-    private Messenger(Setup setup, Schedule schedule, int partitions) {
+    private Messenger(Setup setup, Schedule schedule, int partitions, Function<World.Setup, World> worlds) {
         this.weather = new SwitchedFaults(setup.faults());
         String students = setup.servers().getClass().getPackageName();
-        this.world = new World(World.Setup.quiet(schedule, students).withLatency(PORTS).withFaults(weather));
+        this.world = worlds.apply(World.Setup.quiet(schedule, students).withLatency(PORTS).withFaults(weather));
         this.handsets = setup.handsets();
         this.config = setup.config();
         this.phoneConfig = setup.phoneConfig();
@@ -290,6 +299,11 @@ public final class Messenger {
 
     // -------------------------------------------------------------------------------------------------- for phones
 
+    /** Gives each request of a phone, and the way back for its reply, to a test instead of the servers. */
+    void replaceServers(BiConsumer<Request, Consumer<Reply>> test) {
+        replacement = test;
+    }
+
     SimulatedPush push() {
         return push;
     }
@@ -315,6 +329,9 @@ public final class Messenger {
 
     /** The machine that holds a connection tells the servers about it, until it is heard. */
     void tell(String what, Consumer<ChatService> call) {
+        if (replacement != null) {
+            return;
+        }
         world.after(wayMillis(), () -> ask(what, service -> {
             call.accept(service);
             return true;
@@ -323,6 +340,10 @@ public final class Messenger {
 
     /** A request of a phone's goes out; its answer comes back, perhaps. */
     void send(Phone phone, String connection, Request request, Consumer<Reply> back) {
+        if (replacement != null) {
+            replacement.accept(request, back);
+            return;
+        }
         boolean isLost = network.chance(lossPermille);
         boolean isRepeated = network.chance(repeatPermille);
         long way = wayMillis();

@@ -263,7 +263,7 @@ public final class Users {
         }
     }
 
-    private static long lastShown(Phone phone, String conversation) {
+    static long lastShown(Phone phone, String conversation) {
         List<Phone.Shown> history = phone.history(conversation);
         return history.isEmpty() ? 0 : history.getLast().message().seq();
     }
