@@ -86,12 +86,11 @@ final class Books {
     @Check(
             id = "F1",
             title = "Every wrong count is reported, and no correct one",
-            points = 4,
-            schedules = 16,
+            points = 1,
+            schedules = 8,
             hint = "Reconciler.reconcile says which click counts, which windows are in the range, and how to sort. A"
                     + " served key without clicks needs a correction too.",
             hintFor = "corrections")
-    @AlsoRuns(stress = "Aggregation#reconciler", schedules = 4, submitted = "reconciler")
     void corrections(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("served");
@@ -168,11 +167,12 @@ final class Books {
     @Test
     @Check(
             id = "F2",
-            title = "Duplicates across partitions, and the boundaries of the range",
-            points = 2,
+            title = "Duplicates across partitions, the boundaries of the range, and invalid arguments",
+            points = 1,
             hint = "Reject the same clicks as the aggregator does. Of the others, count the one with the smallest"
                     + " (timestamp, partition, offset) for each impression.",
             hintFor = "corrections")
+    @AlsoRuns(stress = "Aggregation#reconciler", schedules = 20, submitted = "reconciler")
     void edges(AdClickSolution solution) {
         List<LogEntry<LogEvent>> log = List.of(
                 entry(2, 0, 0, click("a", HOUR + 120_000)),
@@ -250,4 +250,15 @@ final class Books {
     private static void refused(String what, Runnable call) {
         Require.refused(what, IllegalArgumentException.class, call);
     }
+
+    @Test
+    @Check(
+            id = "F3",
+            title = "Random and large logs are recounted exactly",
+            points = 4,
+            schedules = 0,
+            keeps = "generated settings, similar ids and large counts")
+    @AlsoRuns(stress = "Aggregation#reconciler", schedules = 20, submitted = "reconciler")
+    @AlsoRuns(stress = "Aggregation#largeReconciliation", schedules = 1, submitted = "reconciler")
+    void randomLogs() {}
 }

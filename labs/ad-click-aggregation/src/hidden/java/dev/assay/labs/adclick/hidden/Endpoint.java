@@ -53,7 +53,7 @@ final class Endpoint {
     @Check(
             id = "D1",
             title = "A fault at any port call, with and without the cache",
-            points = 5,
+            points = 3,
             hint = "Report tracked only if an append succeeded or the cache has the impression. Add to the cache only"
                     + " after a successful append, retry a failed append, and ignore failures of the cache.",
             hintFor = "tracked")
@@ -190,7 +190,7 @@ final class Endpoint {
     @Check(
             id = "D2",
             title = "Tokens that are forged, expired or issued for a different ad",
-            points = 2,
+            points = 1,
             hint = "Before you ask the cache, check the whole signature, the ad and the age of the token. Exactly 24"
                     + " hours old and exactly 5 minutes ahead are still valid.",
             hintFor = "token")
@@ -325,10 +325,9 @@ final class Endpoint {
     @Check(
             id = "D3",
             title = "Without faults, each impression is appended once across all machines",
-            points = 3,
+            points = 2,
             hint = "Keep each logged impression in the shared cache for as long as its token can be valid.",
             hintFor = "appends")
-    @AlsoRuns(stress = "Browsers#clicks", schedules = 6)
     void economy(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             World world = new World(setup(solution, schedule));
@@ -439,4 +438,15 @@ final class Endpoint {
                 conversation.answer().isPresent() && conversation.tries().size() == 1,
                 "A click must be answered at the first try when no fault is injected, but was not.");
     }
+
+    @Test
+    @Check(
+            id = "D4",
+            title = "Exactly the valid clicks are tracked among overlapping requests and faults",
+            points = 4,
+            schedules = 0,
+            keeps = "rival requests together with faults")
+    @AlsoRuns(stress = "Browsers#clicks", schedules = 14)
+    @AlsoRuns(stress = "Browsers#overlaps", schedules = 150)
+    void randomClicks() {}
 }

@@ -31,12 +31,11 @@ final class HotAds {
     @Check(
             id = "E1",
             title = "All clicks of an impression go to one partition, even when the plan changes",
-            points = 4,
+            points = 2,
             schedules = 12,
             hint = "Use the ad's latest split with fromServedAtMs <= servedAtMs, and choose among exactly that many"
                     + " partitions by the impression id alone. Use Math.floorMod, because % can be negative.",
             hintFor = {"range", "together", "ways"})
-    @AlsoRuns(stress = "Rankings#partitioner", schedules = 2, submitted = {"partitioner", "reducer"})
     void together(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("plan");
@@ -87,7 +86,6 @@ final class HotAds {
             }
             oneWay(before, plan);
         });
-        smallestHashes(solution);
     }
 
     /** An ad or an impression whose {@code hashCode} is the smallest int, of which the absolute value is negative. */
@@ -157,7 +155,7 @@ final class HotAds {
     @Test
     @Check(
             id = "E2",
-            title = "Load is spread evenly, and invalid plans are rejected",
+            title = "Load is spread evenly",
             points = 2,
             hint = "Similar ids must spread evenly, so hash the whole id and mix the bits of the hash.",
             hintFor = {"ways", "balance"})
@@ -169,7 +167,6 @@ final class HotAds {
             int chosen = schedule.choose(ways.length, "names and ways");
             if (ways[chosen] == 1) {
                 evenAds(solution, chosen % 3);
-                badPlans(solution);
             } else {
                 evenShares(solution, chosen % 3, ways[chosen]);
             }
@@ -237,5 +234,26 @@ final class HotAds {
 
     private static void refused(String what, Runnable call) {
         Require.refused(what, IllegalArgumentException.class, call);
+    }
+
+    @Test
+    @Check(
+            id = "E5",
+            title = "Random plans keep impressions together, and random results add up",
+            points = 4,
+            schedules = 0,
+            keeps = "similar ads, and many partitions, ads and windows")
+    @AlsoRuns(stress = "Rankings#partitioner", schedules = 10)
+    @AlsoRuns(stress = "Rankings#reducer", schedules = 48)
+    void randomPlans() {}
+
+    @Test
+    @Check(id = "E6", title = "Invalid arguments and extreme values", points = 1, keeps = "argument checks and overflow")
+    @AlsoRuns(stress = "Rankings#partitioner", schedules = 10)
+    @AlsoRuns(stress = "Rankings#reducer", schedules = 48)
+    void limits(AdClickSolution solution) {
+        smallestHashes(solution);
+        badPlans(solution);
+        TopLists.limits(solution);
     }
 }

@@ -1,5 +1,6 @@
 package dev.assay.labs.adclick.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
@@ -201,4 +202,14 @@ final class Recovery {
         }
         site.owners().getLast().requireShortReplay();
     }
+
+    @Test
+    @Check(
+            id = "C8",
+            title = "No result is lost or repeated when faults strike a takeover in a trimmed log",
+            points = 4,
+            schedules = 0,
+            keeps = "faults during recovery, and the offset of every checkpoint")
+    @AlsoRuns(stress = "Storms#workers", schedules = 150, submitted = "worker")
+    void storms() {}
 }

@@ -27,12 +27,11 @@ final class Rollups {
     @Check(
             id = "B1",
             title = "Counts and top lists stay correct after corrections",
-            points = 5,
-            schedules = 12,
+            points = 3,
+            schedules = 8,
             hint = "Rank ads by their totals over the whole range. When a minute's count is corrected, change its hour and its day by the difference, which may be"
                     + " negative.",
             hintFor = {"count", "top"})
-    @AlsoRuns(stress = "Rankings#cube", schedules = 2)
     void corrections(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("cube");
@@ -93,8 +92,8 @@ final class Rollups {
     @Check(
             id = "B2",
             title = "A long range takes few reads",
-            points = 4,
-            schedules = 4,
+            points = 3,
+            schedules = 2,
             hint = "Read minutes up to the next full hour, hours up to the next full day, and then days. Cover the"
                     + " rest with hours and minutes.",
             hintFor = "reads")
@@ -126,9 +125,9 @@ final class Rollups {
     @Check(
             id = "B3",
             title = "The winner of a range need not win any minute",
-            points = 2,
-            hint = "Add up each ad's counts over the whole range before you rank them, and break ties by ad id. Counts"
-                    + " are longs, and their difference may not fit in an int.",
+            keeps = "the plainest case in which top lists cannot be merged",
+            points = 1,
+            hint = "Add up each ad's counts over the whole range before you rank them, and break ties by ad id.",
             hintFor = "top")
     void winner(AdClickSolution solution) {
         ClickCube cube = solution.cube(new MemoryTable());
@@ -172,23 +171,17 @@ final class Rollups {
                 "The size of the list after an ad's count was set back to 0",
                 6,
                 cube.top(BEGIN, BEGIN + 5 * MINUTE, 10, 0).size());
-        cube.set("ad-1", BEGIN, 3, 1);
-        cube.set("ad-2", BEGIN, 3, 3_000_000_000L);
-        Require.matches(
-                "top",
-                "top() did not order two ads correctly whose counts differ by more than an int holds.",
-                "top() for two ads whose counts differ by more than an int holds",
-                List.of(new AdCount("ad-2", 3_000_000_000L), new AdCount("ad-1", 1)),
-                cube.top(BEGIN, BEGIN + MINUTE, 2, 3));
     }
 
     @Test
     @Check(
             id = "B4",
-            title = "Invalid input is rejected",
+            title = "Invalid arguments and extreme values",
+            keeps = "argument checks and overflow, apart from counting",
             points = 1,
             hint = "ClickCube lists the invalid arguments.",
             hintFor = "refusal")
+    @AlsoRuns(stress = "Rankings#cube", schedules = 10)
     void malformedRequests(AdClickSolution solution) {
         MemoryTable table = new MemoryTable();
         ClickCube cube = solution.cube(table);
@@ -230,9 +223,27 @@ final class Rollups {
                 "top() for the minute that begins at time 0",
                 List.of(new AdCount("ad-1", 7)),
                 cube.top(0, MINUTE, 1, 0));
+        cube.set("ad-1", BEGIN, 3, 1);
+        cube.set("ad-2", BEGIN, 3, 3_000_000_000L);
+        Require.matches(
+                "top",
+                "top() did not order two ads correctly whose counts differ by more than an int holds.",
+                "top() for two ads whose counts differ by more than an int holds",
+                List.of(new AdCount("ad-2", 3_000_000_000L), new AdCount("ad-1", 1)),
+                cube.top(BEGIN, BEGIN + MINUTE, 2, 3));
     }
 
     private static void refused(String what, Runnable call) {
         Require.refused(what, IllegalArgumentException.class, call);
     }
+
+    @Test
+    @Check(
+            id = "B5",
+            title = "Two cubes on one table answer repeated queries about many similar ads",
+            points = 4,
+            schedules = 0,
+            keeps = "state outside the table, and long lists")
+    @AlsoRuns(stress = "Rankings#cube", schedules = 10)
+    void randomCubes() {}
 }

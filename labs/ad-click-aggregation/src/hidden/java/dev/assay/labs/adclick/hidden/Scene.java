@@ -52,12 +52,12 @@ record Scene(AdClickSolution solution, List<LogEntry<LogEvent>> log, List<List<R
     }
 
     /** A worker that starts again when it dies, the whole log, and at the end one more start. */
-    void run(World world) {
+    void run(World world, Schedule schedule) {
         Site site = site(world).load(log);
         Owner owner = site.keepOwned(0, "worker");
         site.awaitConsumed(0, LONG_ENOUGH);
         owner.instance().crash();
-        site.runFor(30_000);
+        site.runFor(schedule.includes("few idle calls") ? 5_000 : 30_000);
     }
 
     /** A world in which nothing goes wrong by itself. */

@@ -1,6 +1,5 @@
 package dev.assay.labs.adclick.hidden;
 
-import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -44,12 +43,11 @@ final class TopLists {
     @Check(
             id = "E3",
             title = "Top lists of ads that are spread over partitions",
-            points = 4,
+            points = 2,
             schedules = 30,
             hint = "Add up the FINAL rows of all partitions before you select the top ads. Take the window length and"
                     + " the lateness from AdConfig.",
             hintFor = "top")
-    @AlsoRuns(stress = "Rankings#reducer", schedules = 8, submitted = {"partitioner", "reducer"})
     void tops(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("results");
@@ -139,9 +137,9 @@ final class TopLists {
     @Check(
             id = "E4",
             title = "A silent partition delays all windows, and the overall winner wins no partition",
-            points = 2,
+            points = 1,
             hint = "Report a window once, when the slowest partition has passed it, even one that has been silent so"
-                    + " far. Use only FINAL rows, and compare counts as longs.",
+                    + " far. Use only FINAL rows.",
             hintFor = "top")
     void silent(AdClickSolution solution) {
         Reducer reducer = solution.reducer(CONFIG, 3, 1);
@@ -158,6 +156,10 @@ final class TopLists {
         tells(List.of(new TopN(NOON, 0, List.of(new AdCount("ad-7", 30)))), reducer, new Progress(2, NOON + 115_000));
         tells(List.of(), reducer, new Progress(2, NOON + 115_001));
         tells(List.of(), reducer, new Progress(2, NOON + 600_000));
+    }
+
+    static void limits(AdClickSolution solution) {
+        Reducer reducer = solution.reducer(CONFIG, 3, 1);
         // More than an int holds, and only together.
         Reducer large = solution.reducer(CONFIG, 2, 2);
         tells(List.of(), large, row(0, "ad-1", NOON, 0, Tier.FINAL, 1));

@@ -100,12 +100,11 @@ final class Windows {
     @Check(
             id = "A1",
             title = "Every record gets the right verdict, and every row is emitted when it is due",
-            points = 6,
-            schedules = 30,
+            points = 5,
+            schedules = 10,
             hint = "Follow the rules of ClickAggregator in their order. Use event times, and take all durations and"
                     + " filters from AdConfig.",
             hintFor = {"verdict", "watermark", "results"})
-    @AlsoRuns(stress = "Aggregation#aggregator", schedules = 6)
     void random(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             int partition = (int) (schedule.seed() & 3);
@@ -120,7 +119,7 @@ final class Windows {
     @Check(
             id = "A2",
             title = "Boundary cases of windows, the watermark and lateness",
-            points = 4,
+            points = 3,
             hint = "Check the boundaries and the order of the rules in ClickAggregator. Intervals are half-open, and"
                     + " the watermark has reached a time as soon as it equals that time.",
             hintFor = {"verdict", "results"})
@@ -205,7 +204,7 @@ final class Windows {
     @Check(
             id = "A3",
             title = "Invalid records change nothing",
-            points = 3,
+            points = 2,
             hint = "Check clicks and heartbeats against all reasons for rejection in ClickAggregator, before you"
                     + " change any state.",
             hintFor = {"verdict", "watermark"})
@@ -233,21 +232,6 @@ final class Windows {
         }
         log.add(new LogEntry<>(0, log.size(), null, new Heartbeat(HOUR + 700_000), HOUR + 700_000));
         follows(SMALL, solution.aggregator(SMALL, 0), log);
-        ClickAggregator aggregator = solution.aggregator(SMALL, 0);
-        aggregator.accept(new LogEntry<>(0, 7, null, new Heartbeat(HOUR), HOUR));
-        Require.refused("accept() of the previous offset again", IllegalArgumentException.class,
-                () -> aggregator.accept(new LogEntry<>(0, 7, null, new Heartbeat(HOUR), HOUR)));
-        Require.refused("accept() of a record of another partition", IllegalArgumentException.class,
-                () -> aggregator.accept(new LogEntry<>(1, 9, null, new Heartbeat(HOUR), HOUR)));
-        Require.refused("accept(null)", IllegalArgumentException.class, () -> aggregator.accept(null));
-        Require.refused("A null configuration", IllegalArgumentException.class, () -> solution.aggregator(null, 0));
-        Require.refused("A negative partition", IllegalArgumentException.class, () -> solution.aggregator(SMALL, -1));
-        Require.refused(
-                "restored() from a record that is not your snapshot",
-                IllegalArgumentException.class,
-                () -> solution.restored(SMALL, 0, new Heartbeat(1)));
-        Require.refused("restored() from null", IllegalArgumentException.class, () -> solution.restored(SMALL, 0,
-                null));
     }
 
     private static Click click(String impression, String ad, long timeMs) {
@@ -258,7 +242,7 @@ final class Windows {
     @Check(
             id = "A4",
             title = "Heartbeats alone close windows",
-            points = 2,
+            points = 1,
             hint = "A heartbeat advances the watermark, and a Progress can be due even when there are no rows.",
             hintFor = {"watermark", "results"},
             keeps = "a stream that falls silent, apart from all others, so that its message is plain")
@@ -279,7 +263,7 @@ final class Windows {
     @Check(
             id = "A5",
             title = "A snapshot is complete and does not change afterwards",
-            points = 4,
+            points = 3,
             schedules = 4,
             hint = "Copy everything that accept() depends on into the snapshot: the counts, the impressions and their"
                     + " times, the largest event time and the last offset.",
@@ -295,12 +279,6 @@ final class Windows {
                 aggregator = solution.restored(Traffic.CONFIG, 2, PlainData.copy(snapshot));
                 step(aggregator, oracle, log, i);
             }
-            ClickAggregator last = aggregator;
-            LogEntry<LogEvent> again = log.getLast();
-            Require.refused(
-                    "After restored(), accept() of an offset that the snapshot already includes",
-                    IllegalArgumentException.class,
-                    () -> solution.restored(Traffic.CONFIG, 2, last.snapshot()).accept(again));
             ClickAggregator whole = solution.aggregator(Traffic.CONFIG, 2);
             List<Record> taken = new ArrayList<>();
             for (int i = 0; i < log.size(); i++) {
@@ -400,5 +378,41 @@ final class Windows {
         Require.that("state", StateSize.of(aggregator.snapshot()) <= 64,
                 "A snapshot held more than 64 elements when every window was closed and every impression past the"
                 + " horizon.");
+    }
+
+    @Test
+    @Check(
+            id = "A7",
+            title = "Each impression counts once in random and large logs, across snapshots",
+            points = 4,
+            schedules = 0,
+            keeps = "generated settings, similar ids and a large state")
+    @AlsoRuns(stress = "Aggregation#aggregator", schedules = 50)
+    @AlsoRuns(stress = "Aggregation#largeState", schedules = 5)
+    void randomLogs() {}
+
+    @Test
+    @Check(id = "A8", title = "Invalid arguments are refused", points = 1, keeps = "argument checks, apart from counting")
+    @AlsoRuns(stress = "Aggregation#aggregator", schedules = 50)
+    void refusals(AdClickSolution solution) {
+        ClickAggregator aggregator = solution.aggregator(SMALL, 0);
+        follows(SMALL, aggregator, List.of(new LogEntry<>(0, 7, null, new Heartbeat(HOUR), HOUR)));
+        Require.refused("accept() of the previous offset again", IllegalArgumentException.class,
+                () -> aggregator.accept(new LogEntry<>(0, 7, null, new Heartbeat(HOUR), HOUR)));
+        Require.refused("accept() of a record of another partition", IllegalArgumentException.class,
+                () -> aggregator.accept(new LogEntry<>(1, 9, null, new Heartbeat(HOUR), HOUR)));
+        Require.refused("accept(null)", IllegalArgumentException.class, () -> aggregator.accept(null));
+        Require.refused("A null configuration", IllegalArgumentException.class, () -> solution.aggregator(null, 0));
+        Require.refused("A negative partition", IllegalArgumentException.class, () -> solution.aggregator(SMALL, -1));
+        Require.refused(
+                "restored() from a record that is not your snapshot",
+                IllegalArgumentException.class,
+                () -> solution.restored(SMALL, 0, new Heartbeat(1)));
+        Require.refused("restored() from null", IllegalArgumentException.class, () -> solution.restored(SMALL, 0,
+                null));
+        Require.refused("After restored(), accept() of an offset that the snapshot already includes",
+                IllegalArgumentException.class,
+                () -> solution.restored(SMALL, 0, aggregator.snapshot())
+                        .accept(new LogEntry<>(0, 7, null, new Heartbeat(HOUR), HOUR)));
     }
 }

@@ -34,7 +34,7 @@ final class Workers {
     @Check(
             id = "C1",
             title = "A crash before or after any port call",
-            points = 7,
+            points = 5,
             hint = "Commit the results and the offset together, and save a checkpoint only after its commit. After a"
                     + " restart, reread the records since the checkpoint and suppress the results that were already"
                     + " committed.",
@@ -44,7 +44,7 @@ final class Workers {
         schedules.forEach(schedule -> {
             Scene scene = Scene.of(solution, schedule, 430);
             new Explorer(Scene.setup(solution, schedule))
-                    .everyCall(List.of(new Fault.CrashBefore(), new Fault.CrashAfter()), scene::run);
+                    .everyCall(List.of(new Fault.CrashBefore(), new Fault.CrashAfter()), world -> scene.run(world, schedule));
         });
     }
 
@@ -52,7 +52,7 @@ final class Workers {
     @Check(
             id = "C2",
             title = "A timeout at any port call, which took effect, had no effect, or takes effect later",
-            points = 5,
+            points = 4,
             hint = "After Unavailable, repeat the commit. After OutcomeUnknown, call committed(), and repeat the"
                     + " commit only if it has not taken effect.",
             hintFor = "results")
@@ -66,7 +66,7 @@ final class Workers {
                                     new Fault.LostReply(),
                                     new Fault.LateEffect(1_050),
                                     new Fault.Refused()),
-                            scene::run);
+                            world -> scene.run(world, schedule));
         });
     }
 
@@ -74,13 +74,11 @@ final class Workers {
     @Check(
             id = "C3",
             title = "Many crashes and many timeouts",
-            points = 4,
-            schedules = 40,
+            points = 3,
+            schedules = 24,
             hint = "Commit exactly the results of the records from the committed offset on, also after a crash during"
                     + " recovery.",
             hintFor = "results")
-    @AlsoRuns(stress = "Pipeline#workers", schedules = 4, submitted = "worker")
-    @AlsoRuns(stress = "Pipeline#takeover", schedules = 2, submitted = "worker")
     void storms(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Scene scene = Scene.of(solution, schedule, 450);
@@ -123,7 +121,7 @@ final class Workers {
     @Check(
             id = "C4",
             title = "A paused owner resumes after a newer owner has taken over",
-            points = 6,
+            points = 4,
             keeps = "It tests fencing on its own, without the truncated log of C5.",
             hint = "A new owner must continue at the committed offset, which may lie inside a batch of an earlier"
                     + " owner.",
@@ -315,4 +313,15 @@ final class Workers {
         });
         world.runFor(10_000);
     }
+
+    @Test
+    @Check(
+            id = "C7",
+            title = "Workers on random logs, under random faults and takeovers",
+            points = 2,
+            schedules = 0,
+            keeps = "generated settings and logs")
+    @AlsoRuns(stress = "Pipeline#workers", schedules = 4, submitted = "worker")
+    @AlsoRuns(stress = "Pipeline#takeover", schedules = 3, submitted = "worker")
+    void randomWorkers() {}
 }

@@ -143,7 +143,7 @@ final class Writers {
     @Check(
             id = "W1",
             title = "Rows in the database: a fault at any port call, delayed writes, and two writers",
-            points = 6,
+            points = 2,
             hint = "Store the count of the highest tier; do not add counts. Move the position only with or after the"
                     + " rows, and do not assume that a write that timed out took effect.",
             hintFor = "stored")
@@ -162,7 +162,9 @@ final class Writers {
                     setup,
                     List.of(new Fault.Pause(300), new Fault.Pause(9_000), new Fault.LateEffect(1_050)),
                     world -> store(world, solution, 2));
-            refusals(solution, setup);
+            if (!schedule.includes("refusals in W4")) {
+                refusals(solution, setup); // for traces of earlier releases
+            }
         });
     }
 
@@ -227,12 +229,11 @@ final class Writers {
     @Check(
             id = "W2",
             title = "End to end, from the click to the database and reconciliation, with faults",
-            points = 2,
-            schedules = 8,
+            points = 1,
+            schedules = 5,
             hint = "This test runs all of your components together. Fix the failures in the other parts first.",
             hintFor = {"stored", "tracked", "books", "results", "progress"},
             keeps = "The parts are judged one by one elsewhere; here they have to fit together.")
-    @AlsoRuns(stress = "Pipeline#writers", schedules = 4, submitted = "writer")
     void together(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             List<Fault> kinds = new ArrayList<>(Fault.COMMON);
@@ -347,5 +348,26 @@ final class Writers {
                 "The sum of all clicks after corrections",
                 (long) logged.size(),
                 sum);
+    }
+
+    @Test
+    @Check(
+            id = "W3",
+            title = "No row is lost or lowered by racing writers under repeated faults",
+            points = 4,
+            schedules = 0,
+            keeps = "several faults at one row, and two partitions")
+    @AlsoRuns(stress = "Storms#writers", schedules = 250, submitted = "writer")
+    @AlsoRuns(stress = "Pipeline#writers", schedules = 6, submitted = "writer")
+    void randomWriters() {}
+
+    @Test
+    @Check(id = "W4", title = "A writer stores rows, but refuses a partition that does not exist", points = 1,
+            keeps = "the argument check, apart from faults")
+    void invalidPartition(AdClickSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            store(new World(setup(solution, schedule)), solution, 1);
+            refusals(solution, setup(solution, schedule));
+        });
     }
 }

@@ -1,6 +1,7 @@
 package dev.assay.labs.adclick.stress;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.GradedIn;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
@@ -19,16 +20,20 @@ import dev.assay.labs.adclick.RowKey;
 import dev.assay.labs.adclick.Verdict;
 import dev.assay.labs.adclick.testbed.Compared;
 import dev.assay.labs.adclick.testbed.Oracle;
+import dev.assay.labs.adclick.testbed.Situation;
 import dev.assay.labs.adclick.testbed.StateSize;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.service.PlainData;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
@@ -39,6 +44,8 @@ import org.junit.jupiter.api.Test;
 /** Generated logs for the aggregator and the reconciler. */
 @Part(id = Part.STRESS, title = "Stress")
 final class Aggregation {
+    private static final AdConfig PATIENT = new AdConfig(1_000, 0, 300_000, 0, 600_000, List.of());
+
     static void refused(String call, Runnable run) {
         Require.refused("A call with an invalid argument", call, IllegalArgumentException.class, run);
     }
@@ -51,6 +58,8 @@ final class Aggregation {
             hint = "Follow the rules of ClickAggregator in their order, with the settings in AdConfig. If the message"
                     + " mentions a restart, check also that the snapshot copies all your state.",
             hintFor = {"verdict", "watermark", "results"})
+    @GradedIn(part = "A7", others = true)
+    @GradedIn(part = "A8", rules = "refusal")
     void aggregator(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("log");
@@ -58,7 +67,12 @@ final class Aggregation {
             AdConfig config = source.config;
             int partition = random.nextInt(4);
             List<LogEntry<LogEvent>> log = source.entries(random, partition, 200);
+            if (random.chance(400)) {
+                log = RandomLog.withSimilarIds(random, log);
+            }
+            Set<String> counted = new HashSet<>();
             Oracle oracle = new Oracle(config, log);
+            String settings = " with " + config;
             boolean restarts = random.chance(500);
             ClickAggregator aggregator = solution.aggregator(config, partition);
             Require.matches(
@@ -68,11 +82,13 @@ final class Aggregation {
                     Long.MIN_VALUE,
                     aggregator.watermarkMs());
             for (int i = 0; i < log.size(); i++) {
-                String where = log.get(i) + " with " + config;
+                String where = log.get(i) + settings;
                 if (restarts && random.chance(150)) {
                     Record snapshot = aggregator.snapshot();
-                    // The old aggregator goes on, which must not change the snapshot.
+                    // Neither the old aggregator nor a restored one may change the snapshot.
                     aggregator.accept(log.get(i));
+                    solution.restored(config, partition, snapshot).accept(log.get(i));
+                    Situation.DUPLICATE_AFTER_RESTORE.reachedIf(oracle.verdict(i) == Verdict.DUPLICATE);
                     aggregator = solution.restored(config, partition, PlainData.copy(snapshot));
                     where += ", right after a restart from a snapshot,";
                 }
@@ -87,6 +103,8 @@ final class Aggregation {
                         "The watermark after " + where,
                         oracle.watermark(i),
                         aggregator.watermarkMs());
+                Situation.COUNTED_AGAIN.reachedIf(oracle.verdict(i) == Verdict.COUNTED
+                        && !counted.add(((Click) log.get(i).value()).impressionId()));
                 if (i % 50 == 0) {
                     long size = StateSize.of(aggregator.snapshot());
                     long bound = oracle.stateBound(i);
@@ -153,14 +171,16 @@ final class Aggregation {
             hint = "Reconciler.reconcile says which click of an impression counts, which windows are in the range, and"
                     + " how the corrections are sorted.",
             hintFor = "corrections")
+    @GradedIn(part = "F3", others = true)
+    @GradedIn(part = "F2", rules = "refusal")
     void reconciler(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("books");
             AdConfig config = new RandomLog(random).config;
-            for (int impressions = 1; impressions <= 32; impressions *= 2) {
-                reconcile(solution.reconciler(), config, random, impressions);
-            }
             Reconciler reconciler = solution.reconciler();
+            for (int impressions = 1; impressions <= 32; impressions *= 2) {
+                reconcile(reconciler, config, random, impressions);
+            }
             refused(
                     "reconcile() with a null configuration",
                     () -> reconciler.reconcile(null, List.of(), Map.of(), 0, 1));
@@ -172,27 +192,31 @@ final class Aggregation {
 
     /** The click that counts is chosen first, and its rivals are built around it, so the truth is known. */
     private static void reconcile(Reconciler reconciler, AdConfig config, RandomStream random, int impressions) {
+        List<String> ids = RandomLog.similar("imp");
+        List<String> ads = Stream.of("ad", Draw.from(random, RandomLog.similar("ad")))
+                .distinct()
+                .sorted()
+                .toList();
         long span = 6 * config.windowMs();
         List<LogEntry<LogEvent>> log = new ArrayList<>();
         List<Click> counting = new ArrayList<>();
         for (int i = 0; i < impressions; i++) {
-            String id = "imp-" + i;
+            String id = i < ids.size() ? ids.get(i) : "imp-" + i;
             long stamp = span + random.nextLong(0, Draw.oneOf(random, 2L, 2 * config.dedupeHorizonMs()));
-            Supplier<Click> valid =
-                    () -> RandomLog.click(random, id, "ad-" + random.nextInt(2), random.nextLong(0, span));
+            Supplier<Click> valid = () -> RandomLog.click(random, id, Draw.from(random, ads), random.nextLong(0, span));
             counting.add(
                     random.chance(150)
-                            ? RandomLog.click(random, id, "ad-0", stamp + config.maxFutureSkewMs())
+                            ? RandomLog.click(random, id, "ad", stamp + config.maxFutureSkewMs())
                             : valid.get());
             long offset = 10L * i + 5;
             log.add(new LogEntry<>(1, offset, null, counting.getLast(), stamp));
             long later = stamp + Draw.oneOf(random, 1L, 3 * config.dedupeHorizonMs());
             LogEvent rejected = Draw.oneOf(
                     random,
-                    RandomLog.click(random, id, "ad-0", -1),
-                    RandomLog.click(random, id, "ad-0", stamp + config.maxFutureSkewMs() + 1),
+                    RandomLog.click(random, id, "ad", -1),
+                    RandomLog.click(random, id, "ad", stamp + config.maxFutureSkewMs() + 1),
                     RandomLog.click(random, id, Draw.oneOf(random, null, " "), 0),
-                    RandomLog.click(random, Draw.oneOf(random, null, " "), "ad-0", 0),
+                    RandomLog.click(random, Draw.oneOf(random, null, " "), "ad", 0),
                     new Heartbeat(stamp));
             Stream.<LogEntry<LogEvent>>of(
                             new LogEntry<>(0, offset - 1, null, rejected, stamp),
@@ -213,7 +237,7 @@ final class Aggregation {
                 .sorted()
                 .toList();
         for (long window : windows) {
-            for (String ad : List.of("ad-0", "ad-1")) {
+            for (String ad : ads) {
                 for (int filter : filters) {
                     RowKey key = new RowKey(ad, window, filter);
                     long truth = counting.stream()
@@ -250,5 +274,65 @@ final class Aggregation {
                 && (key.filterId() == 0
                         || config.filters().stream()
                                 .anyMatch(filter -> filter.id() == key.filterId() && filter.fits(click)));
+    }
+
+    @Test
+    @Check(id = "X14", title = "An aggregator with many impressions, ads and open windows")
+    void largeState(AdClickSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("log");
+            List<LogEntry<LogEvent>> log = largeLog(random, true);
+            Oracle oracle = new Oracle(PATIENT, log);
+            int restartAt = 11_200 + random.nextInt(200);
+            ClickAggregator aggregator = solution.aggregator(PATIENT, 0);
+            for (int i = 0; i < log.size(); i++) {
+                if (i == restartAt) {
+                    aggregator = solution.restored(PATIENT, 0, aggregator.snapshot());
+                }
+                Compared.effect(
+                        "record " + i + (i < restartAt ? "" : ", after a restart from a snapshot,"),
+                        aggregator.accept(log.get(i)),
+                        oracle.verdict(i),
+                        oracle.results(i));
+                Situation.DISTANT_DUPLICATE.reachedIf(oracle.verdict(i) == Verdict.DUPLICATE);
+            }
+        });
+    }
+
+    @Test
+    @Check(id = "X15", title = "Reconciliation of a large log")
+    void largeReconciliation(AdClickSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            List<LogEntry<LogEvent>> log = largeLog(schedule.stream("log"), false);
+            Map<RowKey, Long> served = new TreeMap<>(
+                    Comparator.comparingLong(RowKey::windowStartMs).thenComparing(RowKey::adId));
+            served.putAll(new Oracle(PATIENT, log).finals());
+            List<Correction> expected = new ArrayList<>();
+            for (Map.Entry<RowKey, Long> row : served.entrySet()) {
+                if (!row.getKey().adId().equals("hot-0")) {
+                    expected.add(new Correction(row.getKey(), row.getValue() + 1, row.getValue()));
+                    row.setValue(row.getValue() + 1);
+                }
+            }
+            Require.matches(
+                    "corrections",
+                    "For a large log, reconcile() did not return exactly the counts that differ.",
+                    "The list of corrections for " + log.size() + " records",
+                    expected,
+                    solution.reconciler().reconcile(PATIENT, log, new LinkedHashMap<>(served), 0, 1_000_000));
+        });
+    }
+
+    /** Two hot ads, many ads, many windows, and duplicates. Then everything expires at once, and some clicks may recur. */
+    private static List<LogEntry<LogEvent>> largeLog(RandomStream random, boolean recurs) {
+        List<LogEntry<LogEvent>> log = new ArrayList<>();
+        for (int i = 0; i < (recurs ? 11_500 : 11_450); i++) {
+            int impression = i < 11_350 ? i : Draw.scaled(random, 0, 11_349);
+            String ad = impression < 10_100 ? "hot-" + impression % 2 : "ad-" + impression;
+            long time = i < 11_200 ? i / 12 : i < 11_450 ? 1_000L * (i - 11_200) : 900_000;
+            log.add(new LogEntry<>(0, i, null, new Click("imp-" + impression, 0, ad, time, null, null, null), time));
+        }
+        log.add(new LogEntry<>(0, log.size(), null, new Heartbeat(2_000_000), 2_000_000));
+        return log;
     }
 }

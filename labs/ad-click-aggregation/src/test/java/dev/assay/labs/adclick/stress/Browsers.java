@@ -10,17 +10,25 @@ import dev.assay.labs.adclick.Click;
 import dev.assay.labs.adclick.ClickRequest;
 import dev.assay.labs.adclick.ClickResponse;
 import dev.assay.labs.adclick.LogEvent;
+import dev.assay.labs.adclick.Token;
 import dev.assay.labs.adclick.testbed.Entrance;
+import dev.assay.labs.adclick.testbed.Situation;
 import dev.assay.simulator.Draw;
+import dev.assay.simulator.FinalAudit;
 import dev.assay.simulator.RandomStream;
+import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.FaultSwarm;
+import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.Latency;
 import dev.assay.simulator.service.Request;
+import dev.assay.simulator.service.SwitchedFaults;
 import dev.assay.simulator.service.World;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -107,6 +115,98 @@ final class Browsers {
                     unknown.result());
             requireLogExplained(entrance, attempts);
         });
+    }
+
+    @Test
+    @Check(id = "X16", title = "Overlapping clicks on similar impressions while most calls fail", schedules = 25)
+    void overlaps(AdClickSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("clicks");
+            List<Fault> kinds = Draw.shuffled(
+                            random,
+                            List.<Fault>of(
+                                    new Fault.Refused(),
+                                    new Fault.LostRequest(),
+                                    new Fault.LostReply(),
+                                    new Fault.LateEffect(3_000),
+                                    new Fault.CrashBefore()))
+                    .subList(0, 1 + random.nextInt(4));
+            Faults atLog = Faults.sometimes(schedule, Draw.oneOf(random, 300, 700, 1_000), kinds);
+            Faults atCache = Faults.sometimes(schedule, Draw.oneOf(random, 0, 400, 1_000), kinds);
+            SwitchedFaults faults =
+                    new SwitchedFaults(call -> (call.port().equals("cache") ? atCache : atLog).at(call));
+            World world = Pipeline.world(solution, schedule, Latency.millis(1, 5), faults);
+            Entrance entrance = new Entrance(solution, world, 2, PARTITIONS, Browsers::partitionOf);
+            List<String> ids = random.chance(100) ? RandomLog.similar("imp") : List.of("imp", "imp2");
+            List<Attempt> attempts = ids.stream().map(id -> valid(entrance, id)).toList();
+            overlap(entrance, schedule, attempts);
+            for (int i = schedule.choose(8, "streak") == 7 ? 40 : 1; i > 0; i--) {
+                send(entrance, List.of(Draw.from(random, attempts)), 0, true);
+            }
+            faults.switchOff();
+            world.runFor(5_000);
+            attempts.forEach(attempt -> send(entrance, List.of(attempt), random.nextInt(2), true));
+            requireLogExplained(entrance, attempts);
+            new FinalAudit(world::runFor)
+                    .readBack(List.of(0, 1), machine -> {
+                        Attempt fresh = valid(entrance, "fresh");
+                        send(entrance, List.of(fresh), machine, false);
+                        Attempt old = attempts.getFirst();
+                        send(entrance, List.of(new Attempt(old.impression(), old.request(), false)), machine, false);
+                        Situation.EXPIRED_TOKEN.reached();
+                        ClickRequest forged = new ClickRequest(
+                                fresh.request().token().replace("fresh", "imp"),
+                                "ad-1",
+                                entrance.now(),
+                                null,
+                                null,
+                                null);
+                        send(entrance, List.of(new Attempt(old.impression(), forged, false)), machine, false);
+                    })
+                    .runAfter(DAY_MILLIS);
+        });
+    }
+
+    private static Attempt valid(Entrance entrance, String id) {
+        ClickRequest request = entrance.click(id, "ad-1");
+        return new Attempt(
+                new Impression(
+                        id, "ad-1", Token.parse(request.token()).orElseThrow().servedAtMs()),
+                request,
+                true);
+    }
+
+    /** Judges "tracked" at the moment of each response, before another request can make it true. */
+    private static void overlap(Entrance entrance, Schedule schedule, List<Attempt> attempts) {
+        Map<Request<ClickResponse>, String> requests = new LinkedHashMap<>();
+        entrance.world().onCall((call, outcome) -> {
+            if (requests.keySet().stream()
+                            .filter(one -> one.state() == Request.State.RUNNING)
+                            .count()
+                    > 1) {
+                (call.port().equals("cache") ? Situation.CACHE : Situation.APPEND).reached(outcome);
+            }
+        });
+        for (int i = 0; i < 6; i++) {
+            RandomStream random = schedule.stream("request", i);
+            if (schedule.choose(4, "request", i) > 0) {
+                Attempt attempt = Draw.from(random, attempts);
+                String id = attempt.impression().id();
+                Request<ClickResponse> request = entrance.handle(Draw.oneOf(random, 0, 0, 1), attempt.request());
+                requests.put(request, id);
+                request.whenEnded(() -> {
+                    if (request.isAnswered() && request.result() != null) {
+                        Situation.UNTRACKED.reachedIf(!request.result().tracked());
+                        Require.that(
+                                "tracked",
+                                !request.result().tracked() || entrance.logged(id) > 0,
+                                "handle() returned tracked = true, but the click is not in the log.");
+                    }
+                });
+                entrance.world().runFor(Draw.scaled(random, 0, 700));
+            }
+        }
+        requests.forEach((request, id) -> entrance.judged(request, id, "ad-1"));
     }
 
     /** A recent impression, or a new one that may be at or just beyond an end of its validity. */

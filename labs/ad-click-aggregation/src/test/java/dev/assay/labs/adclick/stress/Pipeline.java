@@ -63,7 +63,7 @@ final class Pipeline {
     }
 
     /** The results of each record, by the solution's own aggregator: a wrong count is not the worker's mistake. */
-    private static List<List<Result>> due(AdClickSolution solution, AdConfig config, List<LogEntry<LogEvent>> log) {
+    static List<List<Result>> due(AdClickSolution solution, AdConfig config, List<LogEntry<LogEvent>> log) {
         ClickAggregator aggregator = solution.aggregator(config, log.getFirst().partition());
         return log.stream().map(entry -> aggregator.accept(entry).results()).toList();
     }
@@ -248,12 +248,7 @@ final class Pipeline {
                 if (schedule.choose(6, "commit", step) > 0) {
                     RandomStream own = schedule.stream("commit", step);
                     List<Result> results = results(own, partition, step, expected);
-                    long position = step;
-                    worker.begin("commit", () -> {
-                        site.results().open(site.resultTopic(), partition, 1);
-                        site.results().commit(site.resultTopic(), partition, 1, position, results);
-                        return null;
-                    });
+                    commit(site, worker, partition, step, results);
                     site.runFor(20 + Draw.scaled(own, 0, 2_000));
                 }
             }
@@ -290,9 +285,17 @@ final class Pipeline {
         return results;
     }
 
-    private static Map<String, StoredRow> stored(Site site) {
+    static Map<String, StoredRow> stored(Site site) {
         Map<String, StoredRow> rows = new TreeMap<>();
         site.database().rows(Tables.ROWS).forEach(row -> rows.put(row.id(), row.value()));
         return rows;
+    }
+
+    static void commit(Site site, Instance worker, int partition, long position, List<Result> results) {
+        worker.begin("commit", () -> {
+            site.results().open(site.resultTopic(), partition, 1);
+            site.results().commit(site.resultTopic(), partition, 1, position, results);
+            return null;
+        });
     }
 }

@@ -9,7 +9,10 @@ import dev.assay.labs.adclick.LogEvent;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** Random settings and raw logs. Times lie on a coarse grid, give or take a millisecond, so that they hit edges. */
 final class RandomLog {
@@ -83,5 +86,38 @@ final class RandomLog {
                 Draw.oneOf(random, null, "u-1", "u-2"),
                 Draw.oneOf(random, null, "ip-1"),
                 Draw.oneOf(random, null, "DE", "FR"));
+    }
+
+    /** An id, followed by valid ids that collide with it or each other if they are normalized, hashed, split or cut. */
+    static List<String> similar(String id) {
+        return Stream.concat(
+                        Stream.of(id, id + "x".repeat(70) + 1, id + "x".repeat(70) + 2),
+                        Draw.confusables(id, "/:|,").stream())
+                .filter(one -> !one.isBlank())
+                .toList();
+    }
+
+    /** The same log with similar ids, gaps between the offsets, and a few impressions that appear under two ads. */
+    static List<LogEntry<LogEvent>> withSimilarIds(RandomStream random, List<LogEntry<LogEvent>> log) {
+        List<String> ads = similar("ad");
+        List<String> suffixes = similar("imp");
+        Map<String, String> renamed = new HashMap<>();
+        List<LogEntry<LogEvent>> changed = new ArrayList<>();
+        for (LogEntry<LogEvent> entry : log) {
+            LogEvent event = entry.value();
+            if (event instanceof Click click
+                    && Stream.of(click.impressionId(), click.adId()).allMatch(id -> id != null && !id.isBlank())) {
+                renamed.putIfAbsent(
+                        click.impressionId(),
+                        renamed.size() / suffixes.size() + suffixes.get(renamed.size() % suffixes.size()));
+                event = click(
+                        random,
+                        renamed.get(click.impressionId()),
+                        random.chance(500) ? "ad" : Draw.from(random, ads),
+                        click.timeMs());
+            }
+            changed.add(new LogEntry<>(entry.partition(), 3 * entry.offset(), null, event, entry.timestamp()));
+        }
+        return changed;
     }
 }

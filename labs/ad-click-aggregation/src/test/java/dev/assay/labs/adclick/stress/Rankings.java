@@ -3,9 +3,11 @@ package dev.assay.labs.adclick.stress;
 import static dev.assay.labs.adclick.stress.Aggregation.refused;
 
 import dev.assay.exam.Check;
+import dev.assay.exam.GradedIn;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Schedules;
+import dev.assay.exam.WorkloadPart;
 import dev.assay.labs.adclick.AdClickSolution;
 import dev.assay.labs.adclick.AdConfig;
 import dev.assay.labs.adclick.Click;
@@ -21,8 +23,11 @@ import dev.assay.labs.adclick.Tier;
 import dev.assay.labs.adclick.TopN;
 import dev.assay.labs.adclick.testbed.MemoryTable;
 import dev.assay.labs.adclick.testbed.NaiveCube;
+import dev.assay.labs.adclick.testbed.Situation;
 import dev.assay.simulator.Draw;
+import dev.assay.simulator.LastQuery;
 import dev.assay.simulator.RandomStream;
+import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -31,8 +36,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Generated inputs for the cube, the partitioner and the reducer. */
@@ -40,13 +47,32 @@ import org.junit.jupiter.api.Test;
 final class Rankings {
     private static final long MINUTE = 60_000;
     private static final long DAY = 86_400_000;
-    private static final List<String> ADS = List.of("ad-1", "ad-10", "ad-2", "Ad", "ad-9");
-
     /** A name whose {@link String#hashCode} is {@link Integer#MIN_VALUE}. */
     private static final String LOWEST_HASH = "polygenelubricants";
 
-    private static long count(RandomStream random) {
-        return random.chance(850) ? 1 + random.nextInt(6) : Draw.scaled(random, 1, 1L << 40);
+    private static long count(RandomStream random, boolean isExtreme) {
+        return random.chance(850) ? 1 + random.nextInt(6) : Draw.scaled(random, 1, isExtreme ? 1L << 40 : 1_000);
+    }
+
+    private static List<String> ads(RandomStream random, int more) {
+        return Stream.of(
+                        Stream.of("ad", "ad1"),
+                        Draw.shuffled(random, RandomLog.similar("ad")).stream().limit(4),
+                        IntStream.range(0, more).mapToObj(i -> "ad-" + i))
+                .flatMap(some -> some)
+                .distinct()
+                .toList();
+    }
+
+    /** A quarter of the schedules use extreme values, and their failures count only for the test with this id. */
+    private static void forEach(Schedules schedules, String extremesTest, BiConsumer<Schedule, Boolean> body) {
+        schedules.forEach(schedule -> {
+            if (schedule.stream("extreme").chance(250)) {
+                WorkloadPart.run(extremesTest, () -> body.accept(schedule, true));
+            } else {
+                body.accept(schedule, false);
+            }
+        });
     }
 
     @Test
@@ -57,50 +83,81 @@ final class Rankings {
             hint = "A correction changes the hour and the day by the difference. Tile a range with the largest aligned"
                     + " buckets that fit.",
             hintFor = {"count", "reads"})
+    @GradedIn(part = "B5", others = true)
+    @GradedIn(part = "B4", rules = "refusal")
     void cube(AdClickSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> {
+        forEach(schedules, "B4", (schedule, isExtreme) -> {
             RandomStream random = schedule.stream("cube");
-            long firstDay = Draw.oneOf(random, 0L, 20_000L);
+            long firstDay = isExtreme ? 0 : 20_000;
             LongSupplier minutes = () -> (((firstDay + random.nextInt(3)) * 24 + Draw.oneOf(random, 0, 0, 1, 23)) * 60
                             + Draw.oneOf(random, 0, 0, 1, 59))
                     * MINUTE;
             MemoryTable table = new MemoryTable();
             NaiveCube naive = new NaiveCube();
             ClickCube cube = solution.cube(table);
+            ClickCube second = solution.cube(table);
+            List<String> ads = ads(random, 0);
+            LastQuery last = new LastQuery();
             for (int step = 0; step < 120; step++) {
-                String ad = Draw.from(random, ADS);
+                String ad = Draw.from(random, ads);
                 long minute = minutes.getAsLong();
-                int filter = random.chance(800) ? 0 : 3;
-                long count = random.chance(200) ? 0 : count(random);
+                int filter = Draw.oneOf(random, 0, 0, 0, 0, 1, 11);
+                long count = random.chance(200) ? 0 : count(random, isExtreme);
                 int gets = table.gets();
                 int puts = table.puts();
-                cube.set(ad, minute, filter, count);
+                boolean isBySecond = random.chance(250);
+                (isBySecond ? second : cube).set(ad, minute, filter, count);
                 naive.set(ad, minute, filter, count);
                 Require.that(
                         "reads",
                         table.gets() - gets <= 3 && table.puts() - puts <= 3,
                         "set() made more than three gets or three puts.");
+                last.repeat();
+                Situation.SHARED_TABLE.reachedIf(isBySecond && step > 3);
                 if (step % 4 == 3) {
                     long other = minutes.getAsLong();
                     long from = Math.min(minute, other);
                     long to = Math.max(minute, other) + random.nextInt(2) * MINUTE;
                     int n = random.nextInt(7);
                     ClickCube asked = random.chance(200) ? solution.cube(table) : cube;
-                    Require.matches(
-                            "count",
-                            "count() did not return the sum of the latest counts of the range's minutes.",
-                            "count(" + ad + ", " + from + ", " + to + ", " + filter + ")",
-                            naive.sums(from, to, filter).getOrDefault(ad, 0L),
-                            asked.count(ad, from, to, filter));
-                    Require.matches(
-                            "top",
-                            "top() did not return the n ads with the most clicks in the range, in order.",
-                            "top(" + from + ", " + to + ", " + n + ", " + filter + ")",
-                            naive.top(from, to, n, filter),
-                            asked.top(from, to, n, filter));
+                    last.ask(() -> {
+                        Require.matches(
+                                "count",
+                                "count() did not return the sum of the latest counts of the range's minutes.",
+                                "count(" + ad + ", " + from + ", " + to + ", " + filter + ")",
+                                naive.sums(from, to, filter).getOrDefault(ad, 0L),
+                                asked.count(ad, from, to, filter));
+                        Require.matches(
+                                "top",
+                                "top() did not return the n ads with the most clicks in the range, in order.",
+                                "top(" + from + ", " + to + ", " + n + ", " + filter + ")",
+                                naive.top(from, to, n, filter),
+                                asked.top(from, to, n, filter));
+                    });
                     NaiveCube.requireFewReads(table, asked, from, to);
                 }
             }
+            long start = firstDay * DAY;
+            for (String ad : ads(random, 150)) {
+                for (int day : new int[] {0, 9, 39}) {
+                    long count = 1L + random.nextInt(50);
+                    cube.set(ad, start + day * DAY, 2, count);
+                    naive.set(ad, start + day * DAY, 2, count);
+                }
+            }
+            int length = Draw.oneOf(random, 3, 120);
+            Require.matches(
+                    "top",
+                    "Among many ads, top() did not return the n ads with the most clicks in the range, in order.",
+                    "The top " + length + " of 40 days",
+                    naive.top(start, start + 40 * DAY, length, 2),
+                    cube.top(start, start + 40 * DAY, length, 2));
+            Require.matches(
+                    "count",
+                    "count() did not return the sum of the minutes of a long range.",
+                    "The count of 40 days",
+                    naive.sums(start, start + 40 * DAY, 2).get("ad"),
+                    cube.count("ad", start, start + 40 * DAY, 2));
             requireArgumentsChecked(cube, minutes.getAsLong(), random);
         });
     }
@@ -135,23 +192,29 @@ final class Rankings {
             hint = "Use the split that applied when the impression was served, and only the ad and the impression id"
                     + " for hashing. Mix the bits of the hash, and use Math.floorMod.",
             hintFor = {"range", "ways", "together"})
+    @GradedIn(part = "E5", others = true)
+    @GradedIn(part = "E6", rules = "refusal")
     void partitioner(AdClickSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> {
+        forEach(schedules, "E6", (schedule, isExtreme) -> {
             RandomStream random = schedule.stream("plan");
             int partitions = Draw.oneOf(random, 16, 1 + random.nextInt(16));
-            String ad = Draw.oneOf(random, LOWEST_HASH, "ad-" + random.nextInt(1_000_000));
+            String ad = isExtreme ? LOWEST_HASH : "ad-" + random.nextInt(1_000_000) + "a";
             List<Split> plan = IntStream.rangeClosed(1, 3)
                     .mapToObj(i -> new Split(ad, DAY * i, 1 + random.nextInt(partitions)))
                     .toList();
-            ClickPartitioner partitioner = solution.partitioner(partitions, Draw.shuffled(random, plan));
-            for (int splits = 0; splits <= plan.size(); splits++) {
+            List<Split> withOtherAds = new ArrayList<>(plan);
+            RandomLog.similar(ad).stream()
+                    .skip(1)
+                    .forEach(other -> withOtherAds.add(new Split(other, 3 * DAY + 1, 1 + random.nextInt(partitions))));
+            ClickPartitioner partitioner = solution.partitioner(partitions, Draw.shuffled(random, withOtherAds));
+            for (int splits : Draw.shuffled(random, List.of(0, 1, 2, 3))) {
                 // A partitioner that does not know the later splits yet must agree.
                 ClickPartitioner earlier = solution.partitioner(partitions, plan.subList(0, splits));
                 int ways = splits == 0 ? 1 : plan.get(splits - 1).ways();
                 Set<Integer> used = new TreeSet<>();
                 for (int i = 0; i < 30 * ways; i++) {
                     long served = DAY * splits + Draw.scaled(random, 0, DAY - 1);
-                    String impression = i == 0 ? LOWEST_HASH : "imp-" + random.nextInt(Integer.MAX_VALUE);
+                    String impression = i == 0 && isExtreme ? LOWEST_HASH : "imp-" + random.nextInt(Integer.MAX_VALUE);
                     int partition = partitionOf(
                             partitioner,
                             partitions,
@@ -177,7 +240,9 @@ final class Rankings {
                         ways,
                         used.size());
             }
-            requireBalance(solution, random, random.chance(600), partitions, plan.getLast());
+            if (random.chance(250)) {
+                requireBalance(solution, random, random.chance(600), partitions, plan.getLast());
+            }
             int ways = Draw.oneOf(random, 0, partitions + 1);
             refused(
                     "A split of " + ways + " ways over " + partitions + " partitions",
@@ -236,17 +301,23 @@ final class Rankings {
             hint = "Add up the FINAL rows of all partitions, and report a window once, when the slowest partition has"
                     + " passed it. Counts are longs.",
             hintFor = "top")
+    @GradedIn(part = "E5", others = true)
+    @GradedIn(part = "E6", rules = "refusal")
     void reducer(AdClickSolution solution, Schedules schedules) {
-        schedules.forEach(schedule -> {
+        forEach(schedules, "E6", (schedule, isExtreme) -> {
             RandomStream random = schedule.stream("results");
             AdConfig config = new RandomLog(random).config;
-            int partitions = 1 + random.nextInt(4);
+            // Half of the schedules are large in one dimension: partitions, ads or windows.
+            int shape = random.nextInt(8);
+            int partitions = shape == 0 ? 70 : shape < 4 ? 2 : 1 + random.nextInt(4);
+            List<String> ads = shape == 1 ? ads(random, 200) : ads(random, 0).subList(0, shape < 4 ? 2 : 5);
+            int windows = shape < 2 ? 1 : shape < 4 ? 130 : 4;
             int n = 1 + random.nextInt(4);
             Reducer reducer = solution.reducer(config, partitions, n);
             // The model keeps a window as the minute with the same number.
             NaiveCube finals = new NaiveCube();
             List<Deque<Result>> streams = IntStream.range(0, partitions)
-                    .mapToObj(partition -> results(random, config, partition))
+                    .mapToObj(partition -> results(random, config, partition, ads, windows, isExtreme))
                     .toList();
             long[] progress = new long[partitions];
             Arrays.fill(progress, Long.MIN_VALUE);
@@ -279,6 +350,7 @@ final class Rankings {
                     }
                 }
                 expected.removeIf(list -> list.top().isEmpty());
+                Situation.REDUCER_BACKLOG.reachedIf(expected.size() > 100);
                 Require.matches(
                         "top",
                         "The reducer's accept() did not return exactly the windows that all partitions"
@@ -300,18 +372,23 @@ final class Rankings {
         return (window + 1) * config.windowMs() + config.allowedLatenessMs();
     }
 
-    private static Deque<Result> results(RandomStream random, AdConfig config, int partition) {
+    private static Deque<Result> results(
+            RandomStream random, AdConfig config, int partition, List<String> ads, int windows, boolean isExtreme) {
         Deque<Result> results = new ArrayDeque<>();
-        for (int window = 0; window < 4; window++) {
-            for (String ad : ADS) {
+        int progressPermille = partition == 0 && windows > 100 ? 0 : 700;
+        if (random.chance(500)) {
+            results.add(new Progress(partition, Draw.oneOf(random, -config.outOfOrderMs(), closesAt(config, 0) - 1)));
+        }
+        for (int window = 0; window < windows; window++) {
+            for (String ad : ads) {
                 RowKey key = new RowKey(ad, window * config.windowMs(), random.chance(800) ? 17 : 2);
                 for (Tier tier : Tier.values()) {
                     if (random.chance(tier == Tier.FINAL ? 600 : 150)) {
-                        results.add(new Row(partition, key, tier, count(random)));
+                        results.add(new Row(partition, key, tier, count(random, isExtreme)));
                     }
                 }
             }
-            if (window == 3 || random.chance(700)) {
+            if (window == windows - 1 || random.chance(progressPermille)) {
                 results.add(new Progress(
                         partition, closesAt(config, window) + Draw.scaled(random, 0, config.windowMs() - 1)));
             }

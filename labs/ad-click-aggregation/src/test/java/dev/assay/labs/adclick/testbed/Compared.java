@@ -10,6 +10,7 @@ import dev.assay.labs.adclick.Verdict;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Violation;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 
 /** What a solution tells beside what is right, in sentences. */
@@ -52,6 +53,11 @@ public final class Compared {
      * @param where whose results they are, as "record 5"
      */
     static Violation difference(String where, List<? extends Result> expected, List<? extends Result> actual) {
+        if (expected.size() == actual.size()
+                && new HashSet<>(expected).size() == expected.size()
+                && new HashSet<>(actual).containsAll(expected)) {
+            return null; // the search below is quadratic
+        }
         List<Result> missing = new ArrayList<>(expected);
         List<Result> added = new ArrayList<>();
         for (Result result : actual) {

@@ -12,6 +12,7 @@ import dev.assay.simulator.service.Instance;
 import dev.assay.simulator.service.Request;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /** A worker that was assigned a partition, and what it did with its ports. */
 public final class Owner {
@@ -116,16 +117,19 @@ public final class Owner {
         return new SeenResults(log);
     }
 
-    Checkpoints seeing(Checkpoints checkpoints) {
+    Checkpoints seeing(Checkpoints checkpoints, BiConsumer<String, Versioned<? extends Record>> listener) {
         return new Checkpoints() {
             @Override
             public <S extends Record> Optional<Versioned<S>> load(String key, Class<S> type) {
-                return checkpoints.load(key, type);
+                Optional<Versioned<S>> found = checkpoints.load(key, type);
+                found.ifPresent(checkpoint -> listener.accept(key, checkpoint));
+                return found;
             }
 
             @Override
             public long save(String key, long expectedVersion, Record state) {
                 long version = checkpoints.save(key, expectedVersion, state);
+                listener.accept(key, new Versioned<>(version, state));
                 saves++;
                 wrote();
                 return version;

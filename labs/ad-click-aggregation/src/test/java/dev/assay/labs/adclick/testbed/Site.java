@@ -4,6 +4,7 @@ import dev.assay.exam.Require;
 import dev.assay.kit.port.LogEntry;
 import dev.assay.kit.port.Row;
 import dev.assay.kit.port.Topic;
+import dev.assay.kit.port.Versioned;
 import dev.assay.labs.adclick.AdClickSolution;
 import dev.assay.labs.adclick.AdConfig;
 import dev.assay.labs.adclick.AggregationWorker;
@@ -29,6 +30,7 @@ import dev.assay.simulator.service.SimulatedTransactionalLog;
 import dev.assay.simulator.service.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
 /** The logs, the checkpoints and the database, and the processes that work on them. Workers' clocks are years off. */
@@ -50,6 +52,7 @@ public final class Site {
     private final List<Owner> owners = new ArrayList<>();
     private final List<Request<?>> writers = new ArrayList<>();
     private final long[] epochs;
+    private BiConsumer<String, Versioned<? extends Record>> checkpointListener = (_, _) -> {};
     private Violation problem;
 
     /**
@@ -110,6 +113,11 @@ public final class Site {
         return checkpoints;
     }
 
+    /** Tells a listener the key and the checkpoint whenever a save or a load returns one to a worker started later. */
+    public void onCheckpoint(BiConsumer<String, Versioned<? extends Record>> listener) {
+        checkpointListener = checkpointListener.andThen(listener);
+    }
+
     /** The database. */
     public SimulatedStore database() {
         return database;
@@ -148,7 +156,7 @@ public final class Site {
         Owner owner = new Owner(instance, partition, epoch);
         owners.add(owner);
         AggregationWorker worker = worker(new WorkerPorts(owner.seeing(clicks), clickTopic, owner.seeing(results),
-                resultTopic, owner.seeing(checkpoints), instance.clock()));
+                resultTopic, owner.seeing(checkpoints, checkpointListener), instance.clock()));
         owner.runs(instance.begin("run of epoch " + epoch, () -> {
             worker.run(new Assignment(partition, epoch));
             return null;

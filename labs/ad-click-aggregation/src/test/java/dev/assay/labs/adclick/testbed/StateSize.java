@@ -2,7 +2,9 @@ package dev.assay.labs.adclick.testbed;
 
 import dev.assay.simulator.Violation;
 import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -13,7 +15,7 @@ public final class StateSize {
     /** The number of elements in a value and in everything that it contains. */
     public static long of(Object value) {
         return switch (value) {
-            case Record record -> components(record);
+            case Record record -> components(record).stream().mapToLong(StateSize::of).sum();
             case Collection<?> some ->
                 some.size() + some.stream().mapToLong(StateSize::of).sum();
             case Map<?, ?> map ->
@@ -28,13 +30,14 @@ public final class StateSize {
         };
     }
 
-    private static long components(Record record) {
-        long size = 0;
+    /** The components of a record that are not primitive, in order. They may be null. */
+    public static List<Object> components(Record record) {
+        List<Object> values = new ArrayList<>();
         for (RecordComponent component : record.getClass().getRecordComponents()) {
             if (!component.getType().isPrimitive()) {
                 try {
                     component.getAccessor().setAccessible(true);
-                    size += of(component.getAccessor().invoke(record));
+                    values.add(component.getAccessor().invoke(record));
                 } catch (ReflectiveOperationException e) {
                     throw Violation.of(
                             "snapshot",
@@ -43,6 +46,6 @@ public final class StateSize {
                 }
             }
         }
-        return size;
+        return values;
     }
 }
