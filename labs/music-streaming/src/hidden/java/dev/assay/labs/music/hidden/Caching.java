@@ -1,5 +1,6 @@
 package dev.assay.labs.music.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -37,8 +38,8 @@ final class Caching {
     @Check(
             id = "C1",
             title = "The cache stays within its capacity, and returns only the latest entry for a path",
-            points = 3,
-            schedules = 60,
+            points = 2,
+            schedules = 40,
             hint = "Replacing an entry also replaces its weight, and evicting one subtracts it. If you refuse a new"
                     + " entry, drop the old one too.",
             hintFor = {"last", "used"})
@@ -126,4 +127,13 @@ final class Caching {
         Require.that("cost", !small.isCounted() || large.stepsPerStepOf(small) <= MOST_GROWTH,
                 "With 64 times as many entries an operation costs more than " + MOST_GROWTH + " times as much.");
     }
+
+    @Test
+    @Check(
+            id = "C10",
+            title = "The cache stays consistent while entries are renewed, resized and evicted",
+            points = 1,
+            schedules = 0)
+    @AlsoRuns(stress = "LibraryStress#churn", schedules = 60)
+    void churn() {}
 }

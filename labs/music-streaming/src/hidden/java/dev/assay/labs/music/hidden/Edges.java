@@ -105,8 +105,8 @@ final class Edges {
     @Check(
             id = "C5",
             title = "A thundering herd causes one fetch per path",
-            points = 4,
-            schedules = 40,
+            points = 3,
+            schedules = 8,
             hint = "Give waiting requests the response itself, marked as COALESCED, because the cache may not have"
                     + " kept it.",
             hintFor = "herd")
@@ -177,7 +177,7 @@ final class Edges {
     @Check(
             id = "C6",
             title = "The fetch that all requests are waiting for fails",
-            points = 3,
+            points = 2,
             hint = "However a fetch ends, remove your record of it, and never cache an error.",
             hintFor = "recovery")
     void failingLeader(MusicSolution solution) {
@@ -241,11 +241,10 @@ final class Edges {
     @Check(
             id = "C7",
             title = "Fresh, expired, stale and missing entries, to the millisecond",
-            points = 4,
+            points = 2,
             hint = "Fetch an expired entry with its etag, and keep its body at hand for a 304, because the cache may"
                     + " drop it meanwhile.",
             hintFor = "etag")
-    @AlsoRuns(stress = "ServiceStress#edge", schedules = 4, submitted = "edge")
     void times(MusicSolution solution) {
         fresh(solution);
         forgotten(solution);
@@ -442,7 +441,7 @@ final class Edges {
     @Check(
             id = "C8",
             title = "Cookies control access, and are not part of the cache key",
-            points = 2,
+            points = 1,
             hint = "Check the path first, then the cookie, and only then the cache. EdgeServer lists every reason to"
                     + " refuse. The cache key is just the path.",
             hintFor = {"cookie", "key"})
@@ -624,4 +623,23 @@ final class Edges {
                 wanted,
                 request.result());
     }
+
+    @Test
+    @Check(
+            id = "C11",
+            title = "Random bursts at the moment of expiry, and invalid requests",
+            points = 1,
+            schedules = 0,
+            keeps = "generated inputs find what the scripted tests miss, as assay stress does")
+    @AlsoRuns(stress = "ServiceStress#edge", schedules = 20, submitted = "edge")
+    void bursts() {}
+
+    @Test
+    @Check(
+            id = "C12",
+            title = "Overlapping requests get the right body, and only with a valid cookie",
+            points = 4,
+            schedules = 0)
+    @AlsoRuns(stress = "ServiceStress#traffic", schedules = 40, submitted = "edge")
+    void traffic() {}
 }

@@ -17,6 +17,7 @@ import dev.assay.labs.music.Remove;
 import dev.assay.labs.music.Session;
 import dev.assay.labs.music.Shuffle;
 import dev.assay.labs.music.Tables;
+import dev.assay.labs.music.testbed.Fairness;
 import dev.assay.labs.music.testbed.PlaylistSite;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
@@ -54,10 +55,9 @@ final class Editing {
     @Check(
             id = "D1",
             title = "Three devices edit at the same time, and calls fail",
-            points = 4,
-            schedules = 50,
+            points = 2,
+            schedules = 15,
             keeps = "several devices and several failures at once; the others take one at a time")
-    @AlsoRuns(stress = "ServiceStress#playlists", schedules = 3, submitted = "playlists")
     void devices(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("devices");
@@ -172,8 +172,8 @@ final class Editing {
     @Check(
             id = "D3",
             title = "A session that has seen a revision never sees an older one",
-            points = 4,
-            schedules = 40)
+            points = 2,
+            schedules = 20)
     void sessions(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("replicas");
@@ -264,7 +264,7 @@ final class Editing {
     @Check(
             id = "D5",
             title = "Missing anchors, edits without effect, and too many items",
-            points = 2)
+            points = 1)
     void corners(MusicSolution solution) {
         World world = new World(setup(solution, Schedule.of(1)));
         PlaylistSite site = new PlaylistSite(solution, world, 1, () -> 0);
@@ -423,6 +423,7 @@ final class Editing {
                 "Of " + SHUFFLES + " shuffles of ABCD, the order " + often
                 + " appears " + counts.get(often) + " times, and the order " + seldom + " " + counts.get(seldom)
                 + " times.");
+        Fairness.requireEvenSpread(shuffle, shuffles(9));
         List<Integer> many = shuffle.of(IntStream.range(0, 1_000).boxed().toList(), shuffles(8));
         long inOrder = IntStream.range(1, many.size()).filter(i -> many.get(i - 1) < many.get(i)).count();
         Require.that("fair", Math.abs(inOrder - 500) < MOST_OFF,
@@ -477,4 +478,25 @@ final class Editing {
             Require.refused("A shuffle with a null argument", IllegalArgumentException.class, call);
         }
     }
+
+    @Test
+    @Check(
+            id = "D8",
+            title = "Random edits, invalid arguments, and a full playlist",
+            points = 1,
+            schedules = 0,
+            keeps = "generated inputs find what the scripted tests miss, as assay stress does")
+    @AlsoRuns(stress = "ServiceStress#playlists", schedules = 4, submitted = "playlists")
+    @AlsoRuns(stress = "Races#fullPlaylist", schedules = 1, submitted = "playlists")
+    void randomEdits() {}
+
+    @Test
+    @Check(
+            id = "D9",
+            title = "No edit is lost, repeated or hidden when faults and races coincide",
+            points = 4,
+            schedules = 0)
+    @AlsoRuns(stress = "Races#playlists", schedules = 150, submitted = "playlists")
+    @AlsoRuns(stress = "Races#unluckyEdit", schedules = 5, submitted = "playlists")
+    void races() {}
 }

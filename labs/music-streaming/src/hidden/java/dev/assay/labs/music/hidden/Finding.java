@@ -39,9 +39,8 @@ final class Finding {
     @Check(
             id = "E1",
             title = "Search finds the right songs in the right order",
-            points = 4,
-            schedules = 12)
-    @AlsoRuns(stress = "LibraryStress#search", schedules = 3)
+            points = 1,
+            schedules = 8)
     void finds(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("songs");
@@ -143,7 +142,7 @@ final class Finding {
     @Check(
             id = "E2",
             title = "A rare word is found as fast among ten times as many songs",
-            points = 2,
+            points = 1,
             hint = "Start with the word that occurs in the fewest songs, wherever it is in the query. Remove a word"
                     + " from the index when its last song goes.",
             hintFor = "cost")
@@ -199,9 +198,8 @@ final class Finding {
     @Check(
             id = "E3",
             title = "Only real listening time counts, and a play counts once",
-            points = 4,
-            schedules = 150)
-    @AlsoRuns(stress = "LibraryStress#plays", schedules = 40)
+            points = 1,
+            schedules = 60)
     void plays(MusicSolution solution, Schedules schedules) {
         jumped(solution);
         toTheMillisecond(solution);
@@ -375,4 +373,25 @@ final class Finding {
             return Optional.of(new CountedPlay(id, started.userId(), started.songId()));
         }
     }
+
+    @Test
+    @Check(
+            id = "E4",
+            title = "Random searches and plays with extreme arguments",
+            points = 1,
+            schedules = 0,
+            keeps = "generated inputs find what the scripted tests miss, as assay stress does")
+    @AlsoRuns(stress = "LibraryStress#search", schedules = 6)
+    @AlsoRuns(stress = "LibraryStress#plays", schedules = 200)
+    void extremes() {}
+
+    @Test
+    @Check(id = "E5", title = "Search results follow each change, on every page", points = 2, schedules = 0)
+    @AlsoRuns(stress = "LibraryStress#typing", schedules = 20)
+    void typing() {}
+
+    @Test
+    @Check(id = "E6", title = "Each of thousands of overlapping plays counts exactly once", points = 4, schedules = 0)
+    @AlsoRuns(stress = "LibraryStress#manyPlays", schedules = 1)
+    void manyPlays() {}
 }

@@ -42,12 +42,11 @@ final class Packaging {
     @Check(
             id = "A1",
             title = "Segments are as long as they may be, and their durations add up",
-            points = 4,
+            points = 1,
             schedules = 60,
             hint = "Compute each boundary from all frames so far, in long arithmetic, and round it half up. A"
                     + " duration is the difference of two boundaries.",
             hintFor = "durations")
-    @AlsoRuns(stress = "LibraryStress#plans", schedules = 20)
     void plans(MusicSolution solution, Schedules schedules) {
         HlsWriter writer = solution.hlsWriter();
         AudioFormat aac = new AudioFormat(44_100, 1_024);
@@ -129,12 +128,11 @@ final class Packaging {
     @Check(
             id = "A2",
             title = "Playlists follow the HLS format exactly",
-            points = 4,
+            points = 1,
             schedules = 40,
             hint = "The target duration is the longest segment's duration, rounded half up to whole seconds, and at"
                     + " least 1.",
             hintFor = "target")
-    @AlsoRuns(stress = "LibraryStress#playlists", schedules = 20)
     void playlists(MusicSolution solution, Schedules schedules) {
         HlsWriter writer = solution.hlsWriter();
         for (long[] row : new long[][] {{5_499_999, 5}, {5_500_000, 6}, {6_000_000, 6}, {6_499_999, 6}, {400_000, 1},
@@ -258,7 +256,7 @@ final class Packaging {
     @Check(
             id = "A3",
             title = "A worker dies, or an answer is lost, at every single call",
-            points = 4)
+            points = 3)
     void everyCall(MusicSolution solution) {
         List<Fault> faults = new ArrayList<>(Fault.COMMON);
         faults.add(new Fault.LateEffect(40_000)); // when the job has come again and is done
@@ -299,8 +297,7 @@ final class Packaging {
     @Check(
             id = "A4",
             title = "A worker pauses at every call while others continue",
-            points = 4)
-    @AlsoRuns(stress = "ServiceStress#publishing", schedules = 20, submitted = "publishWorker")
+            points = 3)
     void pausedWorkers(MusicSolution solution) {
         Studio[] now = new Studio[1];
         TranscodeJob[] job = new TranscodeJob[1];
@@ -363,7 +360,6 @@ final class Packaging {
         song(studio, 2, SongStatus.READY, "The song's row after the job of revision 1 came when revision 2 was ready");
         Require.that("late", !studio.blobs().has("hls/s/r1/master.m3u8"),
                 "handle must skip the job of revision 1 when revision 2 is ready, but it stored the files.");
-        Require.refused("A job that is null", IllegalArgumentException.class, () -> studio.worker().handle(null));
     }
 
     @Test
@@ -473,4 +469,40 @@ final class Packaging {
         song(studio, studio.song("s").readyRevision(), SongStatus.FAILED,
                 "The song's row after an invalid revision 2 and then the job of revision 1");
     }
+
+    @Test
+    @Check(
+            id = "A6",
+            title = "Plans and rounded durations for extreme formats and targets",
+            points = 1,
+            schedules = 0,
+            keeps = "generated inputs find what the scripted tests miss, as assay stress does")
+    @AlsoRuns(stress = "LibraryStress#plans", schedules = 150)
+    void extremePlans() {}
+
+    @Test
+    @Check(
+            id = "A7",
+            title = "HLS playlists with extreme and invalid entries",
+            points = 1,
+            schedules = 0,
+            keeps = "generated inputs find what the scripted tests miss, as assay stress does")
+    @AlsoRuns(stress = "LibraryStress#playlists", schedules = 100)
+    void extremePlaylists() {}
+
+    @Test
+    @Check(id = "A8", title = "Random uploads, with repeated, unknown and invalid jobs", points = 2, schedules = 0)
+    @AlsoRuns(stress = "ServiceStress#publishing", schedules = 30, submitted = "publishWorker")
+    void randomUploads() {}
+
+    @Test
+    @Check(
+            id = "A9",
+            title = "No acknowledged upload is lost when faults and races coincide",
+            points = 4,
+            schedules = 0)
+    @AlsoRuns(stress = "Races#uploads", schedules = 300, submitted = "publishWorker")
+    @AlsoRuns(stress = "Races#overtakenWorker", schedules = 12, submitted = "publishWorker")
+    @AlsoRuns(stress = "Races#unluckyWorker", schedules = 8, submitted = "publishWorker")
+    void races() {}
 }

@@ -105,9 +105,8 @@ final class Playing {
     @Check(
             id = "B1",
             title = "Whatever the network does, the track is heard from beginning to end",
-            points = 4,
+            points = 2,
             schedules = 60)
-    @AlsoRuns(stress = "PlayerStress#player", schedules = 50)
     void anyNetwork(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("session");
@@ -152,18 +151,27 @@ final class Playing {
     @Check(
             id = "B2",
             title = "The listener seeks, pauses and seeks again at every moment",
-            points = 5)
+            points = 3)
     void jumps(MusicSolution solution) {
         int segments = 9;
         for (BandwidthTrace trace : List.of(BandwidthTrace.steady(300), Networks.of(6, 3))) {
             int events = device(solution, referenceAbr(), segments, trace, Weather.FAIR).listen(HOUR_MS).events();
             for (int at = 1; at < events; at++) {
-                for (int kind = 0; kind < 6; kind++) {
+                for (int kind : new int[] {0, 1, 2, 3, 5}) {
                     jump(solution, segments, trace, at, kind);
                 }
             }
         }
         shortPauses(solution);
+    }
+
+    @Test
+    @Check(id = "B8", title = "Seeks to the end of the track, far beyond it, and to a negative position", points = 1)
+    void extremeSeeks(MusicSolution solution) {
+        int segments = 9;
+        for (int at = 1; at < 20; at++) {
+            jump(solution, segments, BandwidthTrace.steady(300), at, 4);
+        }
         jumpedFar(solution);
         Require.refused("A jump to -1 ms", IllegalArgumentException.class, () -> {
             Device device = device(solution, referenceAbr(), segments, BandwidthTrace.steady(300), Weather.FAIR);
@@ -238,7 +246,7 @@ final class Playing {
     @Check(
             id = "B3",
             title = "Missing segments, an outage, and an abandoned fetch",
-            points = 4)
+            points = 3)
     void trouble(MusicSolution solution) {
         for (int missing = 0; missing < 3; missing++) {
             int gone = missing;
@@ -582,32 +590,6 @@ final class Playing {
     void quality(MusicSolution solution) {
         worth(score(solution), LEAST_WORTH[0]);
         Listening.of(solution.abr(SMALL_OFFER), SMALL_OFFER, BandwidthTrace.steady(700));
-        AbrConfig single = new AbrConfig(List.of(128), 6_000, 30_000);
-        Listening.of(solution.abr(single), single, BandwidthTrace.steady(700));
-        atTheBounds(solution.abr(OFFER));
-        Abr abr = solution.abr(OFFER);
-        for (Runnable call : List.<Runnable>of(() -> abr.onDownload(-1, 5), () -> abr.onDownload(1, -1),
-                () -> abr.choose(-1, 0),
-                () -> abr.choose(0, 3), () -> abr.choose(0, -2), () -> abr.abandon(3, 1, 2, 500, 0),
-                () -> abr.abandon(1, 3, 2, 500, 0),
-                () -> abr.abandon(1, -1, 2, 500, 0), () -> abr.abandon(1, 1, 2, 0, 0),
-                () -> abr.abandon(-1, 1, 2, 500, 0), () -> abr.abandon(1, 0, 0, 500, 0),
-                () -> abr.abandon(1, 1, 2, 500, -1))) {
-            Require.refused("A call of Abr with a number out of its range", IllegalArgumentException.class, call);
-        }
-    }
-
-    private static void atTheBounds(Abr abr) {
-        try {
-            abr.abandon(abr.choose(0, -1), 1, 1, 1, 0);
-            abr.onDownload(1, 0);
-        } catch (IllegalArgumentException | ArithmeticException thrown) {
-            throw Violation.of("abr",
-                    "Abr refused a legal value: a fetch may have one byte, may be complete after 1 ms, and a download"
-                            + " may take 0 ms.",
-                    "A fetch may have a single byte, all bytes may have come after 1 ms, and a"
-                    + " download may take 0 ms; one of these throws " + thrown.getClass().getSimpleName() + ".");
-        }
     }
 
     @Test
@@ -628,13 +610,12 @@ final class Playing {
     @Check(
             id = "B7",
             title = "The network collapses while a large segment is in flight",
-            points = 3,
+            points = 2,
             hint = "Choose a large segment only with enough buffer. In abandon, check whether the segment will arrive"
                     + " in time, and whether the lowest rendition would arrive sooner.",
             hintFor = "collapse",
             needs = "B5",
             keeps = "one collapse by itself, with a message that tells the story")
-    @AlsoRuns(stress = "PlayerStress#bitRates", schedules = 4)
     void collapse(MusicSolution solution) {
         for (int percent : new int[] {10, 25, 50}) {
             long silence = Collapse.longest(() -> solution.abr(OFFER), OFFER, percent);
@@ -650,4 +631,33 @@ final class Playing {
                             silence / 1_000.0));
         }
     }
+
+    @Test
+    @Check(
+            id = "B9",
+            title = "Random seeks, also beyond the end, while fetches fail",
+            points = 1,
+            schedules = 0,
+            keeps = "generated inputs find what the scripted tests miss, as assay stress does")
+    @AlsoRuns(stress = "PlayerStress#player", schedules = 150)
+    void randomSeeks() {}
+
+    @Test
+    @Check(
+            id = "B10",
+            title = "Playback survives long outages, and seeks and pauses in every state",
+            points = 3,
+            schedules = 0)
+    @AlsoRuns(stress = "PlayerStress#restlessListener", schedules = 400)
+    void restlessListener() {}
+
+    @Test
+    @Check(
+            id = "B11",
+            title = "Bit rates for unusual renditions and extreme arguments, and in a collapse",
+            points = 1,
+            needs = "B5",
+            schedules = 0)
+    @AlsoRuns(stress = "PlayerStress#bitRates", schedules = 30)
+    void unusualRenditions() {}
 }

@@ -90,7 +90,7 @@ final class Quiz {
     void popular(MusicSolution solution) {
         Estimates estimates = solution.estimates();
         within("zipfHitRatio()",
-                "The most popular 600,000 of 30 million songs", 0.7801, estimates.zipfHitRatio(30_000_000, 600_000),
+                "The most popular 600 of 30,000 songs", 0.6407, estimates.zipfHitRatio(30_000, 600),
                 0.005);
         within("zipfHitRatio()",
                 "The most popular song of two", 2 / 3.0, estimates.zipfHitRatio(2, 1), 0.005);

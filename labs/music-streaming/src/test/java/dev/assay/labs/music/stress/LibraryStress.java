@@ -8,6 +8,7 @@ import dev.assay.exam.Schedules;
 import dev.assay.exam.Work;
 import dev.assay.labs.music.AudioFormat;
 import dev.assay.labs.music.CatalogSearch;
+import dev.assay.labs.music.CountedPlay;
 import dev.assay.labs.music.HlsWriter;
 import dev.assay.labs.music.MusicSolution;
 import dev.assay.labs.music.PlayCounter;
@@ -19,8 +20,11 @@ import dev.assay.labs.music.Variant;
 import dev.assay.labs.music.testbed.Alphabet;
 import dev.assay.labs.music.testbed.CacheRules;
 import dev.assay.labs.music.testbed.Crowd;
+import dev.assay.labs.music.testbed.Fairness;
+import dev.assay.labs.music.testbed.Situation;
 import dev.assay.labs.music.testbed.StrictPlaylist;
 import dev.assay.simulator.Draw;
+import dev.assay.simulator.LastQuery;
 import dev.assay.simulator.RandomStream;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -50,6 +54,17 @@ final class LibraryStress {
             new Spelling("\ud840\udc00x", "\ud840\udc00x"),
             new Spelling("x", "x"),
             new Spelling("?!", ""));
+
+    /** Words that repeat, extend each other, or have the same hash code. */
+    private static final List<Spelling> SIMILAR_SPELLINGS = List.of(
+            new Spelling("Sun sun Sunday", "sun sun sunday"),
+            new Spelling("Sunflowerfieldsforever", "sunflowerfieldsforever"),
+            new Spelling("Sunflowerfieldsfornow", "sunflowerfieldsfornow"),
+            new Spelling("S\u00d8 sz", "s\u00f8 sz"),
+            new Spelling("x\ud840\udc00", "x\ud840\udc00"),
+            new Spelling("x\u304cx", "x\u304bx"),
+            new Spelling("an", "an"),
+            new Spelling("c0", "c0"));
 
     private record Spelling(String text, String words) {
         static Spelling draw(RandomStream random) {
@@ -84,7 +99,8 @@ final class LibraryStress {
             long target = Draw.scaled(random, 1, 3_600_000_000L);
             long rate = format.sampleRate();
             long frame = format.samplesPerFrame() * 1_000_000L; // its duration in microseconds, times the rate
-            long total = Draw.scaled(random, 1, Math.min(10_000_000, 200 * (1 + target * rate / frame)));
+            int maxSegments = schedule.stream("length").chance(200) ? 6_100 : 200;
+            long total = Draw.scaled(random, 1, Math.min(10_000_000, maxSegments * (1 + target * rate / frame)));
             List<Integer> plan = Returned.list("A plan", Integer.class, writer.planSegments(total, format, target));
             String input = total + " frames of " + format + " with a target of " + target + " us";
             long sum = 0;
@@ -212,7 +228,7 @@ final class LibraryStress {
             refused("get of null", () -> solution.cache(1).get(null));
             refused("put of null", () -> solution.cache(1).put("p", null));
             refused("put without a path", () -> solution.cache(1).put(null, CacheRules.entry("e", 1)));
-            requireSameCost("A request to a cache", CacheRules.work(solution, 100), CacheRules.work(solution, 1_000));
+            requireSameCost("A request to a cache", CacheRules.work(solution, 100), CacheRules.work(solution, 6_400));
             int[] asked = Crowd.changing(random.nextBits(), 40_000);
             double share =
                     (double) Crowd.hits(solution.cache(Crowd.CAPACITY), asked, Crowd.paths()) / Crowd.bestHits(asked);
@@ -261,6 +277,7 @@ final class LibraryStress {
                     shuffle.of(tracks, schedule.stream("shuffle")));
             refused("A shuffle of null", () -> shuffle.of(null, random));
             refused("A shuffle without random numbers", () -> shuffle.of(tracks, null));
+            Fairness.requireEvenSpread(shuffle, schedule.stream("spread"));
             Map<String, Integer> counts = new TreeMap<>();
             for (int i = 0; i < 6_000; i++) {
                 counts.merge(String.join("", shuffle.of(List.of("A", "B", "C", "D"), random)), 1, Integer::sum);
@@ -307,20 +324,12 @@ final class LibraryStress {
                             random.chance(200) ? new Spelling(text.text() + " Su", text.words() + " su") : text;
                     int limit = Draw.oneOf(random, 1, 2, 10, Integer.MAX_VALUE);
                     int offset = Draw.oneOf(random, 0, 0, 0, 1, 2, Integer.MAX_VALUE);
-                    List<Song> expected = songs.values().stream()
-                            .filter(song -> matches(words.get(song.id()), query.list()))
-                            .sorted(Comparator.comparingLong(Song::popularity).reversed())
-                            .skip(offset)
-                            .limit(limit)
-                            .toList();
-                    String what = "The result of search(\"" + query.text() + "\", " + limit + ", " + offset + ")";
-                    Require.matches(
-                            "search",
-                            "search() did not return the requested page of the matching songs, sorted by"
-                                    + " popularity and then by id.",
-                            what,
-                            expected,
-                            search.search(query.text(), limit, offset));
+                    requirePage(
+                            search,
+                            songs.values().stream().filter(song -> matches(words.get(song.id()), query.list())),
+                            query.text(),
+                            limit,
+                            offset);
                 }
             }
             refused("A search for null", () -> search.search(null, 1, 0));
@@ -331,6 +340,86 @@ final class LibraryStress {
             List<String> query = Draw.shuffled(schedule.stream("query"), List.of("common", "rare", "usual"));
             requireSameCost("A search for " + query, work(solution, query, 30), work(solution, query, 300));
         });
+    }
+
+    @Test
+    @Check(id = "X23", title = "A rare word is found as fast among 6,000 songs as among 600")
+    void largeIndex(MusicSolution solution) {
+        List<String> query = List.of("common", "rare");
+        requireSameCost("A search for " + query, work(solution, query, 600), work(solution, query, 6_000));
+    }
+
+    @Test
+    @Check(id = "X21", title = "A search is typed, paged, and repeated after each change", schedules = 2)
+    void typing(MusicSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("songs");
+            List<Spelling> spellings = Draw.shuffled(
+                            random,
+                            Stream.concat(SPELLINGS.stream(), SIMILAR_SPELLINGS.stream())
+                                    .toList())
+                    .subList(0, 8);
+            CatalogSearch search = solution.search(new Alphabet());
+            Map<String, Song> songs = new TreeMap<>();
+            Map<String, List<String>> words = new TreeMap<>();
+            for (int i = Draw.oneOf(random, 0, 300); i > 0; i--) {
+                songs.put("s" + i, new Song("s" + i, "Take" + i, "Band", random.nextInt(200)));
+                words.put("s" + i, List.of("take" + i, "band"));
+                search.upsert(songs.get("s" + i));
+            }
+            LastQuery last = new LastQuery();
+            for (int step = 0; step < 60; step++) {
+                String id = Draw.oneOf(random, "so", "SO", "so2", "tP", "s9", "s10");
+                // Each field of a song has two versions, so an update often changes only one field.
+                Spelling title = Draw.from(schedule.stream("title " + id, random.nextInt(2)), spellings);
+                Spelling artist = Draw.from(schedule.stream("artist " + id, random.nextInt(2)), spellings);
+                List<String> own = Stream.concat(title.list().stream(), artist.list().stream())
+                        .toList();
+                if (random.chance(250)) {
+                    songs.remove(id);
+                    search.remove(id);
+                } else if (random.chance(700)) {
+                    songs.put(id, new Song(id, title.text(), artist.text(), 199 + random.nextInt(2)));
+                    words.put(id, own);
+                    search.upsert(songs.get(id));
+                }
+                last.repeat();
+                // A correct search may spend a lot on each match, so only one query matches hundreds of songs.
+                boolean isBroad = step == 30;
+                List<String> query = new ArrayList<>();
+                for (int i = random.nextInt(isBroad ? 2 : 3); i >= 0; i--) {
+                    String word = isBroad ? (i == 0 ? "take" : "band") : own.isEmpty() ? "sun" : Draw.from(random, own);
+                    int typed = word.offsetByCodePoints(0, 1 + random.nextInt(word.codePointCount(0, word.length())));
+                    query.add(random.chance(i == 0 ? 600 : 100) ? word.substring(0, typed) : word);
+                }
+                String text = String.join(" ", query) + Draw.oneOf(random, "", "", " ");
+                int limit = isBroad ? 150 : Draw.oneOf(random, 1, 2, 10);
+                for (int offset : Draw.shuffled(random, List.of(0, limit))) {
+                    last.ask(() -> requirePage(
+                            search,
+                            songs.values().stream().filter(song -> matches(words.get(song.id()), query)),
+                            text,
+                            limit,
+                            offset));
+                }
+            }
+        });
+    }
+
+    private static void requirePage(
+            CatalogSearch search, Stream<Song> matchesById, String query, int limit, int offset) {
+        List<Song> page = matchesById
+                .sorted(Comparator.comparingLong(Song::popularity).reversed())
+                .skip(offset)
+                .limit(limit)
+                .toList();
+        Situation.DEEP_PAGE.reachedIf(offset >= 100 && !page.isEmpty());
+        Require.matches(
+                "search",
+                "search() did not return the requested page of the matching songs, sorted by popularity and then by id.",
+                "The result of search(\"" + query + "\", " + limit + ", " + offset + ")",
+                page,
+                search.search(query, limit, offset));
     }
 
     private static boolean matches(List<String> words, List<String> query) {
@@ -355,8 +444,8 @@ final class LibraryStress {
         Require.that(
                 "cost",
                 !small.isCounted() || large.stepsPerStepOf(small) <= 3,
-                "With ten times as many entries, an operation cost more than three times as much.",
-                what + " took " + small.steps() + " steps, and " + large.steps() + " with ten times as many entries.");
+                "With many more entries, an operation cost more than three times as much.",
+                what + " took " + small.steps() + " steps, and " + large.steps() + " with many more entries.");
     }
 
     @Test
@@ -373,6 +462,55 @@ final class LibraryStress {
             refused("An event without a play", () -> counter.accept(new PlayEvent.Ended(null, 1, 1)));
             refused("A track of 0 ms", () -> counter.accept(new PlayEvent.Started("p", 1, 1, "u", "s", 0)));
         });
+    }
+
+    @Test
+    @Check(id = "X22", title = "Thousands of plays overlap, and their events come again days later")
+    void manyPlays(MusicSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("plays");
+            PlayCounter counter = solution.plays();
+            List<String> ids = Draw.confusables("play", ":");
+            List<Story> stories = new ArrayList<>();
+            long startMs = 1_700_000_000_000L;
+            for (int i = 0; i < 600; i++) {
+                CountedPlay play = new CountedPlay(
+                        (i / ids.size()) + ids.get(i % ids.size()), "u" + random.nextInt(3), "s" + random.nextInt(3));
+                stories.add(new Story(
+                        play,
+                        Draw.oneOf(random, 10_000L, 200_000L),
+                        Draw.oneOf(random, 0, 1, 125),
+                        startMs + 60_000L * i,
+                        random));
+                for (int events = random.nextInt(20); events > 0; events--) {
+                    stories.get(Math.max(0, i - random.nextInt(3))).tellNext(counter);
+                }
+            }
+            for (int i = 600, end = schedule.includes("many") ? 11_000 : 0; i < end; i++) {
+                long atMs = startMs + 60_000L * i;
+                counter.accept(new PlayEvent.Started("full" + i, 1, atMs, "u0", "s0", 40_000));
+                Require.that(
+                        "plays",
+                        counter.accept(new PlayEvent.Ended("full" + i, 2, atMs + 40_000))
+                                .isPresent(),
+                        "After many other plays, accept() did not count a track that was heard in full.");
+            }
+            for (Story story : stories) {
+                story.repeat();
+                while (story.hasNext()) {
+                    story.tellNext(counter);
+                }
+            }
+        });
+    }
+
+    @Test
+    @Check(
+            id = "X16",
+            title = "Cache entries are renewed, resized and evicted, with and without being read",
+            schedules = 4)
+    void churn(MusicSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> CacheRules.churn(solution, schedule.stream("cache")));
     }
 
     private static void refused(String call, Runnable action) {

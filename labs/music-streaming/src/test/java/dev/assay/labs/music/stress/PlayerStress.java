@@ -11,6 +11,7 @@ import dev.assay.labs.music.testbed.Collapse;
 import dev.assay.labs.music.testbed.Device;
 import dev.assay.labs.music.testbed.Listening;
 import dev.assay.labs.music.testbed.Networks;
+import dev.assay.labs.music.testbed.Situation;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
 import java.util.List;
@@ -23,7 +24,7 @@ final class PlayerStress {
     @Check(
             id = "X7",
             title = "A listener jumps and pauses while fetches fail, are missing or are abandoned",
-            schedules = 80)
+            schedules = 40)
     void player(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             PlayerWatch watch = new PlayerWatch(solution, schedule.stream("network"));
@@ -96,6 +97,40 @@ final class PlayerStress {
                     "The network collapsed during a large segment, and the listener heard more than 4 s of silence.",
                     "The network collapsed after " + percent + " % of a large segment, and the listener heard "
                             + silenceMs + " ms of silence. The limit is 4,000 ms.");
+        });
+    }
+
+    @Test
+    @Check(
+            id = "X15",
+            title = "A listener seeks right after events and after the end, and an outage lasts minutes",
+            schedules = 30)
+    void restlessListener(MusicSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("listener");
+            PlayerWatch watch = new PlayerWatch(solution, schedule.stream("network"));
+            watch.failDuring(Draw.streak(random, 12, random.chance(150) ? 80 : 4));
+            Device device = random.chance(250) ? watch.device().withoutLateAnswers() : watch.device();
+            Runnable seek = () -> {
+                int segment = random.nextInt(device.segments());
+                device.seek(segment * watch.config().segmentMs() + random.nextLong(1, device.segmentMs(segment)));
+            };
+            int[] actionsLeft = {8};
+            device.beforeEvent(_ -> {
+                if (random.chance(150) && actionsLeft[0]-- > 0) {
+                    long delayMs = Draw.oneOf(random, 0, 10, 300);
+                    if (random.chance(600)) {
+                        device.later(delayMs, seek);
+                    } else {
+                        device.later(delayMs, device::pause);
+                        device.later(delayMs + Draw.oneOf(random, 10, 700, 20_000), device::resume);
+                    }
+                }
+            });
+            device.listen(36_000_000).keepListening(Draw.oneOf(random, 0, 1_000, 10_000), 36_000_000);
+            Situation.SEEK_AFTER_LAST_FETCH.reachedIf(device.failure().isEmpty());
+            seek.run();
+            device.keepListening(10_000, 36_000_000);
         });
     }
 

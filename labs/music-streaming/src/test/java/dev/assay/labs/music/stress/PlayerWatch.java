@@ -10,6 +10,7 @@ import dev.assay.labs.music.PlayerContext;
 import dev.assay.labs.music.SegmentData;
 import dev.assay.labs.music.testbed.BandwidthTrace;
 import dev.assay.labs.music.testbed.Device;
+import dev.assay.labs.music.testbed.Situation;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Violation;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -42,8 +44,9 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
     private final Device device;
     private final Map<List<Integer>, Boolean> absent = new HashMap<>();
     private final Set<Integer> reportedMissing = new HashSet<>();
-    private final List<Long> downloads = new ArrayList<>();
+    private final List<Download> downloads = new ArrayList<>();
     private final List<String> events = new ArrayList<>();
+    private IntPredicate outage = _ -> false;
     private Player player;
     private Fetch current;
     private long askedMs;
@@ -56,6 +59,8 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
     private boolean hasAbandoned;
 
     private boolean owesReplacement;
+
+    private record Download(long bytes, long elapsedMs) {}
 
     private record Fetch(long id, int rendition, int segment, long beganMs, boolean isReplacement) {}
 
@@ -73,6 +78,11 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
             return this;
         };
         device = new Device(build, config, 1 + random.nextInt(10), Draw.scaled(random, 100, segmentMs), trace, this);
+    }
+
+    /** Makes the fetches with these numbers fail. */
+    void failDuring(IntPredicate fetches) {
+        outage = fetches;
     }
 
     Device device() {
@@ -116,6 +126,9 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
             return Optional.of(new Device.Trouble(FetchError.NOT_FOUND, 30));
         }
         FetchError error = Draw.oneOf(random, FetchError.TIMEOUT, FetchError.SERVER_ERROR, FetchError.CORRUPT);
+        if (outage.test(number)) {
+            return Optional.of(new Device.Trouble(error, 30));
+        }
         return random.chance(failurePermille)
                 ? Optional.of(new Device.Trouble(error, Draw.scaled(random, 30, 3_000)))
                 : Optional.empty();
@@ -160,15 +173,14 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
                 "The bufferedMs given to choose",
                 device.bufferedMs(),
                 bufferedMs);
-        if (!isAfterSeek && failures == 0 && reportedMissing.isEmpty() && !hasAbandoned) {
-            Require.matches(
-                    "choice",
-                    "The player did not pass choose the rendition of the last appended segment, or -1 if"
-                            + " there is none.",
-                    "The lastRendition given to choose",
-                    lastRendition,
-                    last);
-        }
+
+        Require.matches(
+                "choice",
+                "The player did not pass choose the rendition of the last appended segment, or -1 if"
+                        + " there is none.",
+                "The lastRendition given to choose",
+                lastRendition,
+                last);
         if (choice < 0) {
             choice = random.nextInt(config.kbps().size());
         }
@@ -198,7 +210,7 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
             return false;
         }
         note("abandon returns true");
-        downloads.add(bytesDone);
+        downloads.add(new Download(bytesDone, elapsedMs));
         current = null;
         hasAbandoned = true;
         owesReplacement = true;
@@ -221,7 +233,7 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
 
     @Override
     public void onDownload(long bytes, long elapsedMs) {
-        downloads.remove((Long) bytes);
+        downloads.removeIf(one -> one.bytes() == bytes && Math.abs(one.elapsedMs() - elapsedMs) <= TOLERANCE_MS);
     }
 
     /** Lets the player handle an event; onDownload must have heard of a fetch that it has ended. */
@@ -230,9 +242,9 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
         Require.that(
                 "abandon",
                 downloads.isEmpty(),
-                "onDownload was not told the bytes of a fetch that brought a segment or was abandoned.",
+                "onDownload was not told the bytes and duration of a fetch that brought a segment or was abandoned.",
                 "The player must call onDownload for each fetch that brought a segment or was abandoned, but did not"
-                        + " for one that ended with " + downloads + " bytes.");
+                        + " report " + downloads + ".");
         Require.that(
                 "abandon",
                 !owesReplacement || device.currentFetch() < 0,
@@ -265,9 +277,10 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
 
     @Override
     public void onFetched(long fetchId, SegmentData data) {
+        Fetch fetch = current;
         if (ends(fetchId)) {
             note("onFetched");
-            downloads.add(data.bytes());
+            downloads.add(new Download(data.bytes(), device.nowMs() - fetch.beganMs()));
             lastRendition = data.rendition();
             nextSegment(false);
         }
@@ -284,6 +297,8 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
             } else {
                 failures++;
             }
+            Situation.FETCH_STREAK.reachedIf(failures == 70);
+            Situation.REPLACEMENT_FAILS.reachedIf(fetch.isReplacement());
         }
         handle(() -> player.onFetchFailed(fetchId, error));
     }
@@ -291,6 +306,8 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
     @Override
     public void onSeek(long positionMs) {
         note("onSeek to " + positionMs);
+        Situation.SEEK_DURING_BACKOFF.reachedIf(current == null && failures > 0);
+        Situation.SEEK_DURING_REPLACEMENT.reachedIf(current != null && current.isReplacement());
         nextSegment(true);
         handle(() -> player.onSeek(positionMs));
     }

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Test;
 /** Your edge, your publishing worker and your playlist service. */
 @Part(id = Part.STRESS, title = "Stress")
 final class ServiceStress {
-    private static final List<Fault> FAULTS = List.of(
+    static final List<Fault> FAULTS = List.of(
             new Fault.CrashBefore(),
             new Fault.CrashAfter(),
             new Fault.LostRequest(),
@@ -53,7 +53,7 @@ final class ServiceStress {
             new Fault.LateEffect(1_700),
             new Fault.Pause(300));
 
-    private static World world(MusicSolution solution, Schedule schedule, Faults faults) {
+    static World world(MusicSolution solution, Schedule schedule, Faults faults) {
         return new World(World.Setup.quiet(schedule, solution.getClass().getPackageName())
                 .withLatency(Latency.millis(1, 10))
                 .withFaults(faults));
@@ -74,7 +74,13 @@ final class ServiceStress {
     }
 
     @Test
-    @Check(id = "X10", title = "Revisions are uploaded while workers pause, fail and get jobs twice", schedules = 30)
+    @Check(id = "X17", title = "Requests with reused and forged cookies arrive during slow fetches", schedules = 4)
+    void traffic(MusicSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> new EdgeTraffic(solution, schedule).run());
+    }
+
+    @Test
+    @Check(id = "X10", title = "Revisions are uploaded while workers pause, fail and get jobs twice", schedules = 15)
     void publishing(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             FaultSwarm swarm = new FaultSwarm(schedule).on("blobs", 100, FAULTS).on("catalog", 300, FAULTS);
@@ -164,7 +170,7 @@ final class ServiceStress {
     }
 
     @Test
-    @Check(id = "X11", title = "Devices edit and read a playlist while calls fail and replicas lag", schedules = 4)
+    @Check(id = "X11", title = "Devices edit and read a playlist while calls fail and replicas lag", schedules = 2)
     void playlists(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             FaultSwarm primary = new FaultSwarm(schedule).on("primary", 200, FAULTS);

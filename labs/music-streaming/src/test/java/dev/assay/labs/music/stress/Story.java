@@ -18,12 +18,24 @@ final class Story {
     private int told;
 
     Story(String id, RandomStream random) {
-        play = new CountedPlay(id, "user of " + id, "song of " + id);
-        long trackMs = Draw.oneOf(random, 1L, 10_000L, 29_999L, 30_001L, 200_000L, 200_000L);
-        int seq = Draw.oneOf(random, -20, 0, 1, Integer.MAX_VALUE - 100);
-        long clock = Draw.oneOf(random, -100_000L, 0L, 1_700_000_000_000L);
+        this(
+                new CountedPlay(id, "user of " + id, "song of " + id),
+                Draw.oneOf(random, 1L, 10_000L, 29_999L, 30_001L, 200_000L, 200_000L),
+                Draw.oneOf(random, -20, 0, 1, Integer.MAX_VALUE - 100),
+                Draw.oneOf(random, -100_000L, 0L, 1_700_000_000_000L),
+                random);
+    }
+
+    Story(CountedPlay play, long trackMs, int firstSeq, long startMs, RandomStream random) {
+        this.play = play;
+        String id = play.playId();
+        int seq = firstSeq;
+        long clock = startMs;
         if (random.chance(200)) {
-            events.add(new PlayEvent.Resumed(id, seq++, clock - 40_000));
+            events.add(
+                    trackMs < 30_000
+                            ? new PlayEvent.Ended(id, seq++, clock - 40_000)
+                            : new PlayEvent.Resumed(id, seq++, clock - 40_000));
         }
         events.add(new PlayEvent.Started(id, seq, clock, play.userId(), play.songId(), trackMs));
         long missingMs = Math.min(30_000, trackMs);
@@ -58,8 +70,13 @@ final class Story {
         events.add(new PlayEvent.Resumed(id, seq + 1, clock));
         events.add(new PlayEvent.Paused(id, seq + 2, clock + 40_000));
         if (random.chance(300)) {
-            events.addAll(List.copyOf(events));
+            repeat();
         }
+    }
+
+    /** Has all events come again at the end. */
+    void repeat() {
+        events.addAll(List.copyOf(events));
     }
 
     boolean hasNext() {
@@ -78,7 +95,7 @@ final class Story {
                     "plays",
                     "A play was not reported exactly once, with the first event that shows that it counts.",
                     "accept must return " + expected + ", but returned " + actual + " for the last of these events: "
-                            + events.subList(0, told) + ".");
+                            + events.subList(0, told) + ". Events of other plays came in between.");
         }
     }
 }

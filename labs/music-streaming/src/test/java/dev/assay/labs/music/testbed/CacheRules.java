@@ -6,9 +6,11 @@ import dev.assay.labs.music.Body;
 import dev.assay.labs.music.CacheEntry;
 import dev.assay.labs.music.MusicSolution;
 import dev.assay.labs.music.SegmentCache;
+import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Violation;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -49,8 +51,44 @@ public final class CacheRules {
                         "put must keep an entry of " + entry.weight() + " bytes when only " + before + " of " + capacity
                                 + " are used, but get did not return it.");
             }
-            weigh(cache, last, capacity);
+            weigh(cache, last, capacity, last.size() % 7 == 0);
         }
+    }
+
+    /** Like {@link #exercise}, with confusable paths and realistic sizes. It rarely looks, because a get is a use. */
+    public static void churn(MusicSolution solution, RandomStream random) {
+        int unit = Draw.oneOf(random, 1, 1, 50_000, 100_000_000);
+        long capacity = (long) unit * Draw.oneOf(random, 10, 16, 40);
+        List<String> paths = Draw.confusables("/hls/song", "/");
+        int getPermille = Draw.oneOf(random, 100, 500, 800);
+        SegmentCache cache = solution.cache(capacity);
+        Map<String, CacheEntry> last = new HashMap<>();
+        String path = paths.getFirst();
+        for (int step = 0; step < 500; step++) {
+            path = random.chance(300) ? path : Draw.from(random, paths);
+            if (random.chance(getPermille)) {
+                look(cache, last, path);
+                continue;
+            }
+            Body body = last.containsKey(path) && random.chance(300)
+                    ? last.get(path).body()
+                    : random.chance(100)
+                            ? null
+                            : new Body("v" + random.nextInt(2), unit * Draw.oneOf(random, 0, 1, 1, 2, 2, 3, 5, 9, 16));
+            CacheEntry entry = new CacheEntry(body == null ? 404 : 200, body, random.nextInt(1_000));
+            boolean fits = cache.usedBytes() + entry.weight() <= capacity;
+            Situation.FULL_CACHE_REPLACES.reachedIf(!fits && last.containsKey(path));
+            cache.put(path, entry);
+            last.put(path, entry);
+            if (fits && random.chance(200)) {
+                Require.that(
+                        "admit",
+                        look(cache, last, path).isPresent(),
+                        "The cache refused an entry although it had room for it.");
+            }
+            weigh(cache, last, capacity, random.chance(30));
+        }
+        weigh(cache, last, capacity, true);
     }
 
     private static Optional<CacheEntry> look(SegmentCache cache, Map<String, CacheEntry> last, String path) {
@@ -66,7 +104,7 @@ public final class CacheRules {
         return kept;
     }
 
-    private static void weigh(SegmentCache cache, Map<String, CacheEntry> last, long capacity) {
+    private static void weigh(SegmentCache cache, Map<String, CacheEntry> last, long capacity, boolean getsAll) {
         long used = cache.usedBytes();
         if (used > capacity) {
             throw Violation.of(
@@ -74,7 +112,7 @@ public final class CacheRules {
                     "The entries of the cache weighed more than its capacity.",
                     "The cache uses " + used + " bytes; its capacity is " + capacity + ".");
         }
-        if (last.size() % 7 == 0) {
+        if (getsAll) {
             long sum = last.keySet().stream()
                     .map(cache::get)
                     .flatMap(Optional::stream)

@@ -193,8 +193,17 @@ public final class Device implements PlayerContext {
     public Device listen(long mostMs) {
         queue.add(new Event(0, order++, true, player::onPlay));
         probe();
+        return run(0, mostMs);
+    }
+
+    /** Continues after {@link #listen} for at least {@code minMs}, and then until the track has ended or failed. */
+    public Device keepListening(long minMs, long maxMs) {
+        return run(now + minMs, now + maxMs);
+    }
+
+    private Device run(long minMs, long mostMs) {
         int events = 0;
-        while (!isOver() && !queue.isEmpty() && queue.peek().atMs() <= mostMs) {
+        while ((now < minMs || !isOver()) && !queue.isEmpty() && queue.peek().atMs() <= mostMs) {
             Event event = queue.remove();
             now = event.atMs();
             advance();

@@ -11,6 +11,7 @@ import dev.assay.labs.music.Playlist;
 import dev.assay.labs.music.PlaylistService;
 import dev.assay.labs.music.Remove;
 import dev.assay.labs.music.Session;
+import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Client;
 import dev.assay.simulator.service.Instance;
@@ -27,6 +28,7 @@ import java.util.stream.IntStream;
 
 /** A primary on which every revision of the playlist "p" is checked, replicas, and two instances of the service. */
 public final class PlaylistSite {
+    private final String id;
     private final World world;
     private final SimulatedStore primary;
     private final List<SimulatedReplica> replicas = new ArrayList<>();
@@ -39,6 +41,7 @@ public final class PlaylistSite {
 
     /** Replicas lag behind the primary by what {@code lagMillis} gives for each write. */
     public PlaylistSite(MusicSolution solution, World world, int replicaCount, LongSupplier lagMillis) {
+        this.id = "p";
         this.world = world;
         this.primary = new SimulatedStore(world, "primary");
         primary.onCommit(changes -> changes.forEach(this::witness));
@@ -55,8 +58,51 @@ public final class PlaylistSite {
         }
     }
 
+    private PlaylistSite(PlaylistSite site, String id) {
+        this.id = id;
+        world = site.world;
+        primary = site.primary;
+        replicas.addAll(site.replicas);
+        instances = site.instances;
+        services = site.services;
+        primary.onCommit(changes -> changes.forEach(this::witness));
+    }
+
+    /** Checks another playlist on the same databases and instances. */
+    public PlaylistSite another(String playlistId) {
+        return new PlaylistSite(this, playlistId);
+    }
+
+    /** Retries an edit on random instances. When it returns, it must be stored and its session must have seen it. */
+    public Client.Conversation<Long> checkedEdit(RandomStream random, Session session, String op, List<Edit> what) {
+        edits.put(op, what);
+        return new Client(world, 200, 200).ask(() -> {
+            int number = random.nextInt(2);
+            return instances[number].begin("edit " + id + " '" + op + "'", () -> {
+                long revision = services[number].edit(session, id, op, what);
+                Require.that("lost", isApplied(op), "edit() returned although the edit had not been stored.");
+                Require.that(
+                        "session",
+                        session.seen(id) >= applied.get(op),
+                        "After an edit, its session had not seen the revision that contains it.");
+                return revision;
+            });
+        });
+    }
+
+    /** Begins a read, and checks the answer if there is one. Other requests may run meanwhile. */
+    public Request<Playlist> checkedRead(int instance, Session session) {
+        long seen = session.seen(id);
+        boolean existed = revision() > 0;
+        return instances[instance].begin("read " + id, () -> {
+            Playlist playlist = services[instance].read(session, id);
+            requireRead(playlist, session, seen, existed);
+            return playlist;
+        });
+    }
+
     private void witness(SimulatedStore.Change change) {
-        if (!change.id().equals("p")) {
+        if (!change.id().equals(id)) {
             return;
         }
         Playlist before = change.before() == null
@@ -109,13 +155,13 @@ public final class PlaylistSite {
         edits.put(op, what);
         return client.ask(() -> {
             int number = instance[0]++ % 2;
-            return instances[number].begin("edit " + op, () -> services[number].edit(session, "p", op, what));
+            return instances[number].begin("edit " + op, () -> services[number].edit(session, id, op, what));
         });
     }
 
     /** Begins to read the playlist through one of the instances. */
     public Request<Playlist> read(int instance, Session session) {
-        return instances[instance].begin("read", () -> services[instance].read(session, "p"));
+        return instances[instance].begin("read", () -> services[instance].read(session, id));
     }
 
     /** The world that all this is in. */
@@ -188,7 +234,7 @@ public final class PlaylistSite {
 
     /** Reads the playlist, which must exist, lets {@code waitMillis} pass, and checks the answer. */
     public void look(int instance, Session session, long waitMillis) {
-        long seen = session.seen("p");
+        long seen = session.seen(id);
         Request<Playlist> read = read(instance, session);
         world.runFor(waitMillis);
         Require.that(
@@ -196,7 +242,14 @@ public final class PlaylistSite {
                 read.isAnswered(),
                 "A read was not answered although the primary was working.",
                 "A read is not answered (" + read.state() + ").");
-        Playlist playlist = read.result();
+        requireRead(read.result(), session, seen, true);
+    }
+
+    private void requireRead(Playlist playlist, Session session, long seen, boolean existed) {
+        Require.that(
+                "revision",
+                playlist != null && playlist.revision() <= revision(),
+                "read() returned null, or a revision that was never stored.");
         if (playlist.revision() < seen) {
             throw Violation.of(
                     "session",
@@ -206,7 +259,7 @@ public final class PlaylistSite {
         }
         Require.that(
                 "absent",
-                playlist.revision() > 0 || isMadeEmpty,
+                playlist.revision() > 0 || isMadeEmpty || !existed,
                 "A read reported a playlist as missing, although it exists and had only not yet reached the replica.");
         Require.matches(
                 "items",
@@ -216,10 +269,10 @@ public final class PlaylistSite {
                 playlist.items());
         Require.that(
                 "session",
-                session.seen("p") >= playlist.revision(),
+                session.seen(id) >= playlist.revision(),
                 "After a read, its session had not seen the revision that was returned.",
                 "read returned revision " + playlist.revision() + " and must record it with session.observe, but the"
-                        + " session has seen only revision " + session.seen("p") + ".");
+                        + " session has seen only revision " + session.seen(id) + ".");
     }
 
     /** What edits mean. */

@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -51,7 +50,7 @@ public record Tape(HlsWriter writer) implements Encoder {
             List<Long> durations = writer.durationsMicros(track.frames(), Studio.FORMAT);
             List<Segment> lines = new ArrayList<>();
             for (int i = 0; i < track.segments().size(); i++) {
-                String uri = String.format(Locale.ROOT, "%dk/%03d.ts", kbps, i);
+                String uri = kbps + "k/" + (i < 10 ? "00" : i < 100 ? "0" : "") + i + ".ts";
                 all.put(folder + uri, track.segments().get(i));
                 lines.add(new Segment(uri, durations.get(i)));
             }
