@@ -10,7 +10,7 @@ import java.util.List;
  * exactly on a point belongs to it, and after the last point of the circle comes the first. <b>Collisions.</b> Where
  * points of several nodes share a position, the node that is smallest by {@link String#compareTo} owns it. When that
  * node leaves, the position passes to the remaining ones. So ownership depends on the set of nodes and weights alone,
- * not on the order in which they were added.
+ * not on the order in which they were added. Points of one node that share a position count as one.
  *
  * <p><b>Cost.</b> A lookup hashes once and searches in logarithmic time, and a preference list walks no further than it
  * must: on a ring with 16 times as many points, either costs at most 4 times as much. Adding or removing hashes each of

@@ -1,5 +1,6 @@
 package dev.assay.labs.hashing.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
@@ -9,6 +10,7 @@ import dev.assay.labs.hashing.BoundedLoad;
 import dev.assay.labs.hashing.Hash64;
 import dev.assay.labs.hashing.Hasher;
 import dev.assay.labs.hashing.HashingSolution;
+import dev.assay.labs.hashing.testbed.Capacities;
 import dev.assay.labs.hashing.testbed.Inputs;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.FixedText;
@@ -30,12 +32,14 @@ final class BoundedLoads {
 
     /** The definition: which key is where, placed by walking. */
     private static final class Book {
+        private final HashingSolution solution;
         private final BookRing ring;
         private final int percent;
         private final Map<String, String> places = new LinkedHashMap<>();
         private final Map<String, Integer> loads = new TreeMap<>();
 
-        Book(Hasher hasher, int vnodes, int percent) {
+        Book(HashingSolution solution, Hasher hasher, int vnodes, int percent) {
+            this.solution = solution;
             this.ring = new BookRing(hasher, vnodes);
             this.percent = percent;
         }
@@ -56,7 +60,8 @@ final class BoundedLoads {
         }
 
         private String place(String key, int keys) {
-            long capacity = capacity(keys, loads.size(), percent);
+            BoundedLoad unused = solution.boundedLoad(new BookRing(new Hash64(), 1), percent);
+            long capacity = Capacities.tolerated(unused, percent, keys, loads.size());
             for (String node : ring.replicas(key, loads.size())) {
                 if (loads.get(node) < capacity) {
                     loads.merge(node, 1, Integer::sum);
@@ -96,7 +101,7 @@ final class BoundedLoads {
     }
 
     @Test
-    @Check(id = "E1", title = "The capacity is exact, and no node is filled above it", points = 5)
+    @Check(id = "E1", title = "The capacity is exact, and no node is filled above it", points = 1)
     void capacity(HashingSolution solution, Schedules schedules) {
         for (int percent : new int[] {1, 5, 10, 15, 25, 30, 60, 100, 9_999, 10_000}) {
             BoundedLoad loads = solution.boundedLoad(new BookRing(new Hash64(), 8), percent);
@@ -184,7 +189,7 @@ final class BoundedLoads {
             int percent = Draw.from(random, PERCENTS);
             Hasher hasher = Inputs.hasher(schedule);
             BoundedLoad loads = solution.boundedLoad(new BookRing(hasher, 20), percent);
-            Book book = new Book(hasher, 20, percent);
+            Book book = new Book(solution, hasher, 20, percent);
             List<String> outside = new ArrayList<>(Inputs.keys(schedule, 300));
             for (String key : outside.subList(0, 20)) { // refused, so they must not count
                 Require.refused("Assigning a key without nodes", IllegalStateException.class, () -> loads.assign(key));
@@ -229,7 +234,7 @@ final class BoundedLoads {
             int percent = Draw.from(random, PERCENTS);
             Hasher hasher = Inputs.hasher(schedule);
             BoundedLoad loads = solution.boundedLoad(new BookRing(hasher, 20), percent);
-            Book book = new Book(hasher, 20, percent);
+            Book book = new Book(solution, hasher, 20, percent);
             List<String> nodes = Inputs.nodes(schedule, 9);
             for (String node : nodes.subList(0, 6)) {
                 loads.addNode(node);
@@ -279,7 +284,7 @@ final class BoundedLoads {
     }
 
     @Test
-    @Check(id = "E4", title = "Assigning a key twice changes nothing, and invalid calls are refused", points = 3)
+    @Check(id = "E4", title = "Assigning a key twice changes nothing, and invalid calls are refused", points = 2)
     void edges(HashingSolution solution) {
         Require.refused(
                 "An epsilon of 0 %",
@@ -359,4 +364,24 @@ final class BoundedLoads {
                 "n3",
                 loads.assign("key"));
     }
+
+    @Test
+    @Check(
+            id = "E5",
+            title = "No key is lost or misplaced while keys and nodes come and go at random",
+            points = 4,
+            schedules = 0,
+            keeps = "random inputs, which find mistakes that no fixed example anticipates")
+    @AlsoRuns(stress = "BoundedLoadStress#placement", schedules = 80)
+    void histories() {}
+
+    @Test
+    @Check(
+            id = "E6",
+            title = "The capacity is exact for random numbers of any size",
+            points = 1,
+            schedules = 0,
+            keeps = "random inputs, which find mistakes that no fixed example anticipates")
+    @AlsoRuns(stress = "BoundedLoadStress#capacity", schedules = 3)
+    void randomCapacities() {}
 }

@@ -22,12 +22,11 @@ final class Modulo {
     @Check(
             id = "A1",
             title = "The owner of a key is the node at hash modulo n",
-            points = 3,
-            schedules = 20,
+            points = 2,
+            schedules = 10,
             hint = "The owner is the node whose index in the given list is the key's hash modulo the list's size. Use"
                     + " the given hasher and Long.remainderUnsigned, and keep an unchanged copy of the list.",
             hintFor = "owner")
-    @AlsoRuns(stress = "PartitionerStress#modulo", schedules = 4)
     void owner(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Hasher hasher = Inputs.hasher(schedule);
@@ -62,6 +61,8 @@ final class Modulo {
         });
         Require.refused("A partitioner without nodes", IllegalArgumentException.class,
                 () -> solution.modulo(new Hash64(), List.of()));
+        Require.refused("owner(null)", NullPointerException.class,
+                () -> solution.modulo(new Hash64(), List.of("a")).owner(null));
         Require.refused("A null hasher", NullPointerException.class, () -> solution.modulo(null, List.of("a")));
         Require.refused("A null list of nodes", NullPointerException.class, () -> solution.modulo(new Hash64(), null));
     }
@@ -70,7 +71,7 @@ final class Modulo {
     @Check(
             id = "A2",
             title = "From four nodes to five, four keys in five move; from four to three, three in four",
-            points = 3)
+            points = 2)
     void movedShare(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Hasher hasher = Inputs.hasher(schedule);
@@ -105,7 +106,7 @@ final class Modulo {
             id = "A3",
             title = "moved() shows that an eleventh node of a ring takes only its share",
             points = 2,
-            schedules = 5,
+            schedules = 2,
             keeps = "the tests' own ring beside modulo, measured by the same moved()")
     void ringMovesLittle(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -130,4 +131,14 @@ final class Modulo {
                             + " % of the keys move; it should be about 9 %.");
         });
     }
+
+    @Test
+    @Check(
+            id = "A4",
+            title = "owner() and moved() for random hashers and confusable names",
+            points = 2,
+            schedules = 0,
+            keeps = "random inputs, which find mistakes that no fixed example anticipates")
+    @AlsoRuns(stress = "PartitionerStress#modulo", schedules = 40)
+    void randomInputs() {}
 }

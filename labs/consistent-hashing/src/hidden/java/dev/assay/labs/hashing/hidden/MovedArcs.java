@@ -33,7 +33,7 @@ final class MovedArcs {
     @Check(
             id = "C1",
             title = "The arcs of nine changes on a fixed example ring",
-            points = 4,
+            points = 3,
             keeps = "a drawing, whose sentences name the arcs")
     void drawnRing(HashingSolution solution) {
         TableHasher drawing = new TableHasher()
@@ -115,8 +115,8 @@ final class MovedArcs {
     @Check(
             id = "C2",
             title = "Every position changes its owner if and only if it lies in an arc",
-            points = 6,
-            schedules = 40,
+            points = 5,
+            schedules = 16,
             keeps = "both sides of every point, of which C1 draws a few")
     void everyPosition(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -141,6 +141,7 @@ final class MovedArcs {
                     after.remove(node);
                     outside.add(node);
                 }
+                arcs = ArcRules.withoutRepeats(arcs, hasher, node, vnodes);
                 ArcRules.requireCount(arcs, vnodes, before.nodes().isEmpty() || after.nodes().isEmpty());
                 if (!before.nodes().isEmpty() && !after.nodes().isEmpty()) {
                     for (long position : probes(before, after, random)) {
@@ -173,10 +174,9 @@ final class MovedArcs {
     @Check(
             id = "C3",
             title = "The keys in the arcs are the keys that move",
-            points = 3,
-            schedules = 10,
+            points = 2,
+            schedules = 3,
             keeps = "weights above 1, which C2 does not use")
-    @AlsoRuns(stress = "RingStress#changes", schedules = 8)
     void keysInArcs(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Hasher hasher = Inputs.hasher(schedule);
@@ -215,7 +215,7 @@ final class MovedArcs {
     }
 
     @Test
-    @Check(id = "C4", title = "The whole circle as one arc, and the arcs of a node that owns nothing", points = 3)
+    @Check(id = "C4", title = "The whole circle as one arc, and the arcs of points that collide", points = 2)
     void wholeCircle(HashingSolution solution) {
         TableHasher drawing = new TableHasher().place("A#0", 7).place("B#0", 7).place("C#0", 7);
         Ring ring = solution.ring(drawing, 1);
@@ -225,5 +225,16 @@ final class MovedArcs {
         arcs(ring, false, "C");
         arcs(ring, false, "A", new Arc(7, 7, "A", "B"));
         arcs(ring, false, "B");
+        ArcRules.requireNoRepeats(solution);
     }
+
+    @Test
+    @Check(
+            id = "C5",
+            title = "Arcs stay exact through random histories with weights and collisions",
+            points = 4,
+            schedules = 0,
+            keeps = "random inputs, which find mistakes that no fixed example anticipates")
+    @AlsoRuns(stress = "RingStress#arcs", schedules = 100)
+    void histories() {}
 }

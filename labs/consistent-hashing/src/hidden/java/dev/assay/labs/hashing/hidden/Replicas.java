@@ -30,10 +30,9 @@ final class Replicas {
     @Check(
             id = "D1",
             title = "The preference list has the owners of the following points, each once",
-            points = 4,
-            schedules = 20,
+            points = 2,
+            schedules = 10,
             keeps = "the definition itself, with collisions")
-    @AlsoRuns(stress = "RingStress#changes", schedules = 8)
     void preferenceLists(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             boolean crowded = schedule.stream("crowded").chance(500);
@@ -112,7 +111,7 @@ final class Replicas {
     @Check(
             id = "D3",
             title = "When a node leaves, the survivors of a preference list keep their order",
-            points = 2,
+            points = 1,
             schedules = 10,
             keeps = "the property that makes fail-over cheap, stated without the definition")
     void failover(HashingSolution solution, Schedules schedules) {
@@ -147,4 +146,14 @@ final class Replicas {
     void cost(HashingSolution solution) {
         Costs.ofReplicas(solution, new Hash64());
     }
+
+    @Test
+    @Check(
+            id = "D5",
+            title = "Preference lists stay right through random histories of changes and repeated lookups",
+            points = 3,
+            schedules = 0,
+            keeps = "random inputs, which find mistakes that no fixed example anticipates")
+    @AlsoRuns(stress = "RingStress#changes", schedules = 120)
+    void histories() {}
 }

@@ -31,7 +31,7 @@ final class Rings {
     @Check(
             id = "B1",
             title = "The clockwise rule on a fixed example ring, at every boundary of the circle",
-            points = 4,
+            points = 3,
             keeps = "a drawing, whose sentences name the positions")
     void drawnRing(HashingSolution solution) {
         TableHasher drawing = new TableHasher().place("A#0", 100).place("B#0", 200).place("C#0", -1);
@@ -64,8 +64,7 @@ final class Rings {
     }
 
     @Test
-    @Check(id = "B2", title = "Follows the clockwise rule through random changes", points = 6, schedules = 25)
-    @AlsoRuns(stress = "RingStress#changes", schedules = 8)
+    @Check(id = "B2", title = "Follows the clockwise rule through random changes", points = 4, schedules = 8)
     void randomChanges(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("changes");
@@ -124,7 +123,7 @@ final class Rings {
     @Check(
             id = "B3",
             title = "Ownership depends on the set of nodes, not on history",
-            points = 3,
+            points = 2,
             schedules = 20,
             keeps = "what lets two clients agree, stated without the definition")
     void historyDoesNotMatter(HashingSolution solution, Schedules schedules) {
@@ -161,7 +160,7 @@ final class Rings {
             id = "B4",
             title = "Colliding points: the smallest name owns the position until it leaves",
             points = 3,
-            schedules = 20,
+            schedules = 10,
             keeps = "collisions alone, so that a mistake there costs no more than that")
     void collisions(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -269,7 +268,7 @@ final class Rings {
             id = "B8",
             title = "Weights multiply the points",
             points = 2,
-            schedules = 20,
+            schedules = 8,
             keeps = "weights alone, so that a mistake there costs no more than that")
     void weights(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -285,4 +284,13 @@ final class Rings {
             }
         });
     }
+
+    @Test
+    @Check(
+            id = "B9",
+            title = "Owners stay right through random histories of changes and repeated lookups",
+            points = 4,
+            schedules = 0)
+    @AlsoRuns(stress = "RingStress#owners", schedules = 150)
+    void histories() {}
 }

@@ -57,10 +57,14 @@ final class Rivals {
     @Check(
             id = "F1",
             title = "Jump hash gives the published bucket for every key and any number of buckets",
-            points = 4,
-            schedules = 4_000)
+            points = 2,
+            schedules = 1_000)
     void jump(HashingSolution solution, @ForAll long key, @ForAll @IntRange(min = 1) int buckets) {
-        requireBucket(solution.jump(), key, buckets);
+        Jump jump = solution.jump();
+        for (int count : new int[] {buckets, 1 + buckets % 100, buckets, Math.max(1, book(key, buckets))}) {
+            requireBucket(jump, key, count);
+        }
+        Inputs.EXTREME_JUMP_KEYS.forEach(extreme -> requireBucket(jump, extreme, buckets));
         requireBucket(solution.jump(), ROUNDED.get(buckets % ROUNDED.size()), 1 << 21);
     }
 
@@ -111,9 +115,8 @@ final class Rivals {
     @Check(
             id = "F3",
             title = "Rendezvous hashing: the highest bid wins, and the smallest name breaks ties",
-            points = 5,
-            schedules = 20)
-    @AlsoRuns(stress = "PartitionerStress#rendezvous", schedules = 4)
+            points = 3,
+            schedules = 10)
     void rendezvous(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             boolean ties = schedule.stream("ties").chance(500);
@@ -127,7 +130,7 @@ final class Rivals {
                 book.sort(Comparator.<String>naturalOrder());
                 book.sort((one, other) ->
                         Long.compareUnsigned(hasher.hash(other + "/" + key), hasher.hash(one + "/" + key)));
-                for (int count : new int[] {1, 3, 7, Integer.MAX_VALUE}) {
+                for (int count : new int[] {1, 3, 7, 8}) {
                     List<String> top = Returned.list("top()", String.class, rendezvous.top(key, count));
                     Require.matches(
                             "rendezvous",
@@ -157,27 +160,16 @@ final class Rivals {
                         "top(key, 3) hashed more than 7 strings with 7 nodes. It may hash one string per node.");
             }
         });
-        Require.refused("A count of 0 winners", IllegalArgumentException.class,
-                () -> solution.rendezvous(new Hash64(), List.of("a")).top("key", 0));
-        Require.refused("An empty list of nodes", IllegalArgumentException.class,
-                () -> solution.rendezvous(new Hash64(), List.of()));
-        Require.refused("A null hasher", NullPointerException.class, () -> solution.rendezvous(null, List.of("a")));
-        Require.refused("A null key", NullPointerException.class,
-                () -> solution.rendezvous(new Hash64(), List.of("a")).owner(null));
-        Require.refused("The winners of a null key", NullPointerException.class,
-                () -> solution.rendezvous(new Hash64(), List.of("a")).top(null, 1));
     }
 
     @Test
-    @Check(id = "F4", title = "Maglev's table is filled as the paper says", points = 5, schedules = 10)
+    @Check(id = "F4", title = "Maglev's table is filled as the paper says", points = 3, schedules = 10)
     void maglev(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("size");
             int size = Draw.from(random, List.of(13, 251, 1_009, 5_003));
             compareTables(solution, Inputs.hasher(schedule), Inputs.nodes(schedule, 2 + random.nextInt(9)), size);
         });
-        // The skip of m5 is 50,444: with an index of 42,573 or more their product leaves the range of int.
-        compareTables(solution, new Hash64(), List.of("m5", "m2"), 65_537);
     }
 
     private static void compareTables(HashingSolution solution, Hasher hasher, List<String> backends, int size) {
@@ -229,9 +221,21 @@ final class Rivals {
     }
 
     @Test
-    @Check(id = "F5", title = "Maglev refuses invalid arguments, and ignores the order of the backends", points = 2)
-    @AlsoRuns(stress = "PartitionerStress#maglev", schedules = 3)
+    @Check(id = "F5", title = "Maglev and rendezvous hashing with invalid, extreme and reordered arguments", points = 2)
     void maglevEdges(HashingSolution solution) {
+        Require.refused("A count of 0 winners", IllegalArgumentException.class,
+                () -> solution.rendezvous(new Hash64(), List.of("a")).top("key", 0));
+        Require.refused("An empty list of nodes", IllegalArgumentException.class,
+                () -> solution.rendezvous(new Hash64(), List.of()));
+        Require.refused("A null hasher", NullPointerException.class, () -> solution.rendezvous(null, List.of("a")));
+        Require.refused("A null key", NullPointerException.class,
+                () -> solution.rendezvous(new Hash64(), List.of("a")).owner(null));
+        Require.refused("The winners of a null key", NullPointerException.class,
+                () -> solution.rendezvous(new Hash64(), List.of("a")).top(null, 1));
+        // The skip of m5 is 50,444: with an index of 42,573 or more their product leaves the range of int.
+        compareTables(solution, new Hash64(), List.of("m5", "m2"), 65_537);
+        Require.matches("rendezvous", "top(key, Integer.MAX_VALUE) did not return all nodes.", "With one node, top()",
+                List.of("a"), solution.rendezvous(new Hash64(), List.of("a")).top("key", Integer.MAX_VALUE));
         Hasher hasher = new Hash64();
         for (int size : new int[] {-7, 0, 1, 4, 9, 12, 65_536, 65_535}) {
             Require.refused("A Maglev table whose size is not a prime", "A table of " + size,
@@ -294,12 +298,12 @@ final class Rivals {
     }
 
     @Test
-    @Check(id = "F6", title = "Slots by CRC-16 of the key or of its tag", points = 3)
-    @AlsoRuns(stress = "SlotStress#keys", schedules = 1)
+    @Check(id = "F6", title = "Slots by CRC-16 of the key or of its tag", points = 2)
     void slotOfKey(HashingSolution solution) {
         Slots slots = solution.slots();
         slot(slots, "123456789", "123456789");
         slot(slots, "", "");
+        Require.refused("slot(null)", NullPointerException.class, () -> slots.slot(null));
         slot(slots, "{user1000}.following", "user1000");
         slot(slots, "foo{}{bar}", "foo{}{bar}");
         slot(slots, "foo{{bar}}zap", "{bar");
@@ -318,7 +322,7 @@ final class Rivals {
     @Check(
             id = "F7",
             title = "Slots stay balanced with the fewest moves, and move only to a joining node or from a leaving one",
-            points = 3)
+            points = 2)
     void slotMoves(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("leavers");
@@ -342,4 +346,43 @@ final class Rivals {
             Require.refused("Slot -1", IllegalArgumentException.class, () -> slots.node(-1));
         });
     }
+
+    @Test
+    @Check(
+            id = "F8",
+            title = "Rendezvous hashing for random bids, confusable names and repeated keys",
+            points = 2,
+            schedules = 0,
+            keeps = "random inputs, which find mistakes that no fixed example anticipates")
+    @AlsoRuns(stress = "PartitionerStress#rendezvous", schedules = 60)
+    void randomBids() {}
+
+    @Test
+    @Check(
+            id = "F9",
+            title = "Maglev tables for random sizes, colliding hashes and confusable names",
+            points = 1,
+            schedules = 0,
+            keeps = "random inputs, which find mistakes that no fixed example anticipates")
+    @AlsoRuns(stress = "PartitionerStress#maglev", schedules = 100)
+    void randomTables() {}
+
+    @Test
+    @Check(
+            id = "F10",
+            title = "The slots of random keys with braces, white space and any characters",
+            points = 1,
+            schedules = 0)
+    @AlsoRuns(stress = "SlotStress#keys", schedules = 10)
+    void randomKeys() {}
+
+    @Test
+    @Check(
+            id = "F11",
+            title = "Every slot is accounted for while many nodes join, leave and return",
+            points = 4,
+            schedules = 0,
+            keeps = "random inputs, which find mistakes that no fixed example anticipates")
+    @AlsoRuns(stress = "SlotStress#changes", schedules = 1)
+    void slotHistory() {}
 }

@@ -301,6 +301,7 @@ final class ConsistentHashingTest {
         Require.equal("arcs", "With A at 100, D at 200 and C at 300, the result of add(\"B\") at 200",
                 List.of(new Arc(100, 200, "D", "B")), ring.add("B"));
         Require.equal("arcs", "remove(\"D\"), which does not own its position,", List.of(), ring.remove("D"));
+        ArcRules.requireNoRepeats(solution);
     }
 
     @Test

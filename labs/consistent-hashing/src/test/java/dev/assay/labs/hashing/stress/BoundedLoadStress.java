@@ -9,22 +9,26 @@ import dev.assay.labs.hashing.BoundedLoad;
 import dev.assay.labs.hashing.Hash64;
 import dev.assay.labs.hashing.Hasher;
 import dev.assay.labs.hashing.HashingSolution;
+import dev.assay.labs.hashing.testbed.Capacities;
 import dev.assay.labs.hashing.testbed.Inputs;
+import dev.assay.labs.hashing.testbed.Situation;
 import dev.assay.simulator.Draw;
+import dev.assay.simulator.FinalAudit;
 import dev.assay.simulator.RandomStream;
 import java.math.BigInteger;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** Random calls of bounded loads, on the solution's own ring. Each placement is checked against the earlier ones. */
+/** Random calls of bounded loads. Each placement is checked against the earlier ones. */
 @Part(id = Part.STRESS, title = "Stress")
 final class BoundedLoadStress {
     private static final int POINTS = 3;
@@ -39,17 +43,15 @@ final class BoundedLoadStress {
 
     @Test
     @Check(id = "X3", title = "The capacity for random numbers of keys and nodes")
-    @SuppressWarnings("ReturnValueIgnored") // called for its effect
     void capacity(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("numbers");
-            Function<Integer, BoundedLoad> make =
-                    percent -> solution.boundedLoad(solution.ring(new Hash64(), POINTS), percent);
             for (int round = 0; round < 1_000; round++) {
                 int percent = Draw.scaled(random, 1, 10_000);
                 int nodes = Draw.scaled(random, 1, round % 2 == 0 ? 12 : Integer.MAX_VALUE);
                 long keys = round < 300 ? 10L * random.nextInt(round + 1) : Draw.scaled(random, 0, 1_000_000_000_000L);
-                long capacity = make.apply(percent).capacity(keys, nodes);
+                long capacity = solution.boundedLoad(new CircleRing(new Hash64(), POINTS), percent)
+                        .capacity(keys, nodes);
                 Require.that(
                         "capacity",
                         !hasRoom(capacity, keys, nodes, percent) && hasRoom(capacity - 1, keys, nodes, percent),
@@ -57,14 +59,6 @@ final class BoundedLoadStress {
                         "At " + percent + " %, capacity(" + keys + ", " + nodes + ") must be " + (100 + percent) + " * "
                                 + keys + " / (100 * " + nodes + "), rounded up, but is " + capacity + ".");
             }
-            for (int percent : List.of(0, -1, 10_001)) {
-                Require.refused(
-                        "An epsilon out of range",
-                        "An epsilon of " + percent + " %",
-                        IllegalArgumentException.class,
-                        () -> make.apply(percent));
-            }
-            Require.refused("A null ring", NullPointerException.class, () -> solution.boundedLoad(null, 1));
         });
     }
 
@@ -73,30 +67,46 @@ final class BoundedLoadStress {
     void placement(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> CallLog.run(log -> {
             RandomStream random = schedule.stream("calls");
-            List<String> nodes = Inputs.nodes(schedule, Draw.oneOf(random, 2, 4, 7, 9));
-            List<String> keys = IntStream.range(0, Draw.oneOf(random, 3, 20, 60))
-                    .mapToObj(i -> "k" + i)
-                    .toList();
-            Placements placements =
-                    new Placements(solution, Inputs.hasher(schedule), Draw.oneOf(random, 1, 1, 10, 25, 100), log);
-            for (int step = 0; step < 40 + 3 * keys.size(); step++) {
-                String key = Inputs.copy(Draw.from(random, keys));
+            boolean isLong = random.chance(60);
+            List<String> nodes = Inputs.confusable(random, isLong ? 3 : Draw.oneOf(random, 2, 3, 4, 7, 9, 24));
+            List<String> keys =
+                    Inputs.confusable(random, isLong ? 520 : nodes.size() > 9 ? 40 : Draw.oneOf(random, 3, 12, 30, 60));
+            Hasher spread = Inputs.hasher(schedule);
+            Hasher hot = text -> text.contains("#") ? spread.hash(text) : spread.hash(text) >>> 8;
+            Placements placements = new Placements(
+                    solution,
+                    nodes.size() > 9 ? hot : Draw.oneOf(random, spread, hot),
+                    Draw.oneOf(random, 1, 1, 10, 25, 100, 300),
+                    log);
+            nodes.stream().skip(2).forEach(placements::addNode);
+            keys.stream().skip(20).forEach(placements::assign);
+            String key = keys.getFirst();
+            IntPredicate releases = Draw.streak(random, 200, 25);
+            for (int step = 0; step < 120; step++) {
+                // The previous key often comes again, with a change of nodes in between.
+                key = Inputs.copy(random.chance(400) ? key : Draw.from(random, keys));
                 String node = Inputs.copy(Draw.from(random, nodes));
-                switch (random.nextInt(12)) {
+                switch (releases.test(step) ? 3 : random.nextInt(10)) {
                     case 0, 1 -> placements.addNode(node);
                     case 2 -> placements.removeNode(node);
                     case 3, 4 -> placements.release(key);
                     default -> placements.assign(key);
                 }
-                nodes.forEach(placements::requireLoad);
+                placements.requireLoad(node);
             }
-            placements.requireNullsRefused();
+            new FinalAudit(_ -> {})
+                    .readBack(keys, placements::assign)
+                    .readBack(nodes, placements::requireLoad)
+                    .runAfter(0);
+            nodes.stream().limit(4).forEach(placements::removeNode); // shows the order of the keys
         }));
     }
 
     /** Bounded loads, and where they have said that their keys are. */
     private static final class Placements {
+        private final Supplier<BoundedLoad> create;
         private final BoundedLoad loads;
+        private final Set<String> moved = new HashSet<>();
         private final Hasher hasher;
         private final int percent;
         private final CallLog log;
@@ -106,7 +116,8 @@ final class BoundedLoadStress {
 
         Placements(HashingSolution solution, Hasher hasher, int percent, CallLog log) {
             log.add("bounded loads with epsilonPercent", percent);
-            this.loads = solution.boundedLoad(solution.ring(hasher, POINTS), percent);
+            this.create = () -> solution.boundedLoad(new CircleRing(hasher, POINTS), percent);
+            this.loads = create.get();
             this.hasher = hasher;
             this.percent = percent;
             this.log = log;
@@ -127,6 +138,7 @@ final class BoundedLoadStress {
             if (!nodes.contains(node)) {
                 Require.refused("Removing an unknown node", NoSuchElementException.class, () -> loads.removeNode(node));
             } else if (nodes.size() == 1 && !places.isEmpty()) {
+                Situation.LAST_NODE_STAYS.reached();
                 Require.refused(
                         "Removing the last node while it holds keys",
                         IllegalStateException.class,
@@ -145,6 +157,8 @@ final class BoundedLoadStress {
                         "The set of keys that moved",
                         Set.copyOf(displaced),
                         moves.keySet());
+                Situation.MOVED_AGAIN.reachedIf(!Collections.disjoint(moved, displaced));
+                moved.addAll(displaced);
                 displaced.forEach(key -> requirePlace(key, moves.get(key), places.size()));
             }
         }
@@ -174,7 +188,10 @@ final class BoundedLoadStress {
             List<String> walk = circle.walkFrom(hasher.hash(key));
             List<Integer> held = walk.stream().map(this::load).toList();
             int at = node == null ? -1 : walk.indexOf(node);
-            Predicate<Integer> isFree = load -> hasRoom(load, keys, nodes.size(), percent);
+            long capacity = Capacities.tolerated(create.get(), percent, keys, nodes.size());
+            Predicate<Integer> isFree = load -> load < capacity;
+            Situation.LONG_OVERFLOW.reachedIf(at > 8);
+            Situation.ABOVE_CAPACITY.reachedIf(held.getFirst() > capacity);
             Require.that(
                     "placement",
                     at >= 0
@@ -188,6 +205,7 @@ final class BoundedLoadStress {
 
         void release(String key) {
             log.add("release", key);
+            moved.remove(key);
             if (places.remove(key) == null) {
                 Require.refused("Releasing an unknown key", NoSuchElementException.class, () -> loads.release(key));
             } else {
@@ -210,16 +228,6 @@ final class BoundedLoadStress {
 
         private int load(String node) {
             return Collections.frequency(places.values(), node);
-        }
-
-        void requireNullsRefused() {
-            if (!nodes.isEmpty()) {
-                Require.refused("assign(null)", NullPointerException.class, () -> loads.assign(null));
-                Require.refused("release(null)", NullPointerException.class, () -> loads.release(null));
-                Require.refused("load(null)", NullPointerException.class, () -> loads.load(null));
-                Require.refused("addNode(null)", NullPointerException.class, () -> loads.addNode(null));
-                Require.refused("removeNode(null)", NullPointerException.class, () -> loads.removeNode(null));
-            }
         }
     }
 }

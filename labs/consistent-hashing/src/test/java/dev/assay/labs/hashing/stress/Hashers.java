@@ -16,9 +16,11 @@ final class Hashers {
     static Hasher draw(Schedule schedule) {
         RandomStream random = schedule.stream("hasher");
         Hasher few = Inputs.hasher(schedule, 3);
-        return switch (random.nextInt(4)) {
+        Hasher many = Inputs.hasher(schedule, 5);
+        return switch (random.nextInt(5)) {
             case 0 -> text -> EDGES.get((int) few.hash(text));
             case 1 -> Inputs.hasher(schedule, 2 + random.nextInt(7));
+            case 2 -> text -> Long.rotateRight(many.hash(text), 2); // differ only in the highest and lowest bits
             default -> Inputs.hasher(schedule);
         };
     }

@@ -14,6 +14,7 @@ import dev.assay.labs.hashing.Rendezvous;
 import dev.assay.labs.hashing.testbed.Costs;
 import dev.assay.labs.hashing.testbed.Counting;
 import dev.assay.labs.hashing.testbed.Inputs;
+import dev.assay.labs.hashing.testbed.Situation;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Violation;
@@ -40,8 +41,7 @@ final class PartitionerStress {
     private static final List<Integer> KNOWN_BUCKETS =
             List.of(234280382, 1696996329, 699554662, 0, 262355607, 736532115, 1315363102, 1713570006);
 
-    /** Makes a partitioner of a list that its caller changes afterwards, and tries invalid arguments. */
-    @SuppressWarnings("ReturnValueIgnored") // called for its effect
+    /** Makes a partitioner of a list that its caller changes afterwards. */
     private static <P extends Partitioner> P made(
             BiFunction<Hasher, List<String>, P> make, Hasher hasher, List<String> nodes) {
         List<String> passed = new ArrayList<>(nodes);
@@ -53,10 +53,6 @@ final class PartitionerStress {
                 nodes,
                 passed);
         passed.replaceAll(_ -> "changed by the caller");
-        Require.refused("An empty list of nodes", IllegalArgumentException.class, () -> make.apply(hasher, List.of()));
-        Require.refused("A null list of nodes", NullPointerException.class, () -> make.apply(hasher, null));
-        Require.refused("A null hasher", NullPointerException.class, () -> make.apply(null, nodes));
-        Require.refused("owner(null)", NullPointerException.class, () -> made.owner(null));
         return made;
     }
 
@@ -86,15 +82,19 @@ final class PartitionerStress {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("nodes");
             Hasher hasher = Hashers.draw(schedule);
-            List<String> names = Inputs.nodes(schedule, 9);
+            List<String> names = Inputs.confusable(random, 9);
             List<String> nodes = Stream.generate(() -> Draw.from(random, names))
-                    .limit(1 + random.nextInt(9))
+                    .limit(Draw.scaled(random, 1, 300))
                     .toList();
-            List<String> keys = Inputs.keys(schedule, random.nextInt(30));
+            List<String> keys = Inputs.confusable(random, random.nextInt(40));
             Partitioner modulo = made(solution::modulo, hasher, nodes);
             requireOwners(modulo, nodes, hasher, keys);
             Set<String> moving = keys.stream().filter(_ -> random.chance(300)).collect(Collectors.toSet());
-            Partitioner after = key -> moving.contains(key) ? "newcomer" : Inputs.copy(modulo.owner(key));
+            Partitioner after = key -> moving.contains(key)
+                    ? Draw.from(
+                            schedule.stream(key),
+                            Draw.confusables(modulo.owner(key).isEmpty() ? "new" : modulo.owner(key), ""))
+                    : Inputs.copy(modulo.owner(key));
             Require.matches(
                     "moved",
                     "moved() did not return the number of keys whose owners before and after are not equal.",
@@ -110,15 +110,12 @@ final class PartitionerStress {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("nodes");
             Counting hasher = new Counting(Hashers.draw(schedule));
-            List<String> nodes = Inputs.nodes(schedule, 1 + random.nextInt(9));
+            List<String> nodes = Inputs.confusable(random, random.chance(50) ? 70 : 1 + random.nextInt(9));
+            List<String> keys = Inputs.confusable(random, Draw.oneOf(random, 2, 5, 12));
             Rendezvous rendezvous = made(solution::rendezvous, hasher, nodes);
-            for (String key : Inputs.keys(schedule, 10)) {
-                int count = Draw.oneOf(random, 1, 2, 3, nodes.size(), Integer.MAX_VALUE);
-                Require.that(
-                        "hashes",
-                        hasher.callsOf(() -> rendezvous.owner(key)) <= nodes.size()
-                                && hasher.callsOf(() -> rendezvous.top(key, count)) <= nodes.size(),
-                        "owner() or top() called the hasher more than once for each node.");
+            for (int step = 0; step < 16; step++) {
+                String key = Draw.from(random, keys);
+                int count = Draw.oneOf(random, 1, 2, 3, nodes.size(), 100);
                 Map<String, BigInteger> bids = new TreeMap<>();
                 nodes.forEach(
                         node -> bids.put(node, new BigInteger(Long.toUnsignedString(hasher.hash(node + "/" + key)))));
@@ -138,10 +135,13 @@ final class PartitionerStress {
                         "With the bids " + bids + ", owner()",
                         top.getFirst(),
                         rendezvous.owner(key));
+                Situation.TIED_BIDS.reachedIf(Set.copyOf(bids.values()).size() < bids.size());
+                Require.that(
+                        "hashes",
+                        hasher.callsOf(() -> rendezvous.owner(key)) <= nodes.size()
+                                && hasher.callsOf(() -> rendezvous.top(key, count)) <= nodes.size(),
+                        "owner() or top() called the hasher more than once for each node.");
             }
-            Require.refused("top(key, 0)", IllegalArgumentException.class, () -> rendezvous.top("key", 0));
-            Require.refused("top(key, -1)", IllegalArgumentException.class, () -> rendezvous.top("key", -1));
-            Require.refused("top(null, 1)", NullPointerException.class, () -> rendezvous.top(null, 1));
         });
     }
 
@@ -167,9 +167,10 @@ final class PartitionerStress {
     void maglev(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("table");
-            Hasher hasher = Inputs.hasher(schedule);
-            int size = random.chance(40) ? 100_003 : Draw.oneOf(random, 2, 3, 5, 7, 13, 251);
-            List<String> backends = Inputs.nodes(schedule, size > 251 ? 2 : Draw.scaled(random, 1, Math.min(size, 9)));
+            Hasher hasher = Hashers.draw(schedule);
+            int size = Draw.oneOf(random, 2, 3, 5, 7, 13, 31, 263);
+            List<String> backends = Inputs.confusable(random, Draw.scaled(random, 1, size));
+            Situation.FULL_TABLE.reachedIf(backends.size() == size);
             Maglev maglev = made((one, nodes) -> solution.maglev(one, nodes, size), hasher, backends);
             List<String> table = Returned.list("table()", String.class, maglev.table());
             Require.matches(
@@ -179,22 +180,12 @@ final class PartitionerStress {
                     size,
                     table.size());
             requireTurns(table, backends.stream().sorted().toList(), hasher);
-            requireOwners(maglev, table, hasher, Inputs.keys(schedule, 10));
-            int composite = Draw.oneOf(random, -7, 0, 1, size * 2, 9, 25, 49, 91, 121);
-            Require.refused(
-                    "A size that is not a prime",
-                    "A table size of " + composite,
-                    IllegalArgumentException.class,
-                    () -> solution.maglev(hasher, List.of("a"), composite));
-            Require.refused(
-                    "A table with fewer entries than backends",
-                    IllegalArgumentException.class,
-                    () -> solution.maglev(hasher, List.of("a", "b", "c"), 2));
+            requireOwners(maglev, table, hasher, Inputs.confusable(random, 30));
         });
     }
 
     /** Reads from a finished table in which turn each entry was taken; nobody may have passed over a free entry. */
-    private static void requireTurns(List<String> table, List<String> backends, Hasher hasher) {
+    static void requireTurns(List<String> table, List<String> backends, Hasher hasher) {
         int size = table.size();
         int[] takenIn = new int[size];
         int[] firstPassedIn = new int[size];
@@ -237,7 +228,7 @@ final class PartitionerStress {
             Require.refused("bucket(1, 0)", IllegalArgumentException.class, () -> jump.bucket(1, 0));
             Require.refused("bucket(1, -1)", IllegalArgumentException.class, () -> jump.bucket(1, -1));
             for (int round = 1; round <= 500; round++) {
-                long key = random.chance(100) ? Draw.oneOf(random, 0L, -1L, Long.MIN_VALUE) : random.nextBits();
+                long key = random.chance(100) ? Draw.from(random, Inputs.EXTREME_JUMP_KEYS) : random.nextBits();
                 int fewer = Draw.scaled(random, 1, round < 400 ? round : Integer.MAX_VALUE - 1);
                 int more = Draw.scaled(random, fewer + 1, (int) Math.min(Integer.MAX_VALUE, 2L * fewer));
                 int before = jump.bucket(key, fewer);

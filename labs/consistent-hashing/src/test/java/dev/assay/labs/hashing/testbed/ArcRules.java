@@ -1,11 +1,16 @@
 package dev.assay.labs.hashing.testbed;
 
 import dev.assay.exam.Require;
+import dev.assay.exam.Returned;
 import dev.assay.labs.hashing.Arc;
+import dev.assay.labs.hashing.Hasher;
+import dev.assay.labs.hashing.HashingSolution;
+import dev.assay.labs.hashing.Ring;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Violation;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** What the arcs that {@code add} and {@code remove} return must satisfy. */
 public final class ArcRules {
@@ -76,5 +81,38 @@ public final class ArcRules {
     /** An arc as an interval of unsigned positions. */
     public static String shown(Arc arc) {
         return "(" + Long.toUnsignedString(arc.fromExclusive()) + ", " + Long.toUnsignedString(arc.toInclusive()) + "]";
+    }
+
+    /** Drops repeated arcs if the node's own points collide. That mistake is harmless, and has a test of its own. */
+    public static List<Arc> withoutRepeats(List<Arc> arcs, Hasher hasher, String node, int points) {
+        boolean collides = IntStream.range(0, points)
+                        .mapToLong(i -> hasher.hash(node + "#" + i))
+                        .distinct()
+                        .count()
+                < points;
+        Situation.OWN_COLLISION.reachedIf(collides);
+        return collides ? arcs.stream().distinct().toList() : arcs;
+    }
+
+    /** Requires a single arc for two points of one node at one position. */
+    public static void requireNoRepeats(HashingSolution solution) {
+        Ring ring = solution.ring(
+                new TableHasher().place("A#0", 100).place("B#0", 200).place("B#1", 200), 1);
+        ring.add("A");
+        String statement =
+                "Two points of one node shared a position, and add() or remove() did not return one arc for it.";
+        String ringText = "With A at 100 and both points of B at 200, the result of ";
+        Require.matches(
+                RULE,
+                statement,
+                ringText + "add(\"B\", 2)",
+                List.of(new Arc(100, 200, "A", "B")),
+                Returned.list("The list of arcs", Arc.class, ring.add("B", 2)));
+        Require.matches(
+                RULE,
+                statement,
+                ringText + "remove(\"B\")",
+                List.of(new Arc(100, 200, "B", "A")),
+                Returned.list("The list of arcs", Arc.class, ring.remove("B")));
     }
 }

@@ -11,6 +11,10 @@ import java.util.List;
 
 /** Names, keys and hashers that are drawn. */
 public final class Inputs {
+    /** Extreme keys, and keys whose first or second jump has the largest or the smallest divisor. */
+    public static final List<Long> EXTREME_JUMP_KEYS = List.of(0L, -1L, Long.MIN_VALUE,
+            4626093953513826134L, 2095222002470710073L, 2313046976756913067L, 2204134489613811570L);
+
     private static final Hasher GOOD = new Hash64();
 
     private Inputs() {}
@@ -53,5 +57,18 @@ public final class Inputs {
     /** An equal name that is another object, as one that comes over a network is. */
     public static String copy(String name) {
         return new String(name);
+    }
+
+    /** So many different names or keys in no order, some two dozen of which are easy to confuse. */
+    public static List<String> confusable(RandomStream random, int count) {
+        List<String> names = new ArrayList<>(Draw.confusables("node", "#/"));
+        // The last two sort differently by UTF-16 unit, as String.compareTo does, and by code point.
+        names.addAll(List.of("", "node#0", "node#1", "node1", "node10", "node%d", "no.e", "\uff21", "\ud83d\ude00"));
+        names = Draw.shuffled(random, names);
+        names.addFirst("node");
+        while (names.size() < count) {
+            names.add("n" + names.size());
+        }
+        return Draw.shuffled(random, names.subList(0, count));
     }
 }

@@ -21,6 +21,7 @@ public final class SlotLedger {
     private final Slots slots;
     private final String[] owners = new String[Slots.COUNT];
     private final List<String> nodes = new ArrayList<>();
+    private final Map<String, Integer> counts = new TreeMap<>();
     private String change = "";
 
     /** A ledger of slots that have no node yet. */
@@ -42,6 +43,8 @@ public final class SlotLedger {
         if (nodes.size() == 1) {
             require(moves.isEmpty(), "moves were reported although it was the first.", moves.size() + " moves");
             Arrays.fill(owners, node);
+            counts.clear();
+            counts.put(node, Slots.COUNT);
         }
         book(moves, move -> node.equals(move.target()));
         require(
@@ -77,9 +80,12 @@ public final class SlotLedger {
             require(involvesNode.test(move), "a slot moved between two other nodes.", move);
             require(nodes.contains(move.target()), "a slot moved to a node that was not there.", move);
             owners[move.slot()] = move.target();
+            counts.compute(move.source(), (_, count) -> count == 1 ? null : count - 1);
+            counts.merge(move.target(), 1, Integer::sum);
         }
-        Map<String, Integer> counts = new TreeMap<>();
-        for (int slot = 0; slot < Slots.COUNT; slot++) {
+        // Starts with the slot that was asked last before the change, whose answer may be cached.
+        for (int i = -1; i < Slots.COUNT; i++) {
+            int slot = i < 0 ? Slots.COUNT - 1 : i;
             String node = slots.node(slot);
             if (!owners[slot].equals(node)) {
                 require(
@@ -87,7 +93,6 @@ public final class SlotLedger {
                         "node(slot) contradicted the returned moves.",
                         "node(" + slot + ") is " + node + ", but the moves leave that slot with " + owners[slot]);
             }
-            counts.merge(owners[slot], 1, Integer::sum);
         }
         require(
                 counts.keySet().equals(Set.copyOf(nodes)),
