@@ -58,6 +58,9 @@ final class RandomPeers {
 
     private final Set<Long> termsWithHeartbeats = new HashSet<>();
     private final List<Long> campaigns = new ArrayList<>();
+    /** Unlike {@link #campaigns}, this leaves out the terms in which only peers asked for votes. */
+    private final Set<Long> ownCampaigns = new HashSet<>();
+
     private RandomStream random;
     private boolean hasCrashed;
 
@@ -74,6 +77,9 @@ final class RandomPeers {
         bench.cluster().checkEachServer().world().watch(new Monitor<>() {
             @Override
             public void sent(int from, int to, RaftMessage message) {
+                if (message instanceof RequestVote && from == 0) {
+                    ownCampaigns.add(message.term());
+                }
                 if (message instanceof RequestVote && !campaigns.contains(message.term())) {
                     campaigns.add(message.term());
                 }
@@ -118,7 +124,7 @@ final class RandomPeers {
         }
     }
 
-    /** Runs a history twice. The second time, a message that must not arm the timer comes just before the campaign. */
+    /** Runs a history twice. The second time, messages that must not arm the timer come just before the campaign. */
     static void requireSameDeadline(RaftSolution solution, Schedule schedule) {
         RandomPeers twin = new RandomPeers(solution, schedule);
         WorkloadPart.run(() -> twin.hasCrashed ? "E" : "A", () -> {
@@ -135,11 +141,29 @@ final class RandomPeers {
             return;
         }
         pass(deadlineMillis - 40 - bench.now());
+        List<String> sent = new ArrayList<>();
+        for (int number = 0; number < 4; number++) {
+            if (schedule.includes("distraction", number)) {
+                random = schedule.stream("distraction", number);
+                sent.add(distract());
+            }
+        }
+        Situation.BEFORE_TIMEOUT.reached();
+        Require.that(
+                "timeout",
+                campaignsWithin(140),
+                "A message that must not restart the election timer delayed a server's next campaign.",
+                "S0 would have campaigned at " + deadlineMillis + " ms. After " + String.join(" and ", sent)
+                        + ", it had still not campaigned 100 ms later.");
+    }
+
+    /** Delivers a message that must not arm the timer, and returns its description. */
+    private String distract() {
         long own = bench.status().term();
-        long term = Math.max(0, own + Draw.oneOf(random, -1, 0, 1, 1));
+        long term = Math.max(0, own + Draw.oneOf(random, -1, -1, 0, 1, 1));
         List<RaftMessage> messages = new ArrayList<>(List.of(
                 new RequestVoteReply(term, false), new AppendEntriesReply(term, false), new PreVote(term, 0, 0)));
-        int peer = 1 + random.nextInt(size - 1);
+        int peer = random.chance(500) ? leaderOf(term) : 1 + random.nextInt(size - 1);
         Disk disk = bench.cluster().disk(0);
         if (term < own) {
             messages.add(new AppendEntries(term));
@@ -149,18 +173,12 @@ final class RandomPeers {
         }
         RaftMessage message = Draw.from(random, messages);
         bench.deliver(peer, message);
-        Situation.BEFORE_TIMEOUT.reached();
-        Require.that(
-                "timeout",
-                campaignsWithin(140),
-                "A message that must not restart the election timer delayed a server's next campaign.",
-                "Without S" + peer + "'s " + message + ", S0 campaigns at " + deadlineMillis
-                        + " ms. With it, S0 has not campaigned 100 ms later.");
+        return "S" + peer + "'s " + message;
     }
 
     private boolean campaignsWithin(long millis) {
-        int before = campaigns.size();
-        return bench.cluster().world().runUntil(() -> campaigns.size() > before, millis);
+        int before = ownCampaigns.size();
+        return bench.cluster().world().runUntil(() -> ownCampaigns.size() > before, millis);
     }
 
     /** Uses only some kinds of step, in quick succession, so that several of them fall into one term. */
