@@ -51,7 +51,7 @@ final class SharedLimiter implements DistributedLimiter {
         long end = (index + 1) * rule.windowMs();
         String counter = key + " @" + index;
         long count = script.get(counter).orElse(0);
-        if (count + cost > rule.limit()) {
+        if (cost > rule.limit() - count) {
             return new Verdict(false, 0, cost > rule.limit() ? Rejected.NEVER : end - now, false);
         }
         script.increment(counter, cost);
@@ -66,7 +66,7 @@ final class SharedLimiter implements DistributedLimiter {
         if (cost > rule.limit()) {
             return new Verdict(false, 0, Rejected.NEVER, false);
         }
-        if (count + cost > rule.limit()) {
+        if (cost > rule.limit() - count) {
             int last = (int) (count + cost - rule.limit()) - 1;
             return new Verdict(false, 0, script.zscore(key, last).orElse(now) + rule.windowMs() - now, false);
         }

@@ -15,6 +15,7 @@ import java.util.List;
  *   <li>If the store does not answer, the request passes as degraded, without a retry. A request that costs more
  *       than the limit may instead be rejected without calling the store.
  *   <li>Every key expires: two windows after the last request nothing is left in the store, even if machines crash.
+ *   <li>You may assume that limits, costs and windows are within the ranges of {@link Limiter}.
  * </ul>
  */
 public interface DistributedLimiter {

@@ -184,17 +184,17 @@ final class FleetStress {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("history");
             long window = Draw.oneOf(random, 300L, 1_500L, 60_000L, 172_800_000L);
-            long limit = random.chance(50) ? 1_100 : Draw.oneOf(random, 2, 3, 5, 14, 30, 130);
+            // A log may store one entry per permit, so only fixed windows get the largest limits.
+            boolean isQuota = schedule.stream("quota").chance(100);
+            Algorithm[] algorithms = isQuota ? new Algorithm[] {Algorithm.FIXED_WINDOW} : Algorithm.values();
+            long smallLimit = random.chance(50) ? 1_100 : Draw.oneOf(random, 2, 3, 5, 14, 30, 130);
+            long limit = isQuota ? Definition.MAX_AMOUNT - 1 : smallLimit;
             Rule rule = new Rule(
-                    "api",
-                    List.of(new Descriptor("user", null)),
-                    Draw.oneOf(random, Algorithm.values()),
-                    limit,
-                    window);
+                    "api", List.of(new Descriptor("user", null)), Draw.oneOf(random, algorithms), limit, window);
             Rule other = new Rule(
                     "api",
                     rule.descriptors(),
-                    Draw.oneOf(random, Algorithm.values()),
+                    Draw.oneOf(random, algorithms),
                     limit + random.nextInt(2),
                     window / Draw.oneOf(random, 1, 3));
             String user = random.chance(300) && schedule.includes("long name") ? "a".repeat(300) : "ann";
