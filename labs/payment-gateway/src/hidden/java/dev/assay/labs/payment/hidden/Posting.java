@@ -496,7 +496,8 @@ final class Posting {
             points = 4,
             schedules = 0)
     @AlsoRuns(stress = "Outages#transfers", schedules = 120, submitted = "service")
-    @AlsoRuns(stress = "Races#payouts", schedules = 250, submitted = "service")
+    @AlsoRuns(stress = "Races#payouts", schedules = 210, submitted = "service")
+    @AlsoRuns(stress = "Races#firstSales", schedules = 40, submitted = "service")
     @AlsoRuns(stress = "Outages#backlog", schedules = 5, submitted = "service")
     void recovery() {}
 }

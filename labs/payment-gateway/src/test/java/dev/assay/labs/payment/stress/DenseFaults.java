@@ -28,16 +28,31 @@ final class DenseFaults implements Faults {
     private final Faults decisive;
     private final Faults others;
     private final Faults pauses;
+    private final Faults logPauses;
+    private Runnable onDelay = () -> {};
     private boolean isActive;
 
     DenseFaults(Schedule schedule, int providerPermille, int storePermille, int pausePermille) {
         List<Fault> atProvider = new ArrayList<>(FAILURES);
         atProvider.addAll(List.of(new Fault.LateEffect(10_500), new Fault.LateEffect(40_000)));
         provider = Faults.sometimes(schedule, providerPermille, atProvider);
-        lookups = Faults.sometimes(schedule, providerPermille / 2, FAILURES);
+        // A lookup has no effect, so a crash reveals more than another lost reply.
+        List<Fault> atLookup = new ArrayList<>(FAILURES);
+        atLookup.set(atLookup.lastIndexOf(new Fault.LostReply()), new Fault.CrashBefore());
+        lookups = Faults.sometimes(schedule, providerPermille / 2, atLookup);
         decisive = Faults.sometimes(schedule, storePermille, FAILURES);
         others = Faults.sometimes(schedule, storePermille / 10, FAILURES);
         pauses = Faults.sometimes(schedule.part("pauses"), pausePermille, PAUSES);
+        logPauses = Faults.sometimes(schedule.part("pauses"), 3 * pausePermille, PAUSES);
+    }
+
+    /** Sets the action to run whenever a caller is about to be paused, or to wait for a reply that is lost. */
+    void onDelay(Runnable action) {
+        onDelay = action;
+    }
+
+    boolean isActive() {
+        return isActive;
     }
 
     void start() {
@@ -59,10 +74,15 @@ final class DenseFaults implements Faults {
 
     @Override
     public Fault at(PortCall call) {
-        if (!isActive) {
-            return NONE;
+        Fault fault = isActive ? draw(call) : NONE;
+        if (fault instanceof Fault.Pause || fault instanceof Fault.LostReply) {
+            onDelay.run();
         }
-        Fault pause = mayPause(call) ? pauses.at(call) : NONE;
+        return fault;
+    }
+
+    private Fault draw(PortCall call) {
+        Fault pause = mayPause(call) ? (call.port().equals("log") ? logPauses : pauses).at(call) : NONE;
         if (pause instanceof Fault.Pause) {
             return pause;
         }

@@ -33,7 +33,15 @@ final class Outages {
     private static final long YEAR_MILLIS = 366 * 24 * HOUR_MILLIS;
     private static final int MAX_ATTEMPTS = 6;
     private static final List<String> CARDS = List.of(
-            Cards.GOOD, Cards.GOOD, Cards.DECLINED, Cards.TOO_LITTLE, Cards.DAYS, Cards.DAYS, Cards.PAGE_FOR_DAYS);
+            Cards.GOOD,
+            Cards.GOOD,
+            Cards.DECLINED,
+            Cards.CANCELED,
+            Cards.TOO_LITTLE,
+            Cards.WRONG_CURRENCY,
+            Cards.DAYS,
+            Cards.DAYS,
+            Cards.PAGE_FOR_DAYS);
     private static final List<String> ACCOUNTS =
             List.of("bank", "bank", Cards.NO_ACCOUNT, Cards.DAYS_ACCOUNT, Cards.DAYS_NO_ACCOUNT);
 

@@ -15,8 +15,11 @@ import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Disturbance;
 import dev.assay.simulator.service.Explorer;
 import dev.assay.simulator.service.Fault;
+import dev.assay.simulator.service.Faults;
+import dev.assay.simulator.service.SwitchedFaults;
 import dev.assay.simulator.service.World;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -25,7 +28,7 @@ import org.junit.jupiter.api.Test;
 /** Many short histories from an empty shop, in which a few requests meet each other and several faults. */
 @Part(id = Part.STRESS, title = "Stress")
 final class Races {
-    /** Returns the moves of a history, each for a given instance. The first of them is also the opening move. */
+    /** Returns the moves of a history, each for a given instance. The first opens it, and the second is its main rival. */
     private interface Moves {
         List<IntConsumer> of(History history, RandomStream random);
     }
@@ -80,7 +83,8 @@ final class Races {
     }
 
     private static List<IntConsumer> withEvents(History history, RandomStream random) {
-        PaymentRequest checkout = Inputs.sale("cart", Draw.from(random, Inputs.CARDS), List.of("book"));
+        PaymentRequest checkout =
+                Inputs.sale("cart", random.chance(300) ? Cards.GOOD : Draw.from(random, Inputs.CARDS), List.of("book"));
         return List.of(
                 at -> history.pay(at, checkout), at -> history.deliver(at, random), history::tick, history::tick);
     }
@@ -118,6 +122,50 @@ final class Races {
                 }));
     }
 
+    @Test
+    @Check(id = "X17", title = "Two instances book a seller's first sales while the ledger is slow", schedules = 10)
+    void firstSales(PaymentSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Faults pauses = Faults.sometimes(schedule, 250, List.of(new Fault.Pause(1_500)));
+            SwitchedFaults faults =
+                    new SwitchedFaults(call -> call.port().equals("ledger") ? pauses.at(call) : Faults.NONE);
+            World world = new World(Shop.setup(solution, schedule, faults));
+            History history = new History(solution, schedule, world, 12);
+            RandomStream random = schedule.stream("sales");
+            // If the later sale sorts first in the outbox, the instances book different entries at the same time.
+            List<String> ids = random.chance(800) ? List.of("pen", "book") : List.of("book", "pen");
+            for (int at = 0; at < 2; at++) {
+                history.pay(at, Inputs.sale("cart" + at, Cards.GOOD, List.of(ids.get(at))));
+                world.runFor(400);
+                history.tick(at);
+                world.runFor(200);
+            }
+            if (random.chance(400)) {
+                history.payout(
+                        1,
+                        new History.Payout(
+                                "wage", "s0", Draw.from(random, Inputs.BANK_ACCOUNTS), new Money(400, "USD")));
+            }
+            world.runFor(6_000);
+            faults.switchOff();
+            history.finish(false, 0);
+        });
+    }
+
+    /** Makes a few additional moves while a call is delayed, because a rival does the most harm then. */
+    private static void interleave(World world, DenseFaults faults, List<IntConsumer> moves, Schedule schedule) {
+        Iterator<Integer> rivals = List.of(0, 1, 2, 3).iterator();
+        faults.onDelay(() -> world.after(400, () -> {
+            if (faults.isActive() && rivals.hasNext()) {
+                int number = rivals.next();
+                RandomStream random = schedule.stream("rival", number);
+                if (random.chance(700) && schedule.includes("rival", number)) {
+                    (random.chance(500) ? moves.get(1) : Draw.from(random, moves)).accept(random.nextInt(2));
+                }
+            }
+        }));
+    }
+
     /** Runs one history under random faults or, now and then, under a series of pauses that are paired with a failure. */
     private static void explore(
             PaymentSolution solution,
@@ -136,8 +184,9 @@ final class Races {
         Explorer.Scenario scenario = world -> {
             History history = new History(solution, schedule, world, maxAttempts);
             List<IntConsumer> all = moves.of(history, schedule.stream("moves"));
+            interleave(world, faults, all, schedule);
             faults.start();
-            for (int step = 0; step < 9; step++) {
+            for (int step = 0; step < 8; step++) {
                 RandomStream random = schedule.stream("step", step);
                 if (schedule.includes("step", step)) {
                     (step == 0 ? all.getFirst() : Draw.from(random, all)).accept(random.nextInt(2));

@@ -42,17 +42,17 @@ final class HeldEvents {
         }
     }
 
-    /** Sends a copy of a real event with the opposite outcome, and with the real event's signature. */
+    /** Sends copies of a real event with the opposite outcome. Their signatures are copied, cut short or too old. */
     void forge(int instance) {
         if (!events.isEmpty()) {
             WebhookEvent real = events.getLast();
             String type = real.type().equals(WebhookEvent.CAPTURED) ? WebhookEvent.DECLINED : WebhookEvent.CAPTURED;
             long time = accepted.contains(real) ? lastSentMillis : shop.clockMillis();
-            forged.add(shop.webhook(
-                    instance,
-                    time,
-                    shop.signature(time, real.body()),
-                    real.body().replace(real.type(), type)));
+            String body = real.body().replace(real.type(), type);
+            long hourAgo = time - 3_600_000;
+            forged.add(shop.webhook(instance, time, shop.signature(time, real.body()), body));
+            forged.add(shop.webhook(instance, time, shop.signature(time, body).substring(0, 2), body));
+            forged.add(shop.webhook(instance, hourAgo, shop.signature(hourAgo, body), body));
         }
     }
 
@@ -74,7 +74,8 @@ final class HeldEvents {
     Violation complaint() {
         if (forged.stream().anyMatch(one -> one.isAnswered() && one.result() != WebhookReply.BAD_SIGNATURE)) {
             throw Violation.of(
-                    "webhook", "webhook() did not return BAD_SIGNATURE for an event whose body was altered.");
+                    "webhook",
+                    "webhook() did not return BAD_SIGNATURE for an event with a wrong, incomplete or expired signature.");
         }
         for (WebhookEvent event : events) {
             String id = event.reference();

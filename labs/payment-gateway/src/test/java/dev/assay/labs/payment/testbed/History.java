@@ -93,7 +93,7 @@ public final class History {
         });
     }
 
-    /** Sends an altered copy of the latest event, if there is one. */
+    /** Sends altered copies of the latest event, if there is one. */
     public void forge(int instance) {
         events.forge(instance);
     }
