@@ -155,6 +155,7 @@ final class HotAds {
     @Test
     @Check(
             id = "E2",
+            keeps = "measures the spread on fixed sets of similar ids",
             title = "Load is spread evenly",
             points = 2,
             hint = "Similar ids must spread evenly, so hash the whole id and mix the bits of the hash.",

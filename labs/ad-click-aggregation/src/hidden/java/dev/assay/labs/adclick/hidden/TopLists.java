@@ -136,6 +136,7 @@ final class TopLists {
     @Test
     @Check(
             id = "E4",
+            keeps = "the plainest cases of a silent partition and of a spread winner",
             title = "A silent partition delays all windows, and the overall winner wins no partition",
             points = 1,
             hint = "Report a window once, when the slowest partition has passed it, even one that has been silent so"

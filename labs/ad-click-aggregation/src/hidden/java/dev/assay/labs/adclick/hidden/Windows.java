@@ -203,6 +203,7 @@ final class Windows {
     @Test
     @Check(
             id = "A3",
+            keeps = "each reason for rejection on its own",
             title = "Invalid records change nothing",
             points = 2,
             hint = "Check clicks and heartbeats against all reasons for rejection in ClickAggregator, before you"

@@ -357,7 +357,7 @@ final class Writers {
             points = 4,
             schedules = 0,
             keeps = "several faults at one row, and two partitions")
-    @AlsoRuns(stress = "Storms#writers", schedules = 250, submitted = "writer")
+    @AlsoRuns(stress = "Storms#writers", schedules = 220, submitted = "writer")
     @AlsoRuns(stress = "Pipeline#writers", schedules = 6, submitted = "writer")
     void randomWriters() {}
 

@@ -138,9 +138,10 @@ final class Rankings {
                 }
             }
             long start = firstDay * DAY;
-            for (String ad : ads(random, 150)) {
+            for (String ad : ads(random, Draw.oneOf(random, 150, 150, 1_100))) {
                 for (int day : new int[] {0, 9, 39}) {
-                    long count = 1L + random.nextInt(50);
+                    // The winner of the range comes last on all days but one.
+                    long count = ad.equals("ad1") ? (day == 9 ? 200 : 1) : 2L + random.nextInt(50);
                     cube.set(ad, start + day * DAY, 2, count);
                     naive.set(ad, start + day * DAY, 2, count);
                 }

@@ -26,6 +26,7 @@ import dev.assay.simulator.Draw;
 import dev.assay.simulator.FinalAudit;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
+import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.Instance;
 import dev.assay.simulator.service.Latency;
@@ -211,13 +212,23 @@ final class Storms {
                     "write",
                     "get",
                     "read");
+            // A rival soon dies for good, so it cannot repair what the other writer has skipped because of it.
+            Faults deaths = Faults.sometimes(schedule, 800, List.of(new Fault.CrashAfter()));
+            Faults ofRivals = call -> Storm.verb(call).equals("write") ? deaths.at(call) : Faults.NONE;
             World world = Pipeline.world(
                     solution,
                     schedule,
                     Latency.millis(1, 4),
-                    call -> call.instance().equals("worker") ? Faults.NONE : storm.at(call));
+                    call -> call.instance().equals("worker")
+                            ? Faults.NONE
+                            : (call.instance().startsWith("rival") ? ofRivals : storm).at(call));
             Site site = new Site(world, solution, solution, CONFIG, 12);
-            List<Integer> partitions = Draw.oneOf(random, List.of(1), List.of(1, 1), List.of(1, 1), List.of(1, 1, 11));
+            List<Integer> partitions =
+                    Draw.oneOf(random, List.of(1), List.of(1), List.of(1, 1), List.of(1, 1), List.of(1, 1, 11));
+            if (partitions.size() == 1) {
+                storm.addRival(
+                        () -> site.writeUntilDead(1, "rival " + world.calls().size()));
+            }
             world.onCall((call, outcome) -> {
                 if (partitions.size() == 2 && Storm.verb(call).equals("write")) {
                     Situation.WRITE.reached(outcome);
@@ -229,6 +240,8 @@ final class Storms {
             Instance worker = world.instance("worker");
             Map<String, StoredRow> expected = new TreeMap<>();
             String similarAd = Draw.from(random, RandomLog.similar("ad"));
+            // If each commit takes a new row through its tiers, no later commit repairs a lost write.
+            boolean hasRowPerCommit = random.chance(400);
             for (int step = 1; step <= 6; step++) {
                 RandomStream own = schedule.stream("commit", step);
                 int partition = Draw.from(own, partitions);
@@ -242,6 +255,10 @@ final class Storms {
                                     own.chance(150) ? 0 : 20,
                                     own.chance(150) ? 1 : 0);
                     Tier tier = own.chance(400) ? Draw.oneOf(own, Tier.values()) : Tier.values()[(step - 1) / 2];
+                    if (hasRowPerCommit && !isBacklog) {
+                        key = new RowKey("ad", CONFIG.windowMs() * step, 0);
+                        tier = Tier.values()[Math.max(0, 3 - i)];
+                    }
                     // A key and a tier always have the same count, which a later tier may lower or repeat.
                     long count =
                             1L + schedule.stream(key.rowId(partition) + tier).nextInt(3);
@@ -251,7 +268,7 @@ final class Storms {
                         StoredRow highest = expected.merge(
                                 key.rowId(partition),
                                 new StoredRow(tier, count),
-                                (old, next) -> tier.compareTo(old.tier()) > 0 ? next : old);
+                                (old, next) -> next.tier().compareTo(old.tier()) > 0 ? next : old);
                         Situation.LOWER_TIER.reachedIf(highest.tier() != tier);
                     }
                 }

@@ -186,6 +186,12 @@ public final class Site {
         return instance;
     }
 
+    /** Starts a writer of a partition that is not restarted when it dies. */
+    public Request<?> writeUntilDead(int partition, String name) {
+        startWriter(world.instance(name, WRONG_CLOCK), partition);
+        return writers.getLast();
+    }
+
     private void startWriter(Instance instance, int partition) {
         Request<?> run = instance.begin("writer", () -> {
             solution.writer(new WriterPorts(results, resultTopic, database, instance.clock())).run(partition);
