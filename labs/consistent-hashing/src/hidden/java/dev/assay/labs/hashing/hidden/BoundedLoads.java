@@ -101,7 +101,11 @@ final class BoundedLoads {
     }
 
     @Test
-    @Check(id = "E1", title = "The capacity is exact, and no node is filled above it", points = 1)
+    @Check(
+            id = "E1",
+            title = "The capacity is exact, and no node is filled above it",
+            points = 1,
+            keeps = "the limits of each argument, and the bound stated without the placement rule")
     void capacity(HashingSolution solution, Schedules schedules) {
         for (int percent : new int[] {1, 5, 10, 15, 25, 30, 60, 100, 9_999, 10_000}) {
             BoundedLoad loads = solution.boundedLoad(new BookRing(new Hash64(), 8), percent);
@@ -182,7 +186,8 @@ final class BoundedLoads {
             id = "E2",
             title = "A key goes to the first node of its preference list that is not full",
             points = 5,
-            schedules = 20)
+            schedules = 20,
+            keeps = "placement alone, so that it earns points before nodes can leave")
     void placement(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("requests");
@@ -227,7 +232,8 @@ final class BoundedLoads {
             id = "E3",
             title = "Only the keys of a node that leaves move; a node that joins moves nothing",
             points = 4,
-            schedules = 20)
+            schedules = 20,
+            keeps = "a read of every key after each change of nodes")
     void membership(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("membership");

@@ -71,7 +71,8 @@ final class Modulo {
     @Check(
             id = "A2",
             title = "From four nodes to five, four keys in five move; from four to three, three in four",
-            points = 2)
+            points = 2,
+            keeps = "the share of keys that modulo moves, which motivates the ring")
     void movedShare(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Hasher hasher = Inputs.hasher(schedule);

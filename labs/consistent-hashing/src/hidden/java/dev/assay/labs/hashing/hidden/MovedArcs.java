@@ -215,7 +215,11 @@ final class MovedArcs {
     }
 
     @Test
-    @Check(id = "C4", title = "The whole circle as one arc, and the arcs of points that collide", points = 2)
+    @Check(
+            id = "C4",
+            title = "The whole circle as one arc, and the arcs of points that collide",
+            points = 2,
+            keeps = "an arc that is repeated for colliding points of one node, which C2 and C5 tolerate")
     void wholeCircle(HashingSolution solution) {
         TableHasher drawing = new TableHasher().place("A#0", 7).place("B#0", 7).place("C#0", 7);
         Ring ring = solution.ring(drawing, 1);

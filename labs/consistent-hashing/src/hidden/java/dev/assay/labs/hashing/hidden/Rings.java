@@ -64,7 +64,12 @@ final class Rings {
     }
 
     @Test
-    @Check(id = "B2", title = "Follows the clockwise rule through random changes", points = 4, schedules = 8)
+    @Check(
+            id = "B2",
+            title = "Follows the clockwise rule through random changes",
+            points = 4,
+            schedules = 8,
+            keeps = "rings with hundreds of points, where B9 has mostly small ones")
     void randomChanges(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("changes");

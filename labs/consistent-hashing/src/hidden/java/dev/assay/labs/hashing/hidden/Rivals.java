@@ -116,7 +116,8 @@ final class Rivals {
             id = "F3",
             title = "Rendezvous hashing: the highest bid wins, and the smallest name breaks ties",
             points = 3,
-            schedules = 10)
+            schedules = 10,
+            keeps = "ordinary names, so that a mistake with confusable ones costs only F8")
     void rendezvous(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             boolean ties = schedule.stream("ties").chance(500);
@@ -163,7 +164,12 @@ final class Rivals {
     }
 
     @Test
-    @Check(id = "F4", title = "Maglev's table is filled as the paper says", points = 3, schedules = 10)
+    @Check(
+            id = "F4",
+            title = "Maglev's table is filled as the paper says",
+            points = 3,
+            schedules = 10,
+            keeps = "tables with thousands of entries, where F9 has small ones")
     void maglev(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("size");

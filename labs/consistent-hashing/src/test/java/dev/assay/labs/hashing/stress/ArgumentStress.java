@@ -16,6 +16,7 @@ import dev.assay.labs.hashing.testbed.Inputs;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 
@@ -90,6 +91,9 @@ final class ArgumentStress {
         Require.refused("A null ring", NullPointerException.class, () -> solution.boundedLoad(null, 1));
         BoundedLoad loads = solution.boundedLoad(new CircleRing(hasher, 1), 1);
         loads.addNode("a");
+        loads.addNode("b");
+        loads.removeNode("b");
+        Require.refused("The load of a node that has left", NoSuchElementException.class, () -> loads.load("b"));
         Require.refused("assign(null)", NullPointerException.class, () -> loads.assign(null));
         Require.refused("release(null)", NullPointerException.class, () -> loads.release(null));
         Require.refused("load(null)", NullPointerException.class, () -> loads.load(null));

@@ -221,8 +221,6 @@ final class BoundedLoadStress {
                         "load(\"" + node + "\")",
                         load(node),
                         loads.load(node));
-            } else {
-                Require.refused("The load of an unknown node", NoSuchElementException.class, () -> loads.load(node));
             }
         }
 

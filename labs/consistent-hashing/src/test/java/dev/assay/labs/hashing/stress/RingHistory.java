@@ -53,7 +53,9 @@ final class RingHistory {
         this.log = log;
         random = schedule.stream("changes");
         boolean isLarge = random.chance(subject == Subject.REPLICAS ? 100 : 20);
-        hasher = isLarge ? Inputs.hasher(schedule) : Hashers.draw(schedule);
+        Hasher drawn = isLarge ? Inputs.hasher(schedule) : Hashers.draw(schedule);
+        boolean hasOnePosition = !isLarge && schedule.stream("one position").chance(120);
+        hasher = hasOnePosition ? _ -> drawn.hash("") : drawn;
         vnodes = isLarge ? 1 : Draw.oneOf(random, 1, 1, 1, 2, 2, 3, 12);
         names = Inputs.confusable(random, isLarge ? 80 : Draw.oneOf(random, 2, 3, 4, 6, 9));
         keys = Inputs.confusable(random, 6);
