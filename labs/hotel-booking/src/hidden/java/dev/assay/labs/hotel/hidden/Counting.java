@@ -427,5 +427,6 @@ final class Counting {
     @AlsoRuns(stress = "OneAtATime#requests", schedules = 5, submitted = "booking")
     @AlsoRuns(stress = "Crowds#rush", schedules = 4, submitted = "booking")
     @AlsoRuns(stress = "Crowds#faults", schedules = 12, submitted = "booking")
+    @AlsoRuns(stress = "OneAtATime#repeats", schedules = 12, submitted = "booking")
     void randomRolls() {}
 }

@@ -249,7 +249,7 @@ final class Expiry {
     @AlsoRuns(stress = "OneAtATime#requests", schedules = 5, submitted = "booking")
     @AlsoRuns(stress = "Crowds#rush", schedules = 4, submitted = "booking")
     @AlsoRuns(stress = "Crowds#faults", schedules = 12, submitted = "booking")
-    @AlsoRuns(stress = "Crowds#payment", schedules = 600, submitted = "booking")
+    @AlsoRuns(stress = "Crowds#payment", schedules = 540, submitted = "booking")
     void crowds(HotelSolution solution) {
         // The workloads would stop at another unwritten method before a hold expires, and this test would pass.
         Hotel hotel = Scenes.withoutLatency(solution, Faults.none(), 3).open();

@@ -305,7 +305,8 @@ final class Holds {
     @AlsoRuns(stress = "Crowds#faults", schedules = 12, submitted = "booking")
     @AlsoRuns(stress = "LargeChains#inventory", schedules = 5, submitted = "booking")
     @AlsoRuns(stress = "LargeChains#backlog", schedules = 5, submitted = "booking")
-    @AlsoRuns(stress = "Crowds#payment", schedules = 600, submitted = "booking")
+    @AlsoRuns(stress = "Crowds#payment", schedules = 540, submitted = "booking")
+    @AlsoRuns(stress = "OneAtATime#repeats", schedules = 12, submitted = "booking")
     void crowds(HotelSolution solution) {
         // The workloads would charge an unwritten hold() to another part, and this test would pass.
         Payments.held(Scenes.withoutLatency(solution, Faults.none(), 3).open(), "r1");

@@ -284,7 +284,7 @@ final class Recoveries {
             points = 4,
             schedules = 0,
             keeps = "several faults in one payment, and keys that expire between retries")
-    @AlsoRuns(stress = "Crowds#payment", schedules = 600, submitted = "booking")
+    @AlsoRuns(stress = "Crowds#payment", schedules = 540, submitted = "booking")
     void histories() {}
 
     @Test

@@ -21,8 +21,10 @@ import dev.assay.labs.hotel.Status;
 import dev.assay.labs.hotel.testbed.CardBank;
 import dev.assay.labs.hotel.testbed.FrontDesk;
 import dev.assay.labs.hotel.testbed.Hotel;
+import dev.assay.labs.hotel.testbed.Situation;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
+import dev.assay.simulator.service.Request;
 import dev.assay.simulator.service.World;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -30,6 +32,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** Requests one after another, without faults or latency, so that costs and deadlines can be checked exactly. */
@@ -241,6 +244,49 @@ final class OneAtATime {
             Calculations.refused("roll(null)", () -> service.roll(null));
             return true;
         }));
+    }
+
+    @Test
+    @Check(id = "X14", title = "Requests that are repeated after a change on another instance", schedules = 2)
+    @GradedIn(part = "A", rules = "roll")
+    @GradedIn(part = "B", others = true)
+    void repeats(HotelSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            World world = new World(RandomChain.setup(solution, schedule));
+            HotelConfig config = new HotelConfig(0, 900_000, 0, 30, 3);
+            Hotel hotel = new Hotel(solution, solution.stays(), world, schedule, config, new CardBank())
+                    .open()
+                    .tick(false);
+            FrontDesk desk = new FrontDesk(hotel);
+            for (int step = 0; step < 24; step++) {
+                RandomStream random = schedule.stream("step", step);
+                // New room types sort before the old ones, and the window moves on.
+                int type = 3 - step / 8;
+                LocalDate today = Hotel.TODAY.plusDays(step / 12);
+                if (step % 8 == 0) {
+                    hotel.store().seed(Schema.ROOM_TYPES, Schema.roomTypeId(1, type), new RoomTypeRow(1, 100L * type));
+                }
+                LocalDate night = today.plusDays(1L + random.nextInt(2));
+                HoldRequest stay = new HoldRequest("r" + step, "Guest", 1, type, night, today.plusDays(3), 1);
+                String earlier = "r" + (step - random.nextInt(3));
+                int server = random.nextInt(2);
+                int total = random.nextInt(3);
+                Supplier<Request<?>> request = switch (random.nextInt(6)) {
+                    case 0 -> () -> desk.status(server, earlier);
+                    case 1 -> () -> desk.adjust(server, 1, type, night, total);
+                    default -> () -> desk.hold(server, stay);
+                };
+                Object before = hotel.answer(request.get());
+                switch (step % 4 == 0 ? 0 : 1 + random.nextInt(3)) {
+                    case 0 -> WorkloadPart.run("A", () -> hotel.answer(desk.roll(1 - server, today)));
+                    case 1 -> hotel.answer(desk.adjust(1 - server, 1, type, night, random.nextInt(4)));
+                    case 2 -> hotel.answer(desk.cancel(1 - server, earlier));
+                    default -> hotel.answer(desk.hold(1 - server, stay));
+                }
+                Situation.STALE_ANSWER.reachedIf(!hotel.answer(request.get()).equals(before));
+            }
+            hotel.runFor(0);
+        });
     }
 
     @Test

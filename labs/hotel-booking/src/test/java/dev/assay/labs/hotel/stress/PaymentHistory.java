@@ -77,6 +77,11 @@ final class PaymentHistory {
     void run() {
         hotel.runFor(DAY_MILLIS - 5_000);
         servers.forEach(server -> hotel.boot(server == 0 ? "a" : "b"));
+        if (schedule.choose(10, "early requests") == 9) {
+            // An instance must not remember that it found nothing. These bypass the desk, as they justify no change.
+            hotel.answer(hotel.pay(servers.getLast(), ID, "early"));
+            hotel.answer(hotel.cancel(servers.getLast(), ID));
+        }
         hotel.answer(desk.hold(0, stay));
         desk.raiseRate(hotel.reservation(ID));
         tickEvery(tickMillis);
@@ -85,7 +90,8 @@ final class PaymentHistory {
             hotel.runFor(Draw.oneOf(random, 0, 1_000));
         }
         faultsLeft = Draw.oneOf(random, 2, 4, MAX_FAULTS);
-        faults = randomFaults();
+        boolean startsWithOutage = schedule.choose(10, "outage at the focus") >= (focus.equals("create") ? 6 : 9);
+        faults = startsWithOutage ? failingFocus() : randomFaults(false);
         int steps = (focus.equals("capture") ? 2 : 1) + random.nextInt(3);
         for (int step = 0; step < steps; step++) {
             RandomStream own = schedule.stream("step", step);
@@ -104,7 +110,11 @@ final class PaymentHistory {
             } else if (schedule.choose(8, "request", step) > 0) {
                 request(own);
             }
-            if (step < 2 && schedule.choose(4, "outage", step) == 3) {
+            if (step == 0 && startsWithOutage) {
+                outage(own);
+                faults = randomFaults(true);
+                hotel.runFor(50_000);
+            } else if (step < 2 && !startsWithOutage && schedule.choose(4, "outage", step) == 3) {
                 outage(own);
             }
             hotel.runFor(Draw.oneOf(own, own.nextInt(200), 1_000, 12_000, own.nextInt(80_000)));
@@ -133,7 +143,13 @@ final class PaymentHistory {
         };
     }
 
-    private Faults randomFaults() {
+    private Faults failingFocus() {
+        Fault failure = Draw.<Fault>oneOf(random, new Fault.Refused(), new Fault.LostReply());
+        return call -> call.port().equals("psp") && call.operation().startsWith(focus) ? failure : Faults.NONE;
+    }
+
+    /** After an outage, keys may have expired: lookups then fail, and the call in focus has an unknown outcome. */
+    private Faults randomFaults(boolean followsOutage) {
         RandomStream rivals = schedule.stream("rivals");
         long pauseMillis = Draw.oneOf(random, 2_000, 45_000, 90_000);
         Fault rival = new Fault.PauseFor(() -> request(rivals), pauseMillis);
@@ -151,16 +167,25 @@ final class PaymentHistory {
         kinds.add(new Fault.LostReply());
         kinds.add(new Fault.LateEffect(Draw.oneOf(random, 11_000L, random.nextLong(11_000, 70_000), 400_000L)));
         Faults atProvider = Faults.sometimes(schedule, 600, kinds);
-        Faults atFocus = Faults.sometimes(schedule, 900, kinds);
-        boolean[] hasBegun = {random.chance(250)};
+        Faults atFocus = Faults.sometimes(
+                schedule,
+                900,
+                followsOutage
+                        ? List.of(new Fault.LateEffect(400_000), new Fault.LateEffect(70_000), new Fault.LostReply())
+                        : kinds);
+        Faults atLookup = Faults.sometimes(schedule, 500, List.of(new Fault.Refused(), new Fault.LostRequest()));
+        boolean[] hasBegun = {random.chance(250) && !followsOutage};
         return call -> {
             boolean begins = !hasBegun[0] && call.operation().startsWith(focus);
             hasBegun[0] |= begins;
-            if (faultsLeft == 0 || !hasBegun[0] || call.operation().startsWith("scan")) {
+            boolean isLookup = followsOutage && !hasBegun[0] && call.operation().startsWith("find");
+            if (faultsLeft == 0
+                    || !(hasBegun[0] || isLookup)
+                    || call.operation().startsWith("scan")) {
                 return Faults.NONE;
             }
             Fault fault = (call.port().equals("psp")
-                            ? (begins ? atFocus : atProvider)
+                            ? (begins ? atFocus : isLookup ? atLookup : atProvider)
                             : Races.endsTransaction(call) ? atStore : inTransaction)
                     .at(call);
             if (!fault.equals(Faults.NONE)) {

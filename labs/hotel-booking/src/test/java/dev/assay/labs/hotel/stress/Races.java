@@ -23,6 +23,7 @@ import dev.assay.simulator.service.PortCall;
 import dev.assay.simulator.service.Request;
 import dev.assay.simulator.service.World;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
 @Part(id = Part.STRESS, title = "Stress")
 final class Races {
     private static final LocalDate FIRST = Hotel.TODAY.plusDays(2);
+    private static final HoldRequest ELSEWHERE = new HoldRequest("suite", "Guest", 1, 2, FIRST, FIRST.plusDays(1), 1);
     private static final List<Fault> FAILURES =
             List.of(new Fault.Refused(), new Fault.LostRequest(), new Fault.LostReply(), new Fault.CrashAfter());
 
@@ -38,6 +40,7 @@ final class Races {
     private enum Move {
         HOLD_NEW,
         HOLD_OTHER,
+        HOLD_ELSEWHERE,
         HOLD_OLD,
         REUSE_ID,
         CANCEL_OLD,
@@ -87,14 +90,14 @@ final class Races {
             RandomStream random = schedule.stream("moves");
             Move guest = Draw.oneOf(random, Move.PAY_OLD, Move.CANCEL_OLD); // both together would need refunds
             Move first = Draw.oneOf(random, guest, guest, Move.TICK, Move.TICK, Move.HOLD_NEW);
-            search(
-                    solution,
-                    schedule,
-                    1_000,
-                    List.of(
-                            first,
-                            first == Move.TICK ? Draw.oneOf(random, guest, Move.HOLD_OTHER, Move.ADJUST) : Move.TICK,
-                            Draw.oneOf(random, guest, Move.TICK, Move.TICK, Move.HOLD_OLD, Move.HOLD_OTHER)));
+            List<Move> moves = new ArrayList<>(List.of(
+                    first,
+                    first == Move.TICK ? Draw.oneOf(random, guest, Move.HOLD_OTHER, Move.ADJUST) : Move.TICK,
+                    Draw.oneOf(random, guest, Move.TICK, Move.TICK, Move.HOLD_OLD, Move.HOLD_OTHER)));
+            if (first == Move.HOLD_NEW) {
+                moves.add(1, Move.HOLD_ELSEWHERE); // begins later, but can be swept before the first is committed
+            }
+            search(solution, schedule, 1_000, moves);
         });
     }
 
@@ -138,7 +141,8 @@ final class Races {
             RandomStream random = schedule.stream("hotel");
             HotelConfig config = new HotelConfig(Draw.oneOf(random, 0, 5_000), holdMillis, 0, 30, 3);
             hotel = new Hotel(solution, solution.stays(), world, schedule, config, new CardBank())
-                    .sell(1, 1, FIRST, 3, 2 + random.nextInt(3), 10_050);
+                    .sell(1, 1, FIRST, 3, 2 + random.nextInt(3), 10_050)
+                    .sell(1, 2, FIRST, 1, 1, 7_000);
             hotel.store().seed(Schema.ROOM_TYPES, Schema.roomTypeId(1, 1), new RoomTypeRow(3, 9_000));
             desk = new FrontDesk(hotel);
         }
@@ -151,6 +155,9 @@ final class Races {
             // An older hold would make the sweeper wait for the nights that a paused new one has locked.
             if (moves.getFirst() != Move.HOLD_NEW || !moves.contains(Move.TICK)) {
                 hotel.answer(desk.hold(1, stay("old", 0)));
+            }
+            if (moves.getFirst() == Move.TICK && schedule.choose(2, "later hold") == 1) {
+                hotel.answer(desk.hold(1, ELSEWHERE));
             }
             hotel.runFor(moves.getFirst() == Move.TICK || random.chance(300) ? 1_000 : 800);
             int shift = moves.getFirst() == Move.ROLL ? 2 : 0; // the rivals then want the new nights
@@ -180,6 +187,10 @@ final class Races {
             switch (move) {
                 case HOLD_NEW -> desk.hold(server, stay("new", shift));
                 case HOLD_OTHER -> desk.hold(server, stay("other" + index, shift));
+                case HOLD_ELSEWHERE -> {
+                    desk.hold(server, ELSEWHERE);
+                    hotel.runFor(hotel.config().holdMillis() + 50);
+                }
                 case HOLD_OLD -> desk.hold(server, stay("old", 0));
                 case REUSE_ID -> desk.hold(server, Hotel.stay("new", FIRST.plusDays(random.nextInt(3)), 1, 1));
                 case CANCEL_OLD -> desk.cancel(server, "old");

@@ -30,7 +30,7 @@ public enum Situation implements DangerousSituation {
     REFUND,
     @When(
             value = "A provider call is repeated after its key has expired",
-            crossedWith = {ANSWERED, REFUSED, LOST_REQUEST})
+            crossedWith = {ANSWERED, REFUSED, LOST_REQUEST, LOST_REPLY, LATE_EFFECT})
     EXPIRED_KEY,
     @When(
             value = "An old payment is looked up",
@@ -52,6 +52,8 @@ public enum Situation implements DangerousSituation {
     NEW_NIGHT,
     @When("A request arrives while one of the same kind and id is in flight")
     DUPLICATE_IN_FLIGHT,
+    @When("An instance answers a request differently after a change on another instance")
+    STALE_ANSWER,
     @When("A different request uses a known reservation id")
     REUSED_ID,
     @When("A hold takes the last room while another request is in flight")
