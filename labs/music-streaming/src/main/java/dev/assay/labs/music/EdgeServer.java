@@ -19,7 +19,8 @@ import java.util.Optional;
  * </ol>
  *
  * <p>The origin's answer is handled as follows, with times measured from the moment of that answer. 200 is cached for
- * its max-age. An expired body is fetched with its etag; 304 renews the entry, and the answer is 200 with that body.
+ * its max-age, and replaces the old entry even if that time is 0. An expired body is fetched with its etag;
+ * 304 renews the entry, and the answer is 200 with that body.
  * 404 is cached for {@link EdgeConfig#negativeTtlMs}. All these are {@link CacheStatus#MISS}. On 500 and above, or a
  * port's exception, the answer is 200 and {@link CacheStatus#STALE} if there is a body that has expired less than
  * {@link EdgeConfig#staleIfErrorMs} ago, and otherwise 503 and {@code MISS}. Errors are never cached.

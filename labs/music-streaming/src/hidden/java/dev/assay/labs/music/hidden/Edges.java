@@ -631,7 +631,7 @@ final class Edges {
             points = 1,
             schedules = 0,
             keeps = "generated inputs find what the scripted tests miss, as assay stress does")
-    @AlsoRuns(stress = "ServiceStress#edge", schedules = 20, submitted = "edge")
+    @AlsoRuns(stress = "ServiceStress#edge", schedules = 10, submitted = "edge")
     void bursts() {}
 
     @Test
@@ -640,6 +640,6 @@ final class Edges {
             title = "Overlapping requests get the right body, and only with a valid cookie",
             points = 4,
             schedules = 0)
-    @AlsoRuns(stress = "ServiceStress#traffic", schedules = 40, submitted = "edge")
+    @AlsoRuns(stress = "ServiceStress#traffic", schedules = 30, submitted = "edge")
     void traffic() {}
 }

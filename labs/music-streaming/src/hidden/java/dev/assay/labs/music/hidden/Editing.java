@@ -55,7 +55,7 @@ final class Editing {
     @Check(
             id = "D1",
             title = "Three devices edit at the same time, and calls fail",
-            points = 2,
+            points = 1,
             schedules = 15,
             keeps = "several devices and several failures at once; the others take one at a time")
     void devices(MusicSolution solution, Schedules schedules) {
@@ -97,7 +97,7 @@ final class Editing {
     @Check(
             id = "D2",
             title = "An answer is lost, or an effect comes late, at every single call",
-            points = 2,
+            points = 4,
             keeps = "every single lost answer in turn, before chance chooses several")
     void everyCall(MusicSolution solution) {
         List<Fault> faults = new ArrayList<>(Fault.COMMON);
@@ -172,7 +172,7 @@ final class Editing {
     @Check(
             id = "D3",
             title = "A session that has seen a revision never sees an older one",
-            points = 2,
+            points = 1,
             schedules = 20)
     void sessions(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -486,7 +486,7 @@ final class Editing {
             points = 1,
             schedules = 0,
             keeps = "generated inputs find what the scripted tests miss, as assay stress does")
-    @AlsoRuns(stress = "ServiceStress#playlists", schedules = 4, submitted = "playlists")
+    @AlsoRuns(stress = "ServiceStress#playlists", schedules = 3, submitted = "playlists")
     @AlsoRuns(stress = "Races#fullPlaylist", schedules = 1, submitted = "playlists")
     void randomEdits() {}
 

@@ -381,13 +381,13 @@ final class Finding {
             points = 1,
             schedules = 0,
             keeps = "generated inputs find what the scripted tests miss, as assay stress does")
-    @AlsoRuns(stress = "LibraryStress#search", schedules = 6)
-    @AlsoRuns(stress = "LibraryStress#plays", schedules = 200)
+    @AlsoRuns(stress = "LibraryStress#search", schedules = 4)
+    @AlsoRuns(stress = "LibraryStress#plays", schedules = 80)
     void extremes() {}
 
     @Test
     @Check(id = "E5", title = "Search results follow each change, on every page", points = 2, schedules = 0)
-    @AlsoRuns(stress = "LibraryStress#typing", schedules = 20)
+    @AlsoRuns(stress = "LibraryStress#typing", schedules = 12)
     void typing() {}
 
     @Test

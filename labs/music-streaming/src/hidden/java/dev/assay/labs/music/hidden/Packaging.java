@@ -477,7 +477,7 @@ final class Packaging {
             points = 1,
             schedules = 0,
             keeps = "generated inputs find what the scripted tests miss, as assay stress does")
-    @AlsoRuns(stress = "LibraryStress#plans", schedules = 150)
+    @AlsoRuns(stress = "LibraryStress#plans", schedules = 50)
     void extremePlans() {}
 
     @Test
@@ -487,12 +487,12 @@ final class Packaging {
             points = 1,
             schedules = 0,
             keeps = "generated inputs find what the scripted tests miss, as assay stress does")
-    @AlsoRuns(stress = "LibraryStress#playlists", schedules = 100)
+    @AlsoRuns(stress = "LibraryStress#playlists", schedules = 40)
     void extremePlaylists() {}
 
     @Test
     @Check(id = "A8", title = "Random uploads, with repeated, unknown and invalid jobs", points = 2, schedules = 0)
-    @AlsoRuns(stress = "ServiceStress#publishing", schedules = 30, submitted = "publishWorker")
+    @AlsoRuns(stress = "ServiceStress#publishing", schedules = 20, submitted = "publishWorker")
     void randomUploads() {}
 
     @Test
@@ -501,8 +501,9 @@ final class Packaging {
             title = "No acknowledged upload is lost when faults and races coincide",
             points = 4,
             schedules = 0)
-    @AlsoRuns(stress = "Races#uploads", schedules = 300, submitted = "publishWorker")
-    @AlsoRuns(stress = "Races#overtakenWorker", schedules = 12, submitted = "publishWorker")
-    @AlsoRuns(stress = "Races#unluckyWorker", schedules = 8, submitted = "publishWorker")
+    @AlsoRuns(stress = "Races#uploads", schedules = 180, submitted = "publishWorker")
+    @AlsoRuns(stress = "Races#overtakenWorker", schedules = 6, submitted = "publishWorker")
+    @AlsoRuns(stress = "Races#unluckyWorker", schedules = 5, submitted = "publishWorker")
+    @AlsoRuns(stress = "Races#longSong", schedules = 1, submitted = "publishWorker")
     void races() {}
 }

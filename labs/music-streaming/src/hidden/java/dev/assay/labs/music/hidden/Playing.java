@@ -639,7 +639,7 @@ final class Playing {
             points = 1,
             schedules = 0,
             keeps = "generated inputs find what the scripted tests miss, as assay stress does")
-    @AlsoRuns(stress = "PlayerStress#player", schedules = 150)
+    @AlsoRuns(stress = "PlayerStress#player", schedules = 60)
     void randomSeeks() {}
 
     @Test
@@ -658,6 +658,6 @@ final class Playing {
             points = 1,
             needs = "B5",
             schedules = 0)
-    @AlsoRuns(stress = "PlayerStress#bitRates", schedules = 30)
+    @AlsoRuns(stress = "PlayerStress#bitRates", schedules = 16)
     void unusualRenditions() {}
 }

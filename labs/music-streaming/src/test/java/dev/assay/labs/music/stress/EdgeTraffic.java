@@ -205,6 +205,11 @@ final class EdgeTraffic implements Origin, SegmentCache {
                     new CacheEntry(404, null, endMs + config.negativeTtlMs()),
                     CacheStatus.MISS);
         }
+        if (old != null && random.chance(200)) {
+            // This is how a shield passes on a stale body. The expiry still falls between two requests.
+            maxAgeMs = 0;
+            endMs += 5;
+        }
         Body body = new Body(Draw.oneOf(random, "v1", "v10"), length);
         boolean isSame = etag.equals(Optional.of(body.etag()));
         return new Fetch(
@@ -230,6 +235,8 @@ final class EdgeTraffic implements Origin, SegmentCache {
                 ifNoneMatch);
         neighbour.time().sleep(fetch.endMs() - world.nowMillis());
         inFlight.remove(path);
+        Situation.STALE_FROM_SHIELD.reachedIf(
+                fetch.answer().status() == 200 && fetch.answer().maxAgeMs() == 0);
         if (!keepsNothing && fetch.result().status() != 503) {
             known.put(path, fetch.result());
         }

@@ -362,13 +362,14 @@ final class LibraryStress {
             CatalogSearch search = solution.search(new Alphabet());
             Map<String, Song> songs = new TreeMap<>();
             Map<String, List<String>> words = new TreeMap<>();
-            for (int i = Draw.oneOf(random, 0, 300); i > 0; i--) {
-                songs.put("s" + i, new Song("s" + i, "Take" + i, "Band", random.nextInt(200)));
-                words.put("s" + i, List.of("take" + i, "band"));
-                search.upsert(songs.get("s" + i));
-            }
+
             LastQuery last = new LastQuery();
             for (int step = 0; step < 60; step++) {
+                for (int i = step == 50 && random.chance(750) ? 300 : 0; i > 0; i--) {
+                    songs.put("s" + i, new Song("s" + i, "Take" + i, "Band", random.nextInt(200)));
+                    words.put("s" + i, List.of("take" + i, "band"));
+                    search.upsert(songs.get("s" + i));
+                }
                 String id = Draw.oneOf(random, "so", "SO", "so2", "tP", "s9", "s10");
                 // Each field of a song has two versions, so an update often changes only one field.
                 Spelling title = Draw.from(schedule.stream("title " + id, random.nextInt(2)), spellings);
@@ -385,7 +386,7 @@ final class LibraryStress {
                 }
                 last.repeat();
                 // A correct search may spend a lot on each match, so only one query matches hundreds of songs.
-                boolean isBroad = step == 30;
+                boolean isBroad = step == 55;
                 List<String> query = new ArrayList<>();
                 for (int i = random.nextInt(isBroad ? 2 : 3); i >= 0; i--) {
                     String word = isBroad ? (i == 0 ? "take" : "band") : own.isEmpty() ? "sun" : Draw.from(random, own);

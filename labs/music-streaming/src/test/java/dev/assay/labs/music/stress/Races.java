@@ -97,7 +97,7 @@ final class Races {
     }
 
     @Test
-    @Check(id = "X14", title = "A worker loses one race after another, and then publishes a long song")
+    @Check(id = "X14", title = "A worker loses one race after another")
     void unluckyWorker(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("uploads");
@@ -110,10 +110,16 @@ final class Races {
             }
             uploads.deliver(0, uploads.upload(random, "s", 1, 500));
             uploads.audit();
-            if (random.chance(300) && schedule.includes("long song")) {
-                uploads.deliver(1, uploads.upload(random, "long", 1_001, 1_000));
-                uploads.audit();
-            }
+        });
+    }
+
+    @Test
+    @Check(id = "X24", title = "A worker publishes a song of more than 1,000 segments")
+    void longSong(MusicSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Uploads uploads = new Uploads(solution, ServiceStress.world(solution, schedule, Faults.none()));
+            uploads.deliver(0, uploads.upload(schedule.stream("uploads"), "long", 1_001, 1_000));
+            uploads.audit();
         });
     }
 

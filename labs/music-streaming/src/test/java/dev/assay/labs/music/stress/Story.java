@@ -48,7 +48,8 @@ final class Story {
                 events.add(new PlayEvent.Paused(id, seq, clock + 40_000)); // its number is not higher
             }
             if (random.chance(100)) {
-                events.add(new PlayEvent.Started(id, ++seq, clock, "another user", "another song", 1));
+                long ignoredMs = clock + Draw.oneOf(random, 0, 40_000);
+                events.add(new PlayEvent.Started(id, ++seq, ignoredMs, "another user", "another song", 1));
             }
             long step = Draw.oneOf(random, -5_000L, 0L, 5_000L, 10_000L, missingMs - 1, missingMs);
             long at = clock + step;

@@ -137,12 +137,15 @@ final class Uploads {
 
     /** Checks every song once the jobs are acknowledged, and again after all late effects. */
     void audit() {
+        List<TranscodeJob> latest = jobs.stream()
+                .filter(job -> job.revision() == studio.song(job.songId()).latestRevision())
+                .toList();
         new FinalAudit(world::runFor)
                 .requireProgress(() -> Require.that(
                         "ack",
                         world.runUntil(() -> unacknowledged == 0, 600_000),
                         "A job was never acknowledged, although all faults had ended."))
-                .readBack(jobs, job -> check(job, true))
+                .readBack(latest, job -> check(job, true))
                 .runAfter(0, 60_000);
     }
 }

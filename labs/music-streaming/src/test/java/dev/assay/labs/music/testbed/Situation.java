@@ -71,6 +71,8 @@ public enum Situation implements DangerousSituation {
     EVICTED_DURING_FETCH,
     @When("A body becomes too stale during a fetch that fails")
     TOO_STALE_DURING_FETCH,
+    @When("A body with a max-age of 0 replaces an expired entry")
+    STALE_FROM_SHIELD,
     @When("A request joins a fetch that fails")
     FAILURE_SHARED,
     @When(
