@@ -24,7 +24,8 @@ import java.util.Set;
  * Several instances run at the same time, and any of them can crash. Each runs {@link #consume} for every partition, so
  * that it has the whole board in its memory; they share the store. {@code start()} rebuilds the board from
  * {@link Schema#USER_SCORE} before anything else happens on an instance: page by page, at most 1,000 rows a page.
- * {@link #publish} runs on one instance at a time.
+ * {@link #publish} runs on one instance at a time. When that one stops, an instance that started after it can take
+ * over without a restart.
  *
  * <h2>Bounds</h2>
  * <ul>

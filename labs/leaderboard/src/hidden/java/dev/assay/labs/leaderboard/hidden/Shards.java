@@ -78,7 +78,11 @@ final class Shards {
                 reading.isAnswered(),
                 "top() failed or did not return while users were being moved, although no shard failed.");
         bench.requireContent();
-        bench.requireAnswers();
+        if (schedule.includes("ordinary arguments")) {
+            bench.requireOrdinaryAnswers();
+        } else {
+            bench.requireAnswers(); // for older traces
+        }
         Require.matches(
                 "top",
                 "top() in a process that had moved no user differed from top() in the process that had."

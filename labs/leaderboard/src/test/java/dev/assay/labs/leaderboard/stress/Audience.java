@@ -71,6 +71,20 @@ final class Audience {
         requirePushed(Pushes.pushedAfter(arena), "After another instance took over");
     }
 
+    /** Replaces the publisher with an instance that started before the last changes were pushed. */
+    void requireStandbyTakeover() {
+        long overlapMillis = Pushes.pushedAfter(arena);
+        arena.standby("b", overlapMillis + 1_000);
+        arena.world().runFor(500);
+        int pushes = arena.frames().size();
+        win("eve", 1, arena.now());
+        rename("ann", "Champion");
+        arena.world().runFor(overlapMillis);
+        Situation.STANDBY_TAKES_OVER.reachedIf(arena.frames().size() > pushes);
+        arena.servers().getFirst().downFor(Season.DAY_MILLIS);
+        requirePushed(500 + Pushes.pushedAfter(arena), "After an instance that was already running took over");
+    }
+
     void requirePushed(long millis, String when) {
         LiveBoards.requirePushed(arena, millis, when);
         Truth truth = Truth.of(arena);

@@ -88,7 +88,7 @@ final class InterruptedMoves {
         move(random, List.copyOf(pending.keySet()));
         Require.that("answer", pending.isEmpty(), "A repeated move() failed, although no shard failed any longer.");
         bench.requireContent();
-        bench.requireAnswers();
+        bench.requireOrdinaryAnswers();
         if (random.chance(150)) {
             for (int i = 0; i < 300; i++) {
                 bench.move("u" + i, totals.getLast() + random.nextInt(50));

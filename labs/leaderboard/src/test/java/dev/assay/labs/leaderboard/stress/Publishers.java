@@ -141,7 +141,7 @@ final class Publishers {
     }
 
     @Test
-    @Check(id = "X17", title = "Publishing resumes after long outages, and after a thousand pushes")
+    @Check(id = "X17", title = "Publishing resumes after long outages, and moves to a running instance")
     void longRuns(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("outages");
@@ -179,7 +179,7 @@ final class Publishers {
                 world.runFor(120);
             }
             audience.requirePushed(Pushes.pushedAfter(arena), "After many wins");
-            audience.requireTakeover();
+            audience.requireStandbyTakeover();
         });
     }
 }

@@ -162,6 +162,15 @@ final class Recoveries {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("history");
             Season season = new Season(solution, new World(Season.setup(solution, schedule, Faults.none())), schedule);
+            if (schedule.includes("batches without news")) {
+                for (int i = 0; i < 1_100; i++) {
+                    season.arena.win("invalid" + i, "u0", 0);
+                }
+                season.win(random, "repeated", "u1");
+                for (int i = 0; i < 210; i++) {
+                    season.arena.append(season.sent.getLast());
+                }
+            }
             load(season, random, schedule.includes("long") ? 12_000 : 20, 300);
             season.audit(random);
         });
@@ -173,7 +182,9 @@ final class Recoveries {
             season.win(random, (i / 23) + "!".repeat(i % 23), "u" + (random.chance(900) ? 0 : random.nextInt(users)));
         }
         season.boot(1);
-        season.arena.world().runUntil(() -> season.arena.storedEvents() >= events, 60L * events);
+        season.arena
+                .world()
+                .runUntil(() -> season.arena.storedEvents() >= season.sent.size(), 60L * Math.max(events, 2_000));
         season.arena.world().runFor(3_000);
     }
 }

@@ -95,6 +95,15 @@ public final class Arena {
         return server(name, aheadMillis).alongside("publish", LeaderboardService::publish).boot();
     }
 
+    /** Adds an instance that counts at once, and begins to publish this many milliseconds after its start. */
+    public Server<LeaderboardService> standby(String name, long delayMillis) {
+        Server<LeaderboardService> server = server(name, 0);
+        return server.alongside("publish", service -> {
+            server.instance().time().sleep(delayMillis);
+            service.publish();
+        }).boot();
+    }
+
     private Server<LeaderboardService> server(String name, long aheadMillis) {
         Server<LeaderboardService> server = new Server<>(world, name, clock + aheadMillis, this::build);
         for (int partition = 0; partition < Schema.GAME_SCORE.partitions(); partition++) {

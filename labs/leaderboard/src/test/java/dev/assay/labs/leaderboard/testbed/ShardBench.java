@@ -150,8 +150,14 @@ public final class ShardBench {
 
     /** Every answer is that of a sorted list, and as cheap as it has to be. */
     public void requireAnswers() {
+        requireTop(0);
+        requireOrdinaryAnswers();
+    }
+
+    /** Like {@link #requireAnswers}, but without {@code top(0)}. */
+    public void requireOrdinaryAnswers() {
         SortedList list = sorted();
-        for (int k : new int[] {0, 1, 2, 5, totals.size(), totals.size() + 3}) {
+        for (int k : new int[] {1, 2, 5, totals.size(), totals.size() + 3}) {
             requireTop(k);
         }
         totals.forEach((user, total) -> {

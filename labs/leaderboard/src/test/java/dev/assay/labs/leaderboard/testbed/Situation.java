@@ -89,6 +89,8 @@ public enum Situation implements DangerousSituation {
     ONLY_USER_CHANGES,
     @When("Seventy calls of the publishing instance fail in a row")
     PUBLISHING_OUTAGE,
+    @When("An instance takes over publishing after its predecessor pushed during its lifetime")
+    STANDBY_TAKES_OVER,
     @When(
             value = "A total is written to a shard",
             crossedWith = {
