@@ -665,6 +665,6 @@ final class Commits {
             points = 4,
             schedules = 0)
     @AlsoRuns(stress = "ServiceStress#requests", schedules = 0, submitted = "fileService")
-    @AlsoRuns(stress = "ServiceStress#histories", schedules = 350, submitted = "fileService")
+    @AlsoRuns(stress = "ServiceStress#histories", schedules = 330, submitted = "fileService")
     void histories() {}
 }

@@ -32,7 +32,9 @@ import dev.assay.simulator.service.PortCall;
 import dev.assay.simulator.service.Request;
 import dev.assay.simulator.service.SimulatedStore;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -47,6 +49,7 @@ final class ServiceHistory {
     private final List<String> namespaces = new ArrayList<>(ServiceDriver.NAMESPACES);
     private final List<String> paths;
     private final List<CommitRequest> requests = new ArrayList<>();
+    private final Map<Manifest, List<String>> chunksOf = new HashMap<>();
     private final LastQuery lastQuery = new LastQuery();
     private RandomStream random;
     private int uploads;
@@ -64,6 +67,10 @@ final class ServiceHistory {
         driver.cloud.world().onCall(ServiceHistory::report);
         if (random.chance(400) && schedule.includes("neighbour")) {
             driver.office.answer(driver.begin(driver.desk, owner(neighbour), request(neighbour, "doc")));
+            requests.clear();
+        }
+        if (random.chance(450) && schedule.includes("existing file")) {
+            driver.office.answer(driver.begin(driver.desk, Cloud.owner(), request(Cloud.NS, "doc")));
             requests.clear();
         }
     }
@@ -151,8 +158,32 @@ final class ServiceHistory {
                 driver.office.store(contents.getLast());
             }
         }
+        return manifestOf(contents);
+    }
+
+    /** The same chunks, the same content in other chunks, the same size, or an extension. New chunks may be missing. */
+    private Manifest variantOf(Manifest current) {
+        List<String> old = chunksOf.get(current);
+        String text = String.join("", old);
+        int cut = random.nextInt(text.length() + 1);
+        Stream<String> pieces = switch (random.nextInt(6)) {
+            case 0, 1 -> old.stream();
+            case 2, 3 -> Stream.of(text.substring(0, cut), text.substring(cut));
+            case 4 -> old.stream().map(chunk -> random.chance(500) ? chunk : "z".repeat(chunk.length()));
+            default -> Stream.concat(old.stream(), Stream.of("z"));
+        };
+        List<String> contents = pieces.filter(piece -> !piece.isEmpty()).toList();
+        if (random.chance(500)) {
+            contents.stream().filter(piece -> !old.contains(piece)).forEach(driver.office::store);
+        }
+        return manifestOf(contents);
+    }
+
+    private Manifest manifestOf(List<String> contents) {
         driver.cloud.world().runFor(10); // so that a touch changes the modification time
-        return Office.manifest(contents);
+        Manifest manifest = Office.manifest(contents);
+        chunksOf.put(manifest, contents);
+        return manifest;
     }
 
     private CommitRequest request(String ns, String path) {
@@ -161,9 +192,10 @@ final class ServiceHistory {
         String id = seedUpload(
                 random.chance(40) ? Draw.from(random, namespaces) : ns,
                 random.chance(60) ? Draw.oneOf(random, UploadState.values()) : UploadState.OPEN);
-        Manifest manifest = entry.manifest() != null && random.chance(150) ? entry.manifest() : manifest(120);
+        Manifest manifest =
+                entry.manifest() != null && random.chance(550) ? variantOf(entry.manifest()) : manifest(120);
         requests.add(
-                random.chance(entry.manifest() == null ? 50 : 350)
+                random.chance(entry.manifest() == null ? 50 : 280)
                         ? new CommitRequest(ns, path, base, null, "op" + uploads, null)
                         : new CommitRequest(ns, path, base, manifest, "op" + uploads, id));
         return requests.getLast();
@@ -220,6 +252,9 @@ final class ServiceHistory {
         if (isNew && !hasFailed && result instanceof Committed committed) {
             driver.requirePublished(request, committed);
         }
+        Situation.SAME_SIZE_INCOMPLETE.reachedIf(result instanceof CommitResult.MissingChunks
+                && driver.verdicts.entry(request.ns(), request.path()).manifest() instanceof Manifest current
+                && current.size() == request.manifest().size());
         Situation.ACCESS_LOST.reachedIf(couldWrite && result instanceof CommitResult.Denied);
         Situation.UPLOAD_ABORTED.reachedIf(wasOpen
                 && result instanceof CommitResult.UploadExpired

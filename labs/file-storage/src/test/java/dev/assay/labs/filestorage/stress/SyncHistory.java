@@ -73,6 +73,7 @@ final class SyncHistory implements Faults {
     private int strikesLeft;
     private Faults streak = Faults.none();
     private boolean isQuotaFull;
+    private boolean isReadOnly;
 
     SyncHistory(FileStorageSolution solution, Schedule schedule) {
         this.solution = solution;
@@ -91,6 +92,7 @@ final class SyncHistory implements Faults {
         household = new Household(solution, solution, world, schedule, NAMES, Latency.NONE);
         cloud = household.cloud();
         admin = world.instance("admin");
+        connect();
     }
 
     private void report(PortCall call, CallOutcome outcome) {
@@ -173,6 +175,7 @@ final class SyncHistory implements Faults {
         strikesLeft = Draw.oneOf(random, 1, 2, 3, 4);
         household.sync(device);
         disturbed = NO_DEVICE;
+        isReadOnly = false;
         streak = Faults.none();
         cloud.world().runFor(2_500);
         if (!isShared && random.chance(isQuotaFull ? 400 : 50)) {
@@ -189,12 +192,19 @@ final class SyncHistory implements Faults {
         if (isFull != isQuotaFull) {
             isQuotaFull = isFull;
             story.add(isFull ? "the quota is lowered" : "the quota is raised");
-            FileService service = solution.fileService(
-                    new ServicePorts(cloud.store(), cloud.blobs(), cloud.notifier(), admin.clock()),
-                    new ServiceConfig(60_000, isFull ? 1 : 1L << 40));
-            IntStream.range(0, 2)
-                    .forEach(device -> household.device(device).line().connectTo(service));
+            connect();
         }
+    }
+
+    private void connect() {
+        FileService service = solution.fileService(
+                new ServicePorts(cloud.store(), cloud.blobs(), cloud.notifier(), admin.clock()),
+                new ServiceConfig(60_000, isQuotaFull ? 1 : 1L << 40));
+        IntStream.range(0, 2)
+                .forEach(device -> household
+                        .device(device)
+                        .line()
+                        .connectTo(new RevocableAccess(service, cloud, () -> isReadOnly)));
     }
 
     private List<String> pathsOf(int device) {
@@ -256,6 +266,10 @@ final class SyncHistory implements Faults {
         } else if (kind == 5 && (isCommit || isDownload) && omitted != Omitted.EXPIRY) {
             story.add("uploads and unused chunks expire meanwhile");
             return new Fault.PauseFor(() -> Garbage.expire(cloud, admin), 150_000);
+        } else if (kind == 6 && (isCommit || isUpload) && random.chance(500)) {
+            story.add("write access is lost until this sync ends");
+            isReadOnly = true;
+            return NONE;
         }
         Fault fault = isDownload && random.chance(600)
                 ? new Fault.Damaged(13)

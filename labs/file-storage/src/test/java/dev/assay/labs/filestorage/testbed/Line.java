@@ -134,6 +134,7 @@ public final class Line implements RemoteFiles {
                 call("commit " + copy.path() + " on version " + copy.baseVersion(), () -> service.commit(who, copy));
         Situation.EXPIRED.reachedIf(result instanceof CommitResult.UploadExpired);
         Situation.OVER_QUOTA.reachedIf(result instanceof CommitResult.QuotaExceeded);
+        Situation.DENIED.reachedIf(result instanceof CommitResult.Denied);
         Situation.CONFLICT.reachedIf(result instanceof CommitResult.Conflict);
         return result;
     }

@@ -53,6 +53,8 @@ public enum Situation implements DangerousSituation {
     ACCESS_LOST,
     @When("An upload is aborted during its commit")
     UPLOAD_ABORTED,
+    @When("A commit that keeps the size of a file has a chunk that is not stored")
+    SAME_SIZE_INCOMPLETE,
     @When("Journals of different owners with confusable names have entries and are read back")
     NEIGHBOUR,
     @When(
@@ -98,6 +100,8 @@ public enum Situation implements DangerousSituation {
     EXPIRED,
     @When("A device is told that the quota is exceeded")
     OVER_QUOTA,
+    @When("A device is told that it may not commit")
+    DENIED,
     @When("A device is told that its base is out of date")
     CONFLICT,
     @When("A device asks for a chunk that was collected")
