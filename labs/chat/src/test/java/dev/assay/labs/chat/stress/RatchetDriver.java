@@ -15,12 +15,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /** Plays the network between two sessions, and counts their chains to know which envelopes must open. */
@@ -113,10 +115,14 @@ final class RatchetDriver {
 
     /** Lets many chains pass. Late envelopes must then open once, and the keys of opened ones must be gone. */
     void audit(RandomStream random) {
+        boolean hasManyGaps = random.chance(300);
+        int longChain = Draw.oneOf(random, 135, 135, 265);
         for (int turn = 0; turn < 22; turn++) {
             Side receiver = turn % 2 == 0 ? bob : alice;
             boolean isBurst = turn == 3;
-            for (int i = isBurst ? Session.MAX_SKIP + 1 : random.nextInt(3); i >= 0; i--) {
+            boolean isLong = turn == 6;
+            int extra = isLong ? longChain : hasManyGaps && turn % 2 == 1 && turn > 12 ? 90 : random.nextInt(3);
+            for (int i = isBurst ? Session.MAX_SKIP + 1 : extra; i >= 0; i--) {
                 send(turn % 2 == 0 ? alice : bob, random);
             }
             if (isBurst) {
@@ -126,7 +132,9 @@ final class RatchetDriver {
                 boolean isAhead = sealed.chain() > receiver.receivingChain
                         || (sealed.chain() == receiver.receivingChain
                                 && sealed.envelope().number() >= receiver.received);
-                if (isAhead && (sealed.envelope().number() % 50 == 49 || sealed.equals(receiver.incoming.getLast()))) {
+                int number = sealed.envelope().number();
+                boolean isOnTime = isLong ? number % 10 != 0 : number % 50 == 49;
+                if (isAhead && (isOnTime || sealed.equals(receiver.incoming.getLast()))) {
                     deliver(receiver, sealed);
                 }
             }
@@ -135,6 +143,12 @@ final class RatchetDriver {
             requireKeysDeleted(side);
             if (random.chance(500)) {
                 side.session = restored(side);
+            }
+            for (ToIntFunction<Envelope> field :
+                    List.<ToIntFunction<Envelope>>of(Envelope::number, Envelope::previousCount)) {
+                side.incoming.stream()
+                        .max(Comparator.comparingInt(one -> field.applyAsInt(one.envelope())))
+                        .ifPresent(late -> deliver(side, late));
             }
             for (int i = 0; i < 6 && !side.incoming.isEmpty(); i++) {
                 deliver(side, i == 0 ? side.incoming.getFirst() : Draw.from(random, side.incoming));
@@ -239,9 +253,11 @@ final class RatchetDriver {
                 Arrays.equals(sealed.plaintext(), plaintext),
                 "decrypt did not return the plaintext of a genuine envelope that came for the first time.",
                 side.name + (plaintext == null ? " refused " : " returned the wrong plaintext for ") + sealed
-                        + ", after opening " + side.opened + ".");
+                        + ". The last envelopes opened were "
+                        + side.opened.subList(Math.max(0, side.opened.size() - 10), side.opened.size()) + ".");
         side.incoming.remove(sealed);
         side.opened.add(sealed);
+        Situation.LONG_CHAIN.reachedIf(sealed.chain() < side.receivingChain && number > Session.MAX_SKIP);
         Situation.OLD_CHAIN.reachedIf(sealed.chain() + 10 <= side.receivingChain);
         if (isNewChain) {
             side.receivingChain = sealed.chain();

@@ -66,6 +66,8 @@ public enum Situation implements DangerousSituation {
     FAILURE_STREAK,
     @When("An envelope opens ten or more chains late")
     OLD_CHAIN,
+    @When("An envelope with a number above MAX_SKIP opens after its chain has ended")
+    LONG_CHAIN,
     @When("An envelope follows more than MAX_SKIP missing ones")
     TOO_MANY_SKIPPED
 }
