@@ -307,6 +307,13 @@ final class ServerTest {
             send(messenger, g, "hidden");
             messenger.world().runFor(1_000);
             requireHead(messenger, "u1", new Reply.Head(g, 1, 0));
+            if (schedule.includes("ack after leaving")) {
+                Require.equal(
+                        "membership",
+                        "The reply to ack of the LEFT message by the user who left",
+                        new Reply.Done(),
+                        messenger.now("ack", service -> service.ack("u1", "d0", g, 1)));
+            }
             messenger.now("add", service -> service.add("u0", g, "u1"));
             send(messenger, g, "visible");
             messenger.world().runFor(1_000);

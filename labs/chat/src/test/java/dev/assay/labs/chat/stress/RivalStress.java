@@ -117,6 +117,9 @@ final class RivalStress {
                         .forEach(rivals::alone);
             }
             rivals.auditAll();
+            if (swarm.chance(500) && schedule.includes("namesakes")) {
+                rivals.sendAsNamesakes();
+            }
         });
     }
 

@@ -404,6 +404,14 @@ final class Rivals implements ServiceDriver.Caller {
         driver.requireNoLeaks();
     }
 
+    /** Two senders use one message id, and their user and device names are equal when joined. */
+    void sendAsNamesakes() {
+        String longer = "u" + sign + "x";
+        driver.applyQuietly(Draws.creation("namesakes", "u", List.of(longer)));
+        driver.applyQuietly(Draws.send("u", "x" + sign + "d", "c-namesakes", "m", "hi"));
+        driver.applyQuietly(Draws.send(longer, "d", "c-namesakes", "m", "hi"));
+    }
+
     /** More members, devices and conversations than one scan is likely to return. */
     void grow() {
         List<String> members = IntStream.range(1, messenger.config().maxMembers())
