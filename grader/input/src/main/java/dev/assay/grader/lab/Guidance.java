@@ -1,5 +1,6 @@
 package dev.assay.grader.lab;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,17 @@ public record Guidance(List<Rule> rules, List<String> closed, List<LabManifest.T
         return steps.stream()
                 .filter(step -> step.id().equals(id) || step.parts().contains(id))
                 .findFirst();
+    }
+
+    /** The steps of these ids and all that they need, directly or not, in the order of work. Ignores unknown ids. */
+    public List<Step> withNeeded(Collection<String> stepIds) {
+        List<Step> found = new ArrayList<>();
+        for (Step step : steps.reversed()) {
+            if (stepIds.contains(step.id()) || found.stream().anyMatch(later -> later.buildsOn(step))) {
+                found.addFirst(step);
+            }
+        }
+        return List.copyOf(found);
     }
 
     /** The index of a test's step. A test that is in no step, such as a student's own, comes after all steps. */

@@ -266,6 +266,7 @@ final class JUnitManifestJson {
         JsonObject json = new JsonObject();
         json.addProperty("id", step.id());
         json.addProperty("title", step.title());
+        step.needs().ifPresent(ids -> json.add("needs", ManifestWriter.array(ids)));
         addUnlessEmpty(json, "methods", step.methods());
         addUnlessEmpty(json, "tests", step.tests());
         addUnlessEmpty(json, "parts", step.parts());

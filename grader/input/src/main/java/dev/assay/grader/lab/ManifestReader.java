@@ -104,14 +104,15 @@ final class ManifestReader {
     }
 
     static Step step(JsonValue step) {
-        step.only("id", "title", "methods", "tests", "stress", "parts");
+        step.only("id", "title", "methods", "tests", "stress", "parts", "needs");
         return new Step(
                 step.get("id").string(),
                 step.get("title").string(),
                 step.get("methods").list(JsonValue::string),
                 step.get("tests").list(JsonValue::string),
                 optionalList(step.get("stress"), JsonValue::string),
-                optionalList(step.get("parts"), JsonValue::string));
+                optionalList(step.get("parts"), JsonValue::string),
+                step.get("needs").ifPresent().map(ids -> ids.list(JsonValue::string)));
     }
 
     private static LabManifest.Part part(JsonValue part) {

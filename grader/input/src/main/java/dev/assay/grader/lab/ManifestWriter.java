@@ -86,6 +86,7 @@ final class ManifestWriter {
         JsonObject json = new JsonObject();
         json.addProperty("id", step.id());
         json.addProperty("title", step.title());
+        step.needs().ifPresent(ids -> json.add("needs", array(ids)));
         json.add("methods", array(step.methods()));
         json.add("tests", array(step.tests()));
         json.add("stress", array(step.stress()));
@@ -111,7 +112,7 @@ final class ManifestWriter {
         return fieldPerLine(json);
     }
 
-    private static JsonArray array(List<String> texts) {
+    static JsonArray array(List<String> texts) {
         JsonArray array = new JsonArray();
         texts.forEach(array::add);
         return array;

@@ -2,6 +2,7 @@ package dev.assay.grader.lab;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One step of a lab. The list of steps in lab.json defines the order in which students work.
@@ -12,15 +13,40 @@ import java.util.List;
  * @param tests ids of the public tests that pass once the step is finished
  * @param stress ids of the stress tests that pass once the step is finished
  * @param parts ids of the parts whose points are earned once the step is finished
+ * @param needs ids of the earlier steps that this step builds on; absent if it declares none, and so needs them all
  */
 public record Step(
-        String id, String title, List<String> methods, List<String> tests, List<String> stress, List<String> parts) {
+        String id,
+        String title,
+        List<String> methods,
+        List<String> tests,
+        List<String> stress,
+        List<String> parts,
+        Optional<List<String>> needs) {
     /** Copies the lists. */
     public Step {
         methods = List.copyOf(methods);
         tests = List.copyOf(tests);
         stress = List.copyOf(stress);
         parts = List.copyOf(parts);
+        needs = needs.map(List::copyOf);
+    }
+
+    /** A step that needs all earlier steps. */
+    public Step(
+            String id,
+            String title,
+            List<String> methods,
+            List<String> tests,
+            List<String> stress,
+            List<String> parts) {
+        this(id, title, methods, tests, stress, parts, Optional.empty());
+    }
+
+    /** Whether this step directly needs an earlier one. Steps that share a method always do. */
+    boolean buildsOn(Step earlier) {
+        return needs.map(ids -> ids.contains(earlier.id)).orElse(true)
+                || methods.stream().anyMatch(earlier.methods::contains);
     }
 
     /** Whether this step lists a test, or completes the test's part. */
@@ -35,10 +61,11 @@ public record Step(
                 methods,
                 tests.stream().filter(test -> !ids.contains(test)).toList(),
                 stress,
-                parts);
+                parts,
+                needs);
     }
 
     Step withoutStressTests() {
-        return new Step(id, title, methods, tests, List.of(), parts);
+        return new Step(id, title, methods, tests, List.of(), parts, needs);
     }
 }

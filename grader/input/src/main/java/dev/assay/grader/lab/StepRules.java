@@ -38,6 +38,12 @@ final class StepRules {
         List<String> parts = lab.parts().stream().map(LabManifest.Part::id).toList();
         Set<String> ids = new HashSet<>();
         for (Step step : steps) {
+            step.needs().orElse(List.of()).stream()
+                    .filter(id -> !ids.contains(id))
+                    .forEach(id -> report(
+                            step,
+                            "needs \"%s\", which is not an earlier step; correct the id, or reorder the steps"
+                                    .formatted(id)));
             if (!ManifestRules.SHORT_ID.matcher(step.id()).matches() || !ids.add(step.id())) {
                 report(step, "needs a unique id of letters and digits, like \"A\" or \"2\"");
             }
