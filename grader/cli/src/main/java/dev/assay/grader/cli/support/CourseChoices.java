@@ -4,6 +4,7 @@ import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.lab.CourseKey;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.lab.Overrides;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -69,17 +70,32 @@ public final class CourseChoices {
      * @throws ParameterException if one of the files cannot be used
      */
     public Lab on(Lab lab) {
-        return on(lab, Optional.empty());
+        return on(lab, keyFile(), Optional.ofNullable(overrides));
     }
 
     /** The same, with the course file's key and overrides where no option names any. */
     public Lab on(Lab lab, Optional<CourseFile> course) {
-        Optional<Path> key = keyFile();
-        Optional<Path> wanted = Optional.ofNullable(overrides);
-        if (course.isPresent()) {
-            key = FromCourseFile.key(key, course);
-            wanted = FromCourseFile.overrides(wanted, course, lab);
-        }
+        return on(lab, lab.manifest().id(), course);
+    }
+
+    /**
+     * The lab of an assignment, with the course file's key and overrides where no option names any.
+     *
+     * @param name an entry of the course file, or else a lab's id
+     * @throws ParameterException if a file cannot be used, or an assignment is named after another lab
+     */
+    public Lab assigned(LabFolders labs, String name, Optional<CourseFile> course) {
+        return course.isEmpty() ? on(labs.lab(name)) : on(FromCourseFile.lab(spec, labs, name, course), name, course);
+    }
+
+    private Lab on(Lab lab, String name, Optional<CourseFile> course) {
+        return on(
+                lab,
+                FromCourseFile.key(keyFile(), course),
+                FromCourseFile.overrides(Optional.ofNullable(overrides), course, name));
+    }
+
+    private Lab on(Lab lab, Optional<Path> key, Optional<Path> wanted) {
         try {
             Lab keyed = key.isPresent() ? lab.with(CourseKey.read(key.get())) : lab;
             return wanted.isEmpty() ? keyed : keyed.with(Overrides.read(wanted.get(), lab.manifest()));
@@ -90,12 +106,20 @@ public final class CourseChoices {
 
     /** Apart, because picocli loads every type in the outer class's methods, and student packages have no course module. */
     private static final class FromCourseFile {
+        static Lab lab(CommandSpec spec, LabFolders labs, String name, Optional<CourseFile> course) {
+            CourseFile file = course.orElseThrow();
+            file.nameCollision(labs.ids()).ifPresent(message -> {
+                throw new ParameterException(spec.commandLine(), message);
+            });
+            return labs.lab(file.labOf(name));
+        }
+
         static Optional<Path> key(Optional<Path> given, Optional<CourseFile> course) {
             return given.or(() -> course.flatMap(CourseFile::courseKey));
         }
 
-        static Optional<Path> overrides(Optional<Path> given, Optional<CourseFile> course, Lab lab) {
-            return given.or(() -> course.flatMap(file -> file.lab(lab.manifest().id()))
+        static Optional<Path> overrides(Optional<Path> given, Optional<CourseFile> course, String name) {
+            return given.or(() -> course.flatMap(file -> file.lab(name))
                     .flatMap(CourseFile.LabSettings::overrides));
         }
     }

@@ -8,6 +8,7 @@ import dev.assay.grader.pack.PackBuild;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -34,6 +35,12 @@ public final class LabPacks {
                     + " Repeat the option to load several packs. You can also list packs in the environment variable"
                     + " ASSAY_LABS.")
     private List<Path> packs = List.of();
+
+    /** A command or a mixin that reads a course file, whose packs are then loaded too. */
+    public interface OfCourse {
+        /** Empty if there is no course file. */
+        List<Path> coursePacks();
+    }
 
     /**
      * The program with these labs. Labs whose sources have changed are built first.
@@ -62,12 +69,16 @@ public final class LabPacks {
                 .with(places(command).stream().flatMap(place -> LabPack.in(place).stream()).toList());
     }
 
-    /** The folders that a command's {@code --labs} and then ASSAY_LABS name, in order. */
+    /** The folders that a command's {@code --labs}, ASSAY_LABS and its course file name, in order. */
     public static List<Path> places(CommandSpec command) {
+        Stream<Path> ofCourse = Stream.concat(Stream.of(command), command.mixins().values().stream())
+                .flatMap(one -> one.userObject() instanceof OfCourse course ? course.coursePacks().stream() : Stream.empty());
+        Set<Path> seen = new HashSet<>();
         return Stream.concat(
                         command.mixins().values().stream().map(CommandSpec::userObject)
                                 .flatMap(mixin -> mixin instanceof LabPacks own ? own.packs.stream() : Stream.empty()),
-                        fromEnvironment().stream())
+                        Stream.concat(fromEnvironment().stream(), ofCourse))
+                .filter(place -> seen.add(place.toAbsolutePath().normalize()))
                 .toList();
     }
 

@@ -46,7 +46,7 @@ public record LabRepositories(
 
     /** What the names of a lab's repositories start with, including the hyphen. */
     public static String prefix(CourseFile course, String labId) {
-        return course.labs().get(labId).repositoryPrefix().orElse(labId).replaceFirst("-$", "") + "-";
+        return course.repositoryPrefix(labId);
     }
 
     boolean isIgnored(GitHub.Repository repository) {

@@ -3,7 +3,10 @@ package dev.assay.grader.course.model;
 import dev.assay.grader.lab.LabManifest;
 import java.nio.file.Path;
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +22,9 @@ import java.util.Optional;
  * @param isFullFeedback whether students see the values of hidden failures
  * @param requiresDeclaredRubrics whether manual points count only in labs that declare their items
  * @param classLists exports of the class list, which are imported when they change
- * @param labs by id, in the order of the file
+ * @param packs the lab packs that commands load after those of {@code --labs}
+ * @param labs the assignments by name, in the order of the file. The gradebook calls that name a lab id; see
+ *     {@link #labOf}
  * @param students by the text that names each of them in the file
  * @param publications what the course site shows, for each lab in {@code labs}; no grade depends on it
  */
@@ -32,6 +37,7 @@ public record CourseFile(
         boolean isFullFeedback,
         boolean requiresDeclaredRubrics,
         List<Path> classLists,
+        List<Path> packs,
         Policy policy,
         Map<String, LabSettings> labs,
         Map<String, StudentSettings> students,
@@ -56,6 +62,8 @@ public record CourseFile(
     /**
      * The settings of one lab. Its deadline is part of the policy.
      *
+     * @param lab the id of the lab that is assigned; empty if that is the entry's name
+     * @param sectionDue the deadlines that replace the policy's, by section of the class list
      * @param groups lists of the lab's groups
      * @param testPoints what a full score is worth, in hundredths of a point
      * @param maxPoints what the lab is worth, in hundredths of a point
@@ -68,6 +76,8 @@ public record CourseFile(
      *     withhold its doubtful grades without breaking a released workflow
      */
     public record LabSettings(
+            Optional<String> lab,
+            Map<String, ZonedDateTime> sectionDue,
             Optional<Path> overrides,
             List<Path> groups,
             int testPoints,
@@ -82,6 +92,8 @@ public record CourseFile(
             boolean withholdsDoubtful) {
         /** For a lab that no course file lists. */
         public static final LabSettings DEFAULT = new LabSettings(
+                Optional.empty(),
+                Map.of(),
                 Optional.empty(),
                 List.of(),
                 LabManifest.MAX_POINTS,
@@ -130,6 +142,51 @@ public record CourseFile(
     /** What a lab is worth, in hundredths of a point. */
     public int maxPoints(String labId) {
         return lab(labId).orElse(LabSettings.DEFAULT).maxPoints();
+    }
+
+    /** The id of the lab that an assignment uses. It is the name itself unless the entry has the field {@code lab}. */
+    public String labOf(String name) {
+        return lab(name).flatMap(LabSettings::lab).orElse(name);
+    }
+
+    /** The names of a lab's assignments, earliest deadline first. */
+    public List<String> assignmentsOf(String labId) {
+        return labs.keySet().stream()
+                .filter(name -> labOf(name).equals(labId))
+                .sorted(Comparator.comparing(policy::dueOrNever))
+                .toList();
+    }
+
+    /** What the names of a listed assignment's repositories on GitHub start with, including the hyphen. */
+    public String repositoryPrefix(String name) {
+        return labs.get(name).repositoryPrefix().orElse(labOf(name)).replaceFirst("-$", "") + "-";
+    }
+
+    /**
+     * The assignments of one lab that are graded from the same repositories on GitHub as this one, earliest deadline
+     * first. The list includes this one.
+     */
+    public List<String> sharingRepositories(String name) {
+        Optional<GitHubSettings> own = lab(name).flatMap(LabSettings::github);
+        return own.isEmpty()
+                ? List.of(name)
+                : assignmentsOf(labOf(name)).stream()
+                        .filter(other -> labs.get(other)
+                                        .github()
+                                        .filter(own.get()::mayShareOwner)
+                                        .isPresent()
+                                && repositoryPrefix(other).equalsIgnoreCase(repositoryPrefix(name)))
+                        .toList();
+    }
+
+    /** A message with the remedy if an assignment of one lab is named after another of these labs; else empty. */
+    public Optional<String> nameCollision(Collection<String> labIds) {
+        return labs.keySet().stream()
+                .filter(name -> labIds.contains(name) && !labOf(name).equals(name))
+                .findFirst()
+                .map(name ->
+                        "%s: labs.%s assigns %s, but %s is the id of another lab; rename the assignment, for example to %s-1"
+                                .formatted(file, name, labOf(name), name, labOf(name)));
     }
 
     /** The settings of a lab; empty if the course does not list it. */

@@ -18,6 +18,13 @@ public record GitHubSettings(
         List<String> ignored,
         List<String> staff,
         boolean postsComments) {
+    /** False only if both name their organization, and the names differ. */
+    boolean mayShareOwner(GitHubSettings other) {
+        return organization
+                .flatMap(own -> other.organization.map(own::equalsIgnoreCase))
+                .orElse(true);
+    }
+
     /** Whether a repository is on the ignore list. As on GitHub, case does not matter. */
     public boolean ignores(String repository) {
         return ignored.stream()

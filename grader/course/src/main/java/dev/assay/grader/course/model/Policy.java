@@ -1,6 +1,7 @@
 package dev.assay.grader.course.model;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.Collections;
 import java.util.Map;
@@ -72,6 +73,11 @@ public record Policy(
             excused = Set.copyOf(excused);
             extraCredit = Map.copyOf(extraCredit);
         }
+    }
+
+    /** The class's deadline for a lab; {@link Instant#MAX} if it has none. */
+    public Instant dueOrNever(String labId) {
+        return due.containsKey(labId) ? due.get(labId).toInstant() : Instant.MAX;
     }
 
     /** What is otherwise for a student. */

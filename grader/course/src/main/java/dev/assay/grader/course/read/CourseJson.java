@@ -21,6 +21,7 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +36,7 @@ public final class CourseJson {
     private static final int MAX_DAILY_LIMIT = 1000;
     private static final Pattern ORGANIZATION = Pattern.compile("[A-Za-z0-9][\\w-]*");
     private static final Pattern REPOSITORY = Pattern.compile("[\\w.*-]+");
+    private static final Pattern ASSIGNMENT = Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}");
     private static final Pattern NOT_BLANK = Pattern.compile("(?s).*\\S.*");
     private static final int MAX_HUNDREDTHS = 100_000;
 
@@ -116,16 +118,24 @@ public final class CourseJson {
                 "requireDeclaredRubrics",
                 "classList",
                 "howToSubmit",
+                "packs",
                 "attempts",
                 "late",
                 "labs",
                 "students");
         Optional<ZoneId> zone = all.get("timeZone").optional().map(CourseJson::zone);
-        Map<String, CourseFile.LabSettings> labs = PolicyJson.map(all.get("labs"), lab -> settings(file, lab));
+        Map<String, CourseFile.LabSettings> labs = PolicyJson.map(all.get("labs"), lab -> settings(file, lab, zone));
         Map<String, ZonedDateTime> due = new TreeMap<>();
         for (String id : labs.keySet()) {
             Optional<JsonValue> time = all.get("labs").get(id).get("due").optional();
             time.ifPresent(json -> due.put(id, PolicyJson.deadline(json, zone)));
+            // The name becomes that of folders and pages, also where the file system ignores case.
+            if (labs.get(id).lab().isPresent() && !ASSIGNMENT.matcher(id).matches()) {
+                all.get("labs")
+                        .get(id)
+                        .reject(
+                                "is not a valid name for an assignment; use up to 64 lowercase letters, digits, hyphens and underscores, such as hashing-a");
+            }
         }
         Optional<String> howToSubmit = text(all, "howToSubmit");
         return new CourseFile(
@@ -143,15 +153,18 @@ public final class CourseJson {
                         .orElse(false),
                 flag(all, "requireDeclaredRubrics"),
                 paths(file, all, "classList"),
+                paths(file, all, "packs"),
                 PolicyJson.rules(all, due, zone, "grade", "accounts", "dropped"),
                 labs,
                 PolicyJson.map(all.get("students"), CourseJson::student),
                 PolicyJson.map(all.get("labs"), lab -> publication(lab, zone, howToSubmit)));
     }
 
-    private static CourseFile.LabSettings settings(Path file, JsonValue lab) {
+    private static CourseFile.LabSettings settings(Path file, JsonValue lab, Optional<ZoneId> zone) {
         lab.only(
+                "lab",
                 "due",
+                "sectionDue",
                 "release",
                 "howToSubmit",
                 "openTests",
@@ -189,7 +202,11 @@ public final class CourseJson {
         }
         Optional<GitHubSettings> github = lab.get("github").optional().map(CourseJson::github);
         List<RubricItem> items = items(lab);
+        Optional<String> labId = lab.get("lab").optional().map(json -> json.string(NOT_BLANK, "a lab's id"));
+        Map<String, ZonedDateTime> sectionDue = sectionDue(lab, zone);
         return new CourseFile.LabSettings(
+                labId,
+                sectionDue,
                 text(lab, "overrides").map(file::resolveSibling),
                 paths(file, lab, "groups"),
                 testPoints,
@@ -202,10 +219,27 @@ public final class CourseJson {
                 items,
                 github,
                 maxPoints.isPresent()
+                        || labId.isPresent()
+                        || !sectionDue.isEmpty()
                         || !submissions.isEmpty()
                         || !rubric.isEmpty()
                         || github.isPresent()
                         || RubricItem.areDeclared(items));
+    }
+
+    private static Map<String, ZonedDateTime> sectionDue(JsonValue lab, Optional<ZoneId> zone) {
+        Map<String, ZonedDateTime> due = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        lab.get("sectionDue")
+                .optional()
+                .ifPresent(all -> all.fields().forEach((section, json) -> {
+                    if (due.put(section.strip(), PolicyJson.deadline(json, zone)) != null) {
+                        json.reject("is listed twice; the case of a section's name does not matter");
+                    }
+                }));
+        if (!due.isEmpty() && lab.get("due").optional().isEmpty()) {
+            lab.get("sectionDue").reject("needs a deadline for all other students; add \"due\" beside it");
+        }
+        return Collections.unmodifiableMap(due);
     }
 
     private static List<RubricItem> items(JsonValue lab) {
