@@ -5,17 +5,23 @@ import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Similarity;
 import dev.assay.grader.course.similarity.JPlag;
+import dev.assay.grader.course.similarity.KnownWork;
 import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.intake.Wording;
 import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.LabManifest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,20 +33,22 @@ import picocli.CommandLine.Parameters;
         name = "similar",
         description = {
             "Find similar submissions with JPlag.",
-            "It compares each student's latest submission for a lab with that of every other student. The result also"
-                    + " appears in `assay class report` afterwards.",
+            "It compares each student's latest submission for a lab with that of every other student, and separately"
+                    + " with the lab's reference and alternative solutions and with earlier terms' work. The result also"
+                    + " appears in `assay class report`, and never changes a grade.",
             "JPlag is a separate program. Download the jar with dependencies (6.0 or newer) from"
                     + " https://github.com/jplag/JPlag/releases. Assay passes it numbers instead of students' names."
         },
         exitCodeList = {
             "0:The submissions were compared.",
-            "2:The lab, grade database or jar does not exist, or there are fewer than two submissions.",
+            "2:The lab, grade database, jar or a folder does not exist, or there is nothing to compare.",
             "4:JPlag failed."
         },
         footer = "  assay similar raft-election --jplag jplag.jar")
 public final class SimilarCommand extends LabCommand {
     private static final int MOST_CHARS = 60;
     private static final int SHOWN = 10;
+    private static final int MAX_LINE_CHARS = 400;
 
     @Parameters(paramLabel = "LAB", description = "The lab's id.")
     private String labId;
@@ -56,37 +64,93 @@ public final class SimilarCommand extends LabCommand {
             paramLabel = "FILE",
             defaultValue = "similar",
             description = "The file name for JPlag's own report, which shows code side by side (default:"
-                    + " ${DEFAULT-VALUE}). The file extension is added for you.")
+                    + " ${DEFAULT-VALUE}). The file extension is added for you. Matches with solutions and earlier"
+                    + " work go to FILE-known.")
     private Path out;
+
+    @Option(
+            names = "--solutions",
+            paramLabel = "DIR",
+            description = "The solutions folder of a clone of Assay (default: that of this clone, or of the lab's pack).")
+    private Path solutions;
+
+    @Option(
+            names = "--earlier",
+            paramLabel = "DIR",
+            description = "An earlier term's work, with one folder or archive for each submission. Repeat the option"
+                    + " for several terms.")
+    private List<Path> earlier = List.of();
 
     @Override
     public Integer call() throws IOException {
         Installation program = program();
-        boolean hasTests = !program.labFolders().lab(labId).manifest().goals().isEmpty();
+        LabManifest lab = program.labFolders().lab(labId).manifest();
+        boolean hasTests = !lab.goals().isEmpty();
         if (!Files.isRegularFile(jar)) {
             throw usage("%s does not exist; download JPlag from https://github.com/jplag/JPlag/releases"
                     .formatted(jar));
         }
-        Path skeleton = program.checkout(labId).resolve("skeletons").resolve(labId).resolve(hasTests ? "src" : "src/main/java");
+        Path skeleton = program.checkout(lab.id()).resolve("skeletons").resolve(lab.id()).resolve(hasTests ? "src" : "src/main/java");
         try (Gradebook grades = store.openExisting()) {
             TreeMap<String, SubmittedSources> latest = new TreeMap<>();
             for (Attempt attempt : grades.ledger().latestByGroup(labId)) {
                 grades.store().submission(attempt.digest())
                         .ifPresent(submission -> latest.put(attempt.student().id(), submission));
             }
-            if (latest.size() < 2) {
+            List<KnownWork> known = knownWork(program, lab);
+            if (latest.size() < (known.isEmpty() ? 2 : 1)) {
                 throw usage(("the grade database has submissions from %d students for %s, but a comparison needs at"
-                        + " least two").formatted(
+                        + " least two, or one and a solution").formatted(
                         latest.size(), labId));
             }
-            terminal.say("comparing %d submissions".formatted(latest.size()));
+            terminal.say("comparing " + Wording.count(latest.size(), "submission"));
             Files.createDirectories(out.toAbsolutePath().getParent());
-            Similarity similarity = new JPlag(jar).compare(latest, skeleton, out.toAbsolutePath());
-            grades.note(labId, similarity);
+            JPlag jplag = new JPlag(jar);
+            Similarity.Known outside = jplag.compareWith(known, latest, skeleton, Path.of(out.toAbsolutePath() + "-known"));
+            Similarity similarity = latest.size() == 1
+                    ? new Similarity(List.of(), List.of(), List.of())
+                    : jplag.compare(latest, skeleton, out.toAbsolutePath());
+            grades.note(labId, similarity.with(outside));
             tell(similarity, latest.size());
             sameSources(latest).forEach(group -> terminal.out().println("  same   " + shown(group)));
+            if (!known.isEmpty()) {
+                tell(outside, List.copyOf(latest.keySet()), known.stream().map(KnownWork::name).toList());
+            }
         }
         return ExitCode.HOLDS;
+    }
+
+    private List<KnownWork> knownWork(Installation program, LabManifest lab) throws IOException {
+        Consumer<String> skipped = why -> terminal.say("not compared: " + PrintableText.line(why, MAX_LINE_CHARS));
+        Path folder = solutions != null ? solutions : program.checkout(lab.id()).resolve("solutions");
+        List<KnownWork> known = new ArrayList<>(KnownWork.solutions(folder.resolve(lab.id()), skipped));
+        if (known.isEmpty() && solutions != null) {
+            throw usage("--solutions: %s has no solution in %s/reference; give the solutions folder of a clone or a pack"
+                    .formatted(solutions, lab.id()));
+        }
+        if (known.isEmpty()) {
+            terminal.say(("no solutions of %s were found, so copies of them go unnoticed; pass --solutions with the"
+                    + " solutions folder of a clone").formatted(lab.id()));
+        }
+        for (Path term : earlier) {
+            List<KnownWork> found =
+                    Files.isDirectory(term) ? KnownWork.earlier(term, new Intake().forLab(lab), skipped) : List.of();
+            if (found.isEmpty()) {
+                throw usage("--earlier: no submissions found in %s; give a folder with one folder or archive for each"
+                        .formatted(term));
+            }
+            known.addAll(found);
+        }
+        return known;
+    }
+
+    private void tell(Similarity.Known known, List<String> students, List<String> sources) {
+        terminal.out().println("compared with %s and %s; a match is a reason to read the code, and changes no grade"
+                .formatted(Wording.count(known.solutions(), "solution"), Wording.count(known.earlier(), "earlier submission")));
+        known.closest().forEach(match -> terminal.out().println("  %3d %%  %s and %s (%s and %s in %s-known)".formatted(
+                match.percent(), shown(List.of(match.student())), PrintableText.line(match.source(), MAX_LINE_CHARS),
+                JPlag.name(students.indexOf(match.student())),
+                JPlag.name(students.size() + sources.indexOf(match.source())), out.getFileName())));
     }
 
     private void tell(Similarity similarity, int all) {

@@ -27,11 +27,15 @@ public record Step(String topic, String value, Optional<Integer> total, String s
 
     /** For example "late penalty: 20 % -> 80 (course.json, late)". */
     public String describe() {
+        return Wording.oneLine(describeForStudent() + (source.isEmpty() ? "" : " (" + source + ")"));
+    }
+
+    /** The same without the source, which names the staff's files and actions. */
+    public String describeForStudent() {
         return Wording.oneLine(topic + ": " + value
                 + total.map(StoredScore::points)
                         .filter(points -> !(topic.equals(SCORE) && points.equals(value)))
                         .map(" -> "::concat)
-                        .orElse("")
-                + (source.isEmpty() ? "" : " (" + source + ")"));
+                        .orElse(""));
     }
 }

@@ -1,6 +1,7 @@
 package dev.assay.grader.course.model;
 
 import dev.assay.grader.lab.Capability;
+import dev.assay.grader.report.NotStarted;
 import dev.assay.grader.report.ScoreJson;
 import dev.assay.grader.score.Scorecard;
 import java.math.BigDecimal;
@@ -44,6 +45,7 @@ public record StoredScore(
      *     ungraded}
      * @param rule which rule was broken; empty if none was
      * @param message the sentence about it
+     * @param isNotStarted whether it needs code that the student has not written yet
      */
     public record Test(
             String id,
@@ -52,10 +54,16 @@ public record StoredScore(
             int score,
             int max,
             Optional<String> rule,
-            Optional<String> message) {
+            Optional<String> message,
+            boolean isNotStarted) {
         /** Whether it cost points, or would have, if it had any. */
         public boolean hasFailed() {
             return status.equals("failed") || status.equals("spent");
+        }
+
+        /** Whether it is worth points, and failed in code that the student has written. */
+        public boolean showsBug() {
+            return max > 0 && hasFailed() && !isNotStarted;
         }
     }
 
@@ -66,9 +74,11 @@ public record StoredScore(
      */
     public static StoredScore read(byte[] scoreJson) {
         Scorecard card = ScoreJson.read(scoreJson);
+        List<Scorecard.TestScore> waiting = NotStarted.of(card).map(NotStarted::tests).orElse(List.of());
         List<Test> tests = card.tests().stream()
                 .map(test -> new Test(
-                        test.id(), test.title(), test.status().word(), test.score(), test.max(), test.rule(), test.message()))
+                        test.id(), test.title(), test.status().word(), test.score(), test.max(), test.rule(), test.message(),
+                        test.notStarted() || waiting.contains(test)))
                 .toList();
         return new StoredScore(
                 card.lab().title(),

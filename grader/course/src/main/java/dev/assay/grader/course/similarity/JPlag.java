@@ -3,6 +3,8 @@ package dev.assay.grader.course.similarity;
 import dev.assay.grader.UserFacingException;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.model.Similarity;
+import dev.assay.grader.course.model.Similarity.Known;
+import dev.assay.grader.course.model.Similarity.Match;
 import dev.assay.grader.course.model.Similarity.Pair;
 import dev.assay.grader.course.read.table.CsvRow;
 import dev.assay.grader.course.read.table.DelimitedTable;
@@ -19,10 +21,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -35,6 +41,9 @@ import java.util.zip.ZipFile;
  */
 public final class JPlag {
     private static final int MOST_PAIRS = 100;
+    private static final int MAX_KNOWN_PAIRS = 1_000;
+    private static final int AVERAGE_COLUMN = 2;
+    private static final int MAX_COLUMN = 3;
     private static final int MOST_CHARS = 1_000;
     /** Without it JPlag asks api.github.com for its latest version, with no timeout. It exists from 6.3.0 on. */
     private static final String SKIP_VERSION_CHECK = "--skip-version-check";
@@ -64,27 +73,81 @@ public final class JPlag {
         List<String> students = List.copyOf(submissions.keySet());
         Path work = Files.createTempDirectory("assay-similar-");
         try {
-            Bundle sources = new Bundle();
-            for (int i = 0; i < students.size(); i++) {
-                String folder = name(i) + "/";
-                submissions.get(students.get(i)).files()
-                        .forEach(file -> sources.add(folder + file.path(), file.text()));
-            }
-            sources.writeFolder(work.resolve("submissions"));
-            String trouble = run(work, List.of("-bc", skeleton.toAbsolutePath().toString()));
-            if (SMALL_BASE.matcher(trouble).find()) {
-                trouble = run(work, List.of());
-            }
-            if (TOO_FEW.matcher(trouble).find()) {
-                return new Similarity(List.of(), List.of(), students);
-            }
-            if (!trouble.isEmpty()) {
-                throw new UserFacingException("JPlag (%s) failed: %s".formatted(jar, trouble), null);
-            }
-            return read(work, students, report);
+            write(List.copyOf(submissions.values()), 0, work.resolve("submissions"));
+            return run(work, skeleton, List.of("-n", Integer.toString(MOST_PAIRS)))
+                    ? read(work, students, report)
+                    : new Similarity(List.of(), List.of(), students);
         } finally {
             Folders.delete(work);
         }
+    }
+
+    /**
+     * Compares each submission with known work. This is a separate run, so that a lab's many similar solutions do not
+     * displace the class's pairs and clusters.
+     *
+     * @param known of equally close matches, the first in this list is reported
+     * @throws UserFacingException if JPlag fails
+     * @see #compare
+     */
+    public Known compareWith(
+            List<KnownWork> known, SortedMap<String, SubmittedSources> submissions, Path skeleton, Path report)
+            throws IOException {
+        if (known.isEmpty()) {
+            return Known.NONE;
+        }
+        Path work = Files.createTempDirectory("assay-similar-");
+        try {
+            Path old = work.resolve("known");
+            write(List.copyOf(submissions.values()), 0, work.resolve("submissions"));
+            write(known.stream().map(KnownWork::sources).toList(), submissions.size(), old);
+            if (!run(work, skeleton, List.of("--old=" + old, "--cluster-skip", "-n", Integer.toString(MAX_KNOWN_PAIRS)))) {
+                return Known.NONE;
+            }
+            copyReport(work, report);
+            return matches(work.resolve(RESULTS).resolve("results.csv"), List.copyOf(submissions.keySet()), known);
+        } catch (UnusableDataException | IndexOutOfBoundsException | NumberFormatException e) {
+            throw unreadable(e);
+        } finally {
+            Folders.delete(work);
+        }
+    }
+
+    /** Reads JPlag's table, in which the known work is numbered after the students. */
+    static Known matches(Path table, List<String> students, List<KnownWork> known)
+            throws IOException, UnusableDataException {
+        SortedMap<Integer, List<Match>> bySource = new TreeMap<>();
+        List<CsvRow> rows = DelimitedTable.read(table).rows();
+        for (CsvRow row : rows.subList(1, rows.size())) {
+            int student = Math.min(index(row.text(0)), index(row.text(1)));
+            int source = Math.max(index(row.text(0)), index(row.text(1))) - students.size();
+            if (student < students.size() && source >= 0) {
+                KnownWork other = known.get(source);
+                // A solution has all steps, so the average of both shares would hide a copy of only the assigned ones.
+                double share = Double.parseDouble(row.text(other.isSolution() ? MAX_COLUMN : AVERAGE_COLUMN));
+                bySource.computeIfAbsent(source, _ -> new ArrayList<>()).add(
+                        new Match(students.get(student), other.name(), other.isSolution(), (int) Math.round(100 * share)));
+            }
+        }
+        Map<Map.Entry<String, Boolean>, Match> closest = new HashMap<>();
+        bySource.values().stream().flatMap(List::stream).forEach(match -> closest.merge(
+                Map.entry(match.student(), match.isSolution()), match,
+                BinaryOperator.maxBy(Comparator.comparingInt(Match::percent))));
+        int solutions = (int) bySource.keySet().stream().map(known::get).filter(KnownWork::isSolution).count();
+        return new Known(solutions, bySource.size() - solutions, closest.values().stream()
+                .filter(match -> match.percent() > 0)
+                .sorted(Comparator.comparingInt(Match::percent).reversed()
+                        .thenComparing(Match::student).thenComparing(Match::source))
+                .toList());
+    }
+
+    private static void write(List<SubmittedSources> programs, int firstIndex, Path root) throws IOException {
+        Bundle sources = new Bundle();
+        for (int i = 0; i < programs.size(); i++) {
+            String folder = name(firstIndex + i) + "/";
+            programs.get(i).files().forEach(file -> sources.add(folder + file.path(), file.text()));
+        }
+        sources.writeFolder(root);
     }
 
     /** Whether a class of JPlag's command line declares the option; older versions would reject it. */
@@ -103,20 +166,39 @@ public final class JPlag {
         }
     }
 
-    private static String name(int index) {
+    /** What JPlag's reports call the program at this index, counted from 0: first the students, then the known work. */
+    public static String name(int index) {
         return "%04d".formatted(index + 1);
     }
 
+    /** With several root folders, JPlag puts the root's name before the number. */
+    private static int index(String name) {
+        return Integer.parseInt(name.replaceFirst("^\\D+", "")) - 1;
+    }
+
+    /** Returns false if too few programs are large enough to compare. */
+    private boolean run(Path work, Path skeleton, List<String> options) throws IOException {
+        String trouble = run(
+                work, Stream.concat(options.stream(), Stream.of("-bc", skeleton.toAbsolutePath().toString())).toList());
+        if (SMALL_BASE.matcher(trouble).find()) {
+            trouble = run(work, options);
+        }
+        if (!trouble.isEmpty() && !TOO_FEW.matcher(trouble).find()) {
+            throw new UserFacingException("JPlag (%s) failed: %s".formatted(jar, trouble), null);
+        }
+        return trouble.isEmpty();
+    }
+
     /** What it says if it fails; nothing if it does not. */
-    private String run(Path work, List<String> base) throws IOException {
+    private String run(Path work, List<String> options) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-jar", jar.toAbsolutePath().toString(), "-l", "java", "-M", "RUN", "--csv-export", "--overwrite",
-                "-n", Integer.toString(MOST_PAIRS), "-r", work.resolve(RESULTS).toString()));
+                "-r", work.resolve(RESULTS).toString()));
         if (canSkipVersionCheck(jar)) {
             command.add(SKIP_VERSION_CHECK);
         }
-        command.addAll(base);
+        command.addAll(options);
         command.add(work.resolve("submissions").toString());
         Path log = work.resolve("log");
         Process process = new ProcessBuilder(command)
@@ -150,34 +232,40 @@ public final class JPlag {
                         Stream.of(row.text(0), row.text(1)).map(name -> student(students, name)).sorted().toList();
                 notCompared.removeAll(two);
                 pairs.add(new Pair(
-                        two.getFirst(), two.getLast(), (int) Math.round(100 * Double.parseDouble(row.text(2)))));
+                        two.getFirst(), two.getLast(), (int) Math.round(100 * Double.parseDouble(row.text(AVERAGE_COLUMN)))));
             }
-            for (String extension : List.of(".jplag", ".zip")) {
-                Path result = work.resolve(RESULTS + extension);
-                if (Files.exists(result)) {
-                    Files.copy(
-                            result, report.resolveSibling(report.getFileName() + extension),
-                            StandardCopyOption.REPLACE_EXISTING);
-                    return new Similarity(
-                            pairs.stream()
-                                    .filter(pair -> pair.percent() > 0)
-                                    .sorted(Comparator.comparingInt((Pair pair) -> -pair.percent())
-                                            .thenComparing(Pair::one).thenComparing(Pair::other))
-                                    .limit(MOST_PAIRS)
-                                    .toList(),
-                            groups(result, students),
-                            List.copyOf(notCompared));
-                }
-            }
-            throw new UnusableDataException("it wrote no report");
+            return new Similarity(
+                    pairs.stream()
+                            .filter(pair -> pair.percent() > 0)
+                            .sorted(Comparator.comparingInt((Pair pair) -> -pair.percent())
+                                    .thenComparing(Pair::one).thenComparing(Pair::other))
+                            .limit(MOST_PAIRS)
+                            .toList(),
+                    groups(copyReport(work, report), students),
+                    List.copyOf(notCompared));
         } catch (UnusableDataException | InvalidJson | IndexOutOfBoundsException | NumberFormatException e) {
-            throw new UserFacingException(
-                    "the output of JPlag (%s) is not in the format of version 6: %s".formatted(jar, e.getMessage()), e);
+            throw unreadable(e);
         }
     }
 
+    private static Path copyReport(Path work, Path report) throws IOException, UnusableDataException {
+        for (String extension : List.of(".jplag", ".zip")) {
+            Path result = work.resolve(RESULTS + extension);
+            if (Files.exists(result)) {
+                return Files.copy(
+                        result, report.resolveSibling(report.getFileName() + extension), StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
+        throw new UnusableDataException("it wrote no report");
+    }
+
+    private UserFacingException unreadable(Exception cause) {
+        return new UserFacingException(
+                "the output of JPlag (%s) is not in the format of version 6: %s".formatted(jar, cause.getMessage()), cause);
+    }
+
     private static String student(List<String> students, String name) {
-        return students.get(Integer.parseInt(name) - 1);
+        return students.get(index(name));
     }
 
     /** JPlag's clusters: in an overview until version 6.1, in a file of their own since. */

@@ -40,6 +40,8 @@ import java.util.stream.Stream;
 public final class ClassReport {
     private static final int BINS = 10;
     private static final int MIN_SHARE_TO_COMPARE = 5;
+    private static final int MIN_OVERLAP_PERCENT = 80;
+    private static final int MAX_CANDIDATES = 3;
     private static final int MOST_CLUSTERS = 12;
     private static final int DEAREST = 5;
     private static final int MOST_WAYS = 3;
@@ -115,7 +117,11 @@ public final class ClassReport {
         page.put("handedIn", latest.size());
         page.put("mean", points.isEmpty() ? "–" : decimal(points.stream().mapToInt(i -> i).average().orElseThrow()));
         page.put("median", points.isEmpty() ? "–" : decimal(median(points)));
-        page.put("bars", bars(points, marks.isEmpty() ? LabManifest.MAX_POINTS : marks.getFirst().lab().maxPoints()));
+        int maxPoints = marks.isEmpty() ? LabManifest.MAX_POINTS : marks.getFirst().lab().maxPoints();
+        page.put("maxPoints", StoredScore.points(maxPoints));
+        page.put("bars", bars(points, maxPoints));
+        page.put("unwritten", unwritten());
+        page.put("known", similarity.stream().map(one -> known(one.known())).toList());
         page.put("tests", tests());
         page.put("rules", rules());
         page.put("clusters", clusters());
@@ -133,7 +139,7 @@ public final class ClassReport {
                 .filter(mark -> !latest.containsKey(mark.student().id()) && !mark.isExcused() && !mark.isWaiting())
                 .map(mark -> names.get(mark.student().id()))
                 .toList());
-        page.put("has", Stream.of("copies", "ungradable", "missing", "dearest")
+        page.put("has", Stream.of("unwritten", "copies", "ungradable", "missing", "dearest")
                 .collect(Collectors.toMap(list -> list, list -> !((List<?>) page.get(list)).isEmpty())));
         page.put("isAnonymous", isAnonymous);
         return Mustache.compiler()
@@ -191,7 +197,7 @@ public final class ClassReport {
                     long passed = all.stream().filter(test -> test.status().equals("passed")).count();
                     int lost = all.stream().mapToInt(test -> test.max() - test.score()).sum();
                     String rules = all.stream()
-                            .filter(StoredScore.Test::hasFailed)
+                            .filter(StoredScore.Test::showsBug)
                             .collect(Collectors.groupingBy(
                                     test -> test.rule().orElse("?"), TreeMap::new, Collectors.counting()))
                             .entrySet().stream()
@@ -228,7 +234,7 @@ public final class ClassReport {
         long graded = latest.values().stream().filter(attempt -> attempt.score().isGraded()).count();
         for (Attempt attempt : latest.values()) {
             attempt.score().tests().stream()
-                    .filter(test -> test.max() > 0 && test.hasFailed())
+                    .filter(StoredScore.Test::showsBug)
                     .collect(Collectors.groupingBy(test -> test.rule().orElse("?")))
                     .forEach((rule, tests) ->
                             byRule.computeIfAbsent(rule, unused -> new ArrayList<>()).add(Breach.of(attempt, tests)));
@@ -294,12 +300,39 @@ public final class ClassReport {
                 .toList();
     }
 
+    private Map<String, Object> known(Similarity.Known known) {
+        return Map.of(
+                "solutions", Wording.count(known.solutions(), "solution"),
+                "earlier", Wording.count(known.earlier(), "submission"),
+                "matches", known.closest().stream()
+                        .map(match -> "%d %%: %s and %s".formatted(
+                                match.percent(), namesOf(List.of(match.student())),
+                                isAnonymous && !match.isSolution()
+                                        ? "an earlier submission"
+                                        : PrintableText.line(match.source(), MOST_CHARS)))
+                        .toList());
+    }
+
+    /** The students who have not written some code yet, grouped by the tests that need it. */
+    private List<Map<String, String>> unwritten() {
+        Map<String, List<Attempt>> groups = latest.values().stream().collect(Collectors.groupingBy(
+                attempt -> attempt.score().tests().stream()
+                        .filter(test -> test.max() > 0 && test.isNotStarted())
+                        .map(StoredScore.Test::id)
+                        .collect(Collectors.joining(", ")),
+                TreeMap::new, Collectors.toList()));
+        return groups.entrySet().stream()
+                .filter(group -> !group.getKey().isEmpty())
+                .map(group -> Map.of("tests", group.getKey(), "students", named(group.getValue())))
+                .toList();
+    }
+
     /** Submissions that fail the same tests by the same rules, the largest groups first. */
     private List<Map<String, Object>> clusters() {
         Map<Set<String>, List<Attempt>> groups = new HashMap<>();
         for (Attempt attempt : latest.values()) {
             Set<String> shape = attempt.score().tests().stream()
-                    .filter(test -> test.max() > 0 && test.hasFailed())
+                    .filter(StoredScore.Test::showsBug)
                     .map(test -> test.id() + test.rule().map(rule -> " (" + rule + ")").orElse(""))
                     .collect(Collectors.toCollection(TreeSet::new));
             if (!shape.isEmpty()) {
@@ -317,12 +350,13 @@ public final class ClassReport {
                         "students", named(group.getValue()),
                         "message",
                                 group.getValue().getFirst().score().tests().stream()
-                                        .filter(test -> test.max() > 0 && test.hasFailed())
+                                        .filter(StoredScore.Test::showsBug)
                                         .flatMap(test -> test.message().stream())
                                         .findFirst()
                                         .map(message -> PrintableText.line(Wording.firstLine(message), MOST_CHARS))
                                         .orElse(""),
-                        "like", resemblance(group.getValue().getFirst())))
+                        "like", group.getValue().stream().map(this::resemblance)
+                                .reduce((one, other) -> one.equals(other) ? one : "").orElseThrow()))
                 .toList();
     }
 
@@ -334,23 +368,29 @@ public final class ClassReport {
         return studentIds.stream().map(id -> names.getOrDefault(id, "?")).collect(Collectors.joining(", "));
     }
 
-    /** The flawed solution whose failed tests have most in common with these: common ones over all (Jaccard). */
+    /**
+     * The buggy solutions that fail nearly the same tests (Jaccard index), among the tests that were assigned and reached
+     * written code. Empty if the failures fit none, or too many to tell them apart.
+     */
     private String resemblance(Attempt attempt) {
-        // A submission that fails nearly everything, such as the skeleton, overlaps with any severe mistake.
-        if (attempt.score().score() < attempt.score().max() / MIN_SHARE_TO_COMPARE) {
+        List<StoredScore.Test> judged =
+                attempt.score().tests().stream().filter(test -> test.max() > 0 && !test.isNotStarted()).toList();
+        // A submission that fails nearly everything overlaps with any severe mistake.
+        if (attempt.score().score() < judged.stream().mapToInt(StoredScore.Test::max).sum() / MIN_SHARE_TO_COMPARE) {
             return "";
         }
-        Set<String> failed = attempt.score().tests().stream()
-                .filter(test -> test.max() > 0 && !test.status().equals("passed"))
+        Set<String> failed = judged.stream()
+                .filter(test -> !test.status().equals("passed"))
                 .map(StoredScore.Test::id)
                 .collect(Collectors.toSet());
-        return matrix.stream()
-                .flatMap(table -> table.killers().entrySet().stream())
-                .map(flawed -> Map.entry(flawed.getKey(), similarity(failed, flawed.getValue())))
-                .filter(flawed -> flawed.getValue() > 0)
-                .max(Map.Entry.<String, Double>comparingByValue()
-                        .thenComparing(Map.Entry.<String, Double>comparingByKey().reversed()))
-                .map(best -> "%s (%d %%)".formatted(best.getKey(), Math.round(100 * best.getValue())))
+        TreeMap<Long, List<String>> byPercent = new TreeMap<>();
+        matrix.ifPresent(table -> table.killers().forEach((name, killers) -> {
+            Set<String> expected = judged.stream().map(StoredScore.Test::id).filter(killers::contains).collect(Collectors.toSet());
+            byPercent.computeIfAbsent(Math.round(100 * similarity(failed, expected)), _ -> new ArrayList<>()).add(name);
+        }));
+        return Optional.ofNullable(byPercent.lastEntry())
+                .filter(best -> best.getKey() >= MIN_OVERLAP_PERCENT && best.getValue().size() <= MAX_CANDIDATES)
+                .map(best -> "%s (%d %%)".formatted(String.join(" or ", best.getValue()), best.getKey()))
                 .orElse("");
     }
 

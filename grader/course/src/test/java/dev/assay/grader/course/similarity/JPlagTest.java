@@ -5,16 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.Gson;
 import dev.assay.grader.UserFacingException;
 import dev.assay.grader.course.model.Similarity;
+import dev.assay.grader.intake.Intake;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.publish.Bundle;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
@@ -101,5 +106,40 @@ class JPlagTest {
             entries.write("--skip-version-check".getBytes(StandardCharsets.UTF_8));
         }
         assertTrue(JPlag.canSkipVersionCheck(jar));
+    }
+
+    @Test
+    @DisplayName("are matched with their closest solution and their closest earlier submission")
+    void knownWork() throws Exception {
+        new Bundle()
+                .add("lab/reference/A.java", "class A {}")
+                .add("lab/unusual/Other.edit", "Final.\n=== A.java\n<<<<\nclass\n====\nfinal class\n>>>>\n")
+                .add("old/yuri/A.java", "class A {}")
+                .add("old/notes.txt", "No code.")
+                .writeFolder(folder);
+        List<String> skipped = new ArrayList<>();
+        List<KnownWork> known = new ArrayList<>(KnownWork.solutions(folder.resolve("lab"), skipped::add));
+        known.addAll(KnownWork.earlier(folder.resolve("old"), new Intake(), skipped::add));
+        assertEquals(1, skipped.size(), skipped.toString());
+        Path table = Files.writeString(folder.resolve("results.csv"), """
+                submissionName1,submissionName2,averageSimilarity,maxSimilarity
+                submissions/0001,submissions/0002,0.9,0.9
+                known/0004,submissions/0001,0.4,1.0
+                submissions/0001,known/0003,0.4,1.0
+                submissions/0002,known/0003,0.1,0.1
+                submissions/0002,known/0004,0.6,0.7
+                submissions/0002,known/0005,0.2,1.0
+                """);
+        Similarity.Known found = JPlag.matches(table, List.of("ann", "bob"), known);
+        Similarity.Match copy = new Similarity.Match("ann", "the reference solution", true, 100);
+        assertEquals(
+                new Similarity.Known(2, 1, List.of(
+                        copy,
+                        new Similarity.Match("bob", "the alternative solution Other", true, 70),
+                        new Similarity.Match("bob", folder.resolve("old/yuri").toString(), false, 20))),
+                found);
+        Similarity released = new Gson().fromJson("{pairs: [], groups: [], notCompared: []}", Similarity.class);
+        assertEquals(Similarity.Known.NONE, released.known());
+        assertEquals(List.of(copy), released.with(found).map(id -> Optional.of(id).filter("ann"::equals)).known().matches());
     }
 }

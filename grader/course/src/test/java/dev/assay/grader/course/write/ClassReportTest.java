@@ -37,7 +37,8 @@ class ClassReportTest {
                         ids.contains(id) ? 0 : 3_000,
                         3_000,
                         ids.contains(id) ? Optional.of("M" + id) : Optional.empty(),
-                        ids.contains(id) ? Optional.of("Two leaders in term 4.") : Optional.empty()))
+                        ids.contains(id) ? Optional.of("Two leaders in term 4.") : Optional.empty(),
+                        ids.contains(id + " unwritten")))
                 .toList();
         int score = tests.stream().mapToInt(StoredScore.Test::score).sum();
         return Fixtures.attempt(
@@ -59,7 +60,8 @@ class ClassReportTest {
         KillMatrix matrix = new KillMatrix(
                 List.of("A1", "A2", "B1"), Map.of("VotesTwice", Set.of("A1", "B1"), "Sleeps", Set.of("A1")));
         Similarity similarity = new Similarity(
-                List.of(new Similarity.Pair("ann", "bob", 87)), List.of(List.of("ann", "bob")), List.of("h"));
+                List.of(new Similarity.Pair("ann", "bob", 87)), List.of(List.of("ann", "bob")), List.of("h"),
+                new Similarity.Known(0, 1, List.of(new Similarity.Match("bob", "2025/yuri", false, 93))));
         return new ClassReport("Raft", attempts, marks, Optional.of(matrix), Optional.of(similarity), isAnonymous)
                 .html(attempts);
     }
@@ -222,5 +224,29 @@ class ClassReportTest {
         assertFalse(new ClassReport("Raft", attempts, List.of(), Optional.empty(), Optional.empty(), false)
                 .html(attempts).contains("million instructions"));
         assertTrue(page(false).contains("million instructions"));
+    }
+
+    private static String pageOf(Map<String, Set<String>> bugs, String... failed) {
+        List<Attempt> attempts = List.of(attempt(Student.of("ann"), failed));
+        KillMatrix matrix = new KillMatrix(List.of("A1", "A2", "B1", "C1"), bugs);
+        return new ClassReport("Raft", attempts, List.of(), Optional.of(matrix), Optional.empty(), false).html(attempts);
+    }
+
+    @Test
+    @DisplayName("names a known bug only if it fits the failures in written and assigned code")
+    void knownBugs() {
+        String unwritten = pageOf(Map.of("Sleeps", Set.of("B1")), "B1", "B1 unwritten");
+        assertTrue(unwritten.contains("<h2>Not started</h2>"), unwritten);
+        assertFalse(unwritten.contains("Sleeps") || unwritten.contains("MB1"), unwritten);
+        assertFalse(pageOf(Map.of("Sleeps", Set.of("A1", "A2")), "A1").contains("Sleeps"));
+        assertTrue(pageOf(Map.of("Sleeps", Set.of("A1", "C1"), "Waits", Set.of("A1")), "A1", "B1", "B1 unwritten")
+                .contains("Sleeps or Waits (100 %)"));
+    }
+
+    @Test
+    @DisplayName("lists matches with earlier work apart, and hides its author in an anonymous report")
+    void earlierWork() {
+        assertTrue(page(false).contains("93 %: bob and 2025/yuri"));
+        assertFalse(page(true).contains("yuri"));
     }
 }

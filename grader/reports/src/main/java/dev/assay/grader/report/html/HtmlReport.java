@@ -3,6 +3,7 @@ package dev.assay.grader.report.html;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.report.Advice;
 import dev.assay.grader.report.TerminalCard;
+import dev.assay.grader.score.Points;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.trace.TraceFile;
 import java.util.List;
@@ -19,6 +20,9 @@ public final class HtmlReport {
 
     private HtmlReport() {}
 
+    /** What the gradebook has for a submission, in hundredths of a point. */
+    public record FinalGrade(int points, int max) {}
+
     /**
      * The bytes of a report.html.
      *
@@ -27,19 +31,22 @@ public final class HtmlReport {
      * @param traces recordings of failures, by the ids of their tests; one is shown if its test's score names its file
      */
     public static byte[] bytes(Scorecard card, List<SourceFile> sources, Map<String, TraceFile> traces) {
-        return bytes(card, sources, traces, List.of());
+        return bytes(card, sources, traces, List.of(), Optional.empty());
     }
 
     /**
      * The same with something to say about the points, below the score.
      *
      * @param remarks a sentence or more each, on a line of its own: lateness, a teacher's correction
+     * @param grade shown as the page's large number instead of the score
      */
     public static byte[] bytes(
-            Scorecard card, List<SourceFile> sources, Map<String, TraceFile> traces, List<String> remarks) {
+            Scorecard card, List<SourceFile> sources, Map<String, TraceFile> traces, List<String> remarks,
+            Optional<FinalGrade> grade) {
         return PAGE.bytes(
-                "%s: %s".formatted(ReportHeader.scoreInWords(card), card.lab().title()),
-                page(card, sources, traces, remarks));
+                "%s: %s".formatted(grade.map(one -> Points.words(one.points()) + " / " + Points.words(one.max()))
+                        .orElse(ReportHeader.scoreInWords(card)), card.lab().title()),
+                page(card, sources, traces, remarks, grade));
     }
 
     /**
@@ -72,7 +79,8 @@ public final class HtmlReport {
     }
 
     private static Element page(
-            Scorecard card, List<SourceFile> sources, Map<String, TraceFile> traces, List<String> remarks) {
+            Scorecard card, List<SourceFile> sources, Map<String, TraceFile> traces, List<String> remarks,
+            Optional<FinalGrade> grade) {
         Excerpt excerpt = new Excerpt(sources);
         ReportHeader masthead = new ReportHeader(card);
         FindingsSection findings = new FindingsSection(card, excerpt);
@@ -95,7 +103,7 @@ public final class HtmlReport {
             main.add(tests.all());
             tests.passedCounts().ifPresent(main::add);
         }
-        return Element.of("div", "page").add(masthead.title(remarks), main, colophon(card));
+        return Element.of("div", "page").add(masthead.title(remarks, grade), main, colophon(card));
     }
 
     /** What the grade depends on: with the same four, anybody gets the same page. */

@@ -7,6 +7,7 @@ import dev.assay.grader.score.Scorecard.PartScore;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
 import java.util.List;
+import java.util.Optional;
 
 /** The top of the page: which lab, how many points, where to start, and the parts, each with a bar of its tests. */
 final class ReportHeader {
@@ -19,12 +20,13 @@ final class ReportHeader {
     }
 
     /** Lab, score and one or two sentences, with what else there is to say about the points. */
-    Element title(List<String> remarks) {
-        Element score = card.status() == Scorecard.Status.UNGRADABLE
+    Element title(List<String> remarks, Optional<HtmlReport.FinalGrade> grade) {
+        HtmlReport.FinalGrade shown = grade.orElse(new HtmlReport.FinalGrade(card.score(), card.max()));
+        Element score = grade.isEmpty() && card.status() == Scorecard.Status.UNGRADABLE
                 ? Element.of("p", "score none").text("not graded")
                 : Element.of("p", "score")
-                        .text("strong", "total", Points.words(card.score()))
-                        .text("span", "of", " / " + Points.words(card.max()))
+                        .text("strong", "total", Points.words(shown.points()))
+                        .text("span", "of", " / " + Points.words(shown.max()))
                         .text("span", "heard", " points");
         Element words = Element.of("div")
                 .text("p", "kicker", "Assay report")
@@ -32,6 +34,9 @@ final class ReportHeader {
                 .add(Element.of("p", "summary").prose(summary()));
         card.lab().overrides().ifPresent(otherwise -> words.text("p", "summary", "In this course: " + otherwise + "."));
         remarks.forEach(remark -> words.add(Element.of("p", "summary").lines(remark)));
+        if (grade.isPresent() && card.status() == Scorecard.Status.GRADED) {
+            words.text("p", "summary", "The points below add up to the test score of %s.".formatted(scoreInWords(card)));
+        }
         return Element.of("header", "masthead").add(words).add(score);
     }
 

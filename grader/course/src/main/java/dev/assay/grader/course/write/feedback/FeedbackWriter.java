@@ -66,9 +66,12 @@ final class FeedbackWriter {
             String text = remarks.isEmpty()
                     ? FeedbackText.of(card, remarks, StudentFeedback.PAGE)
                     : FeedbackText.afterGrade(card, remarks, StudentFeedback.PAGE);
+            Optional<HtmlReport.FinalGrade> grade = mark.points()
+                    .filter(_ -> !remarks.isEmpty())
+                    .map(points -> new HtmlReport.FinalGrade(points, mark.lab().maxPoints()));
             Bundle files = new Bundle()
                     .add(StudentFeedback.TEXT, text)
-                    .add(StudentFeedback.PAGE, HtmlReport.bytes(card, sources, traces, remarks));
+                    .add(StudentFeedback.PAGE, HtmlReport.bytes(card, sources, traces, remarks, grade));
             card.tests().forEach(test -> test.trace().ifPresent(
                     path -> files.add(path, TraceJson.bytes(traces.get(test.id())))));
             return new StudentFeedback(mark.student(), text, files);
@@ -78,7 +81,8 @@ final class FeedbackWriter {
     /** What the gradebook has made of the points, where that is another number, or took a decision. */
     private static List<String> remarks(Mark mark, Scorecard card) {
         boolean isAsComputed = (mark.remark().isEmpty() || mark.isZeroByDefault() && mark.daysLate() == 0)
-                && mark.points().equals(Optional.of(card.score())) && !mark.basis().hasTooLateWork();
+                && mark.points().equals(Optional.of(card.score())) && !mark.basis().hasTooLateWork()
+                && mark.lab().maxPoints() == LabManifest.MAX_POINTS;
         return isAsComputed ? List.of() : explanation(mark);
     }
 
@@ -89,7 +93,7 @@ final class FeedbackWriter {
         String points = mark.points().map(hundredths -> "Your final grade is %s of %s points. "
                 .formatted(Points.words(hundredths), Points.words(mark.lab().maxPoints()))).orElse("");
         return Stream.concat(Stream.of((points + mark.remark()).strip()),
-                mark.steps().stream().map(step -> "- " + step.describe())).toList();
+                mark.steps().stream().map(step -> "- " + step.describeForStudent())).toList();
     }
 
     /** Names no recording that is not there: grades of an older store have none. */

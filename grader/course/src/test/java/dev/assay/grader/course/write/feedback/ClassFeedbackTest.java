@@ -191,6 +191,8 @@ class ClassFeedbackTest {
         String sentence = "Your final grade is 40 of 100 points. A1 corrected from 0 to 40 points: Shown in the ";
         assertTrue(text(files, "students/ann/feedback.txt").contains(sentence + "<oral> exam."));
         assertTrue(text(files, "students/ann/report.html").contains(sentence + "&lt;oral&gt; exam."));
+        assertTrue(text(files, "students/ann/report.html").contains("<strong class=\"total\">40</strong>"));
+        assertFalse(text(files, "students/ann/feedback.txt").contains("(action "));
     }
 
     /** By infer_comment_context_from_filename in Canvas' source: the first two numbers between underscores. */
