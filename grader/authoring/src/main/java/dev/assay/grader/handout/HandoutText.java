@@ -24,6 +24,7 @@ import java.util.regex.Pattern;
  *       whose file is the drawing of that failure
  *   <li>{@code <!-- history: flawed/NAME TEST -->}: the same for the operations of clients that contradict each other
  *   <li>{@code <!-- step: ID, TYPE... -->}: a list follows, with what {@link StepLists} says of that step
+ *   <li>{@code <!-- with steps: ID... -->}: the next block or section is published only with all these steps
  * </ul>
  *
  * <p>With {@code , N to M} after the test only these steps are shown, by their numbers in report.html.
@@ -33,7 +34,6 @@ final class HandoutText {
     private static final Pattern INSTRUCTION = Pattern.compile(
             "<!-- (run: check|run: steps|figure:|history:) flawed/(\\w+)((?: [A-Z]\\d+)*)"
                     + "(?:, (\\d{1,3}) to (\\d{1,3}))? -->");
-    private static final Pattern STEP = Pattern.compile("<!-- step: ([\\w.-]+), (\\w+(?: \\w+)*) -->");
     private static final Pattern IMAGE = Pattern.compile("!\\[([^]]+)]\\((figures/[^)]+)\\)");
     private static final String OPEN = "```console";
     private static final String CLOSE = "```";
@@ -64,14 +64,24 @@ final class HandoutText {
         while (at < lines.size()) {
             String line = lines.get(at++);
             made.add(line);
-            if (line.startsWith(COMMENT)) {
-                Matcher step = STEP.matcher(line);
+            Matcher condition = StepLists.WITH_STEPS.matcher(line);
+            if (condition.matches()) {
+                requireSteps(at, List.of(condition.group(1).split(" ")));
+            } else if (line.startsWith(COMMENT)) {
+                Matcher step = StepLists.STEP.matcher(line);
                 at = step.matches() ? stepList(at, step.group(1), List.of(step.group(2).split(" "))) : obey(line, at);
             }
         }
         if (stepLists != null && !listedSteps.equals(stepLists.stepIds())) {
             throw malformed(1, "the handout lists the steps %s, but lab.json has %s; list each once, in that order"
                     .formatted(listedSteps, stepLists.stepIds()));
+        }
+    }
+
+    private void requireSteps(int at, List<String> ids) throws MalformedHandout {
+        List<String> known = lines.stream().flatMap(line -> StepLists.STEP.matcher(line).results()).map(step -> step.group(1)).toList();
+        if (!known.containsAll(ids)) {
+            throw malformed(at, "this comment names an unknown step; choose from " + known);
         }
     }
 

@@ -14,11 +14,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Generates a handout's list of the files, methods, specification, points, tests and commands of a step. */
-final class StepLists {
+public final class StepLists {
+    /** The comment before a step's list, with the step's id and its types. */
+    public static final Pattern STEP = Pattern.compile("<!-- step: ([\\w.-]+), (\\w+(?: \\w+)*) -->");
+
+    /** The comment before a block or a section that is published only with all these steps. */
+    public static final Pattern WITH_STEPS = Pattern.compile("<!-- with steps: ([\\w.-]+(?: [\\w.-]+)*) -->");
+
     private final Path checkout;
     private final LabManifest lab;
     private final List<SourceMethod> methods;
@@ -66,6 +73,13 @@ final class StepLists {
         lines.add("- **Files:** " + code(files.distinct()));
         lines.add("- **Methods:** " + code(step.methods().stream()));
         lines.add("- **Specification:** the Javadoc of " + String.join(", ", links));
+        lines.addAll(pointsAndTests(lab, step));
+        return lines;
+    }
+
+    /** The lines at the end of a step's list, which overrides can change. */
+    public static List<String> pointsAndTests(LabManifest lab, Step step) {
+        List<String> lines = new ArrayList<>();
         if (!step.parts().isEmpty()) {
             lines.add("- **Points:** "
                     + step.parts().stream()
@@ -73,16 +87,18 @@ final class StepLists {
                             .map(part -> "%s for part %s".formatted(Points.words(part.points()), part.id()))
                             .collect(Collectors.joining(", ")));
         }
-        lines.add("- **Public tests:** `./assay check --part %s`".formatted(step.id()));
-        step.tests().forEach(id -> lines.add(item(id)));
+        if (!step.tests().isEmpty()) {
+            lines.add("- **Public tests:** `./assay check --part %s`".formatted(step.id()));
+        }
+        step.tests().forEach(id -> lines.add(item(lab, id)));
         if (lab.withStressTests().tests().stream().anyMatch(step::has)) {
             lines.add("- **Stress tests:** `./assay stress --part %s`".formatted(step.id()));
-            step.stress().forEach(id -> lines.add(item(id)));
+            step.stress().forEach(id -> lines.add(item(lab, id)));
         }
         return lines;
     }
 
-    private String item(String testId) {
+    private static String item(LabManifest lab, String testId) {
         String title = lab.test(testId).orElseThrow().title();
         return "  - %s: %s".formatted(testId, title.replaceAll("[\\\\*_<\\[]", "\\\\$0"));
     }

@@ -34,6 +34,9 @@ public record SkeletonStubs(List<String> methods, Set<String> starter) {
     /** The resource that lists the stubs of a JUnit lab's starter code. */
     public static final String STARTER = "starter-stubs.txt";
 
+    /** Replaces a TODO of an omitted step. It remains in an edited file when a later checkpoint assigns the step. */
+    public static final String UNASSIGNED = "// Leave this as it is, unless your handout asks for it.";
+
     private static final String METHODS = "stubs.txt";
     private static final String UNSUPPORTED = "java/lang/UnsupportedOperationException";
     private static final String TODO = "// TODO";
@@ -151,6 +154,8 @@ public record SkeletonStubs(List<String> methods, Set<String> starter) {
     }
 
     private static String line(List<String> text, int number) {
-        return number >= 1 && number <= text.size() ? text.get(number - 1).strip() : "";
+        return number >= 1 && number <= text.size()
+                ? text.get(number - 1).strip().replace(UNASSIGNED, TODO)
+                : "";
     }
 }

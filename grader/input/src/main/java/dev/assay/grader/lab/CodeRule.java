@@ -113,6 +113,10 @@ public record CodeRule(
         return new CodeRule(id, check, in, except, title, hint, part, others, requiredFor);
     }
 
+    CodeRule withRequiredFor(List<String> parts) {
+        return new CodeRule(id, check, in, except, title, hint, part, points, parts);
+    }
+
     /** The same rule as advice. */
     public CodeRule asAdvice() {
         return new CodeRule(id, check, in, except, title, hint, part, 0, List.of());

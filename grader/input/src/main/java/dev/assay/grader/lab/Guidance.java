@@ -12,8 +12,10 @@ import java.util.Optional;
  * @param closed ids of the parts whose expected values are the answers; no feedback level or package reveals them
  * @param stress the tests of {@code assay stress}: public, without points, and never part of a grade
  * @param steps the order of work; empty if the lab declares none
+ * @param omitted ids of the lab's other steps, which an instructor's overrides have left out
  */
-public record Guidance(List<Rule> rules, List<String> closed, List<LabManifest.Test> stress, List<Step> steps) {
+public record Guidance(
+        List<Rule> rules, List<String> closed, List<LabManifest.Test> stress, List<Step> steps, List<String> omitted) {
     /** That of a lab which states none. */
     public static final Guidance NONE = new Guidance(List.of(), List.of(), List.of());
 
@@ -26,6 +28,12 @@ public record Guidance(List<Rule> rules, List<String> closed, List<LabManifest.T
         closed = List.copyOf(closed);
         stress = List.copyOf(stress);
         steps = List.copyOf(steps);
+        omitted = List.copyOf(omitted);
+    }
+
+    /** Guidance with all steps of a lab. */
+    public Guidance(List<Rule> rules, List<String> closed, List<LabManifest.Test> stress, List<Step> steps) {
+        this(rules, closed, stress, steps, List.of());
     }
 
     /** Guidance without steps. */
@@ -74,7 +82,7 @@ public record Guidance(List<Rule> rules, List<String> closed, List<LabManifest.T
     }
 
     Guidance withStressTests(List<LabManifest.Test> others) {
-        return new Guidance(rules, closed, others, steps);
+        return new Guidance(rules, closed, others, steps, omitted);
     }
 
     /** The same guidance for a lab in which these public tests are turned off. */
@@ -83,7 +91,8 @@ public record Guidance(List<Rule> rules, List<String> closed, List<LabManifest.T
                 rules,
                 closed,
                 stress,
-                steps.stream().map(step -> step.withoutTests(ids)).toList());
+                steps.stream().map(step -> step.withoutTests(ids)).toList(),
+                omitted);
     }
 
     Guidance withoutStressTests() {
@@ -91,7 +100,8 @@ public record Guidance(List<Rule> rules, List<String> closed, List<LabManifest.T
                 rules,
                 closed,
                 List.of(),
-                steps.stream().map(Step::withoutStressTests).toList());
+                steps.stream().map(Step::withoutStressTests).toList(),
+                omitted);
     }
 
     /**

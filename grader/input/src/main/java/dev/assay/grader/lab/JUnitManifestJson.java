@@ -61,6 +61,7 @@ final class JUnitManifestJson {
                 "studentTests",
                 "rules",
                 "steps",
+                "omittedSteps",
                 "parts",
                 "tests");
         lab.get("schema").oneOf(LabManifest.SCHEMA);
@@ -182,11 +183,15 @@ final class JUnitManifestJson {
     }
 
     static int hundredths(JsonValue value) {
+        return hundredths(value, MAX_POINTS);
+    }
+
+    static int hundredths(JsonValue value, BigDecimal maxPoints) {
         BigDecimal points = value.decimal();
         if (points.signum() < 0
-                || points.compareTo(MAX_POINTS) > 0
+                || points.compareTo(maxPoints) > 0
                 || points.stripTrailingZeros().scale() > 2) {
-            value.expected("a number from 0 to %s with at most two decimals".formatted(MAX_POINTS));
+            value.expected("a number from 0 to %s with at most two decimals".formatted(maxPoints));
             return 0;
         }
         return points.movePointRight(2).intValue();
@@ -239,6 +244,7 @@ final class JUnitManifestJson {
         addUnlessEmpty(json, "studentTests", lab.goals(), GoalJson::write);
         addUnlessEmpty(json, "rules", lab.guidance().rules(), JUnitManifestJson::json);
         addUnlessEmpty(json, "steps", lab.guidance().steps(), JUnitManifestJson::json);
+        addUnlessEmpty(json, "omittedSteps", lab.guidance().omitted());
         JsonArray parts = new JsonArray();
         for (Part part : lab.parts()) {
             JsonObject one = new JsonObject();

@@ -22,9 +22,10 @@ import java.util.zip.ZipFile;
  * @param folder where lab.json and the jars lie
  * @param overrides what an instructor wants otherwise than lab.json states it
  * @param courseKey what the schedules of its hidden tests derive from; without one, from what everybody knows
+ * @param notes the instructor's Markdown for the top of the handout; only publishing reads the file
  */
 public record Lab(
-        LabManifest manifest, Path folder, Optional<Overrides> overrides, Optional<CourseKey> courseKey) {
+        LabManifest manifest, Path folder, Optional<Overrides> overrides, Optional<CourseKey> courseKey, Optional<Path> notes) {
     /** The name of a lab's manifest. */
     public static final String MANIFEST = "lab.json";
 
@@ -56,14 +57,26 @@ public record Lab(
         this(manifest, folder, Optional.empty(), Optional.empty());
     }
 
-    /** The same lab as an instructor wants it. */
+    /** A lab without notes. */
+    public Lab(LabManifest manifest, Path folder, Optional<Overrides> overrides, Optional<CourseKey> courseKey) {
+        this(manifest, folder, overrides, courseKey, Optional.empty());
+    }
+
+    /** The same lab as an instructor wants it. Notes alone change neither its manifest nor its digest. */
     public Lab with(Overrides wanted) {
-        return new Lab(wanted.manifest(), folder, Optional.of(wanted), courseKey);
+        return wanted.hasOnlyNotes()
+                ? new Lab(wanted.stated(), folder, Optional.empty(), courseKey, wanted.notes())
+                : new Lab(wanted.manifest(), folder, Optional.of(wanted), courseKey, wanted.notes());
+    }
+
+    /** The same lab with the points of its overrides, but with the unassigned steps too. */
+    public Lab withAllSteps() {
+        return new Lab(overrides.map(Overrides::weighted).orElse(manifest), folder, overrides, courseKey, notes);
     }
 
     /** The same lab under the schedules of a course. */
     public Lab with(CourseKey key) {
-        return new Lab(manifest, folder, overrides, Optional.of(key));
+        return new Lab(manifest, folder, overrides, Optional.of(key), notes);
     }
 
     /** What lab.json says, whatever an instructor wants otherwise. */

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * reached. The list of tests and their points come from here and from nowhere else, so whatever a child process claims
  * can neither add a test nor change what one is worth.
  *
- * <p>All points are in hundredths here; the file states whole points.
+ * <p>All points are in hundredths here; the file states points.
  *
  * @param id the lab's name on the command line and of its folder, for example {@code raft-election}
  * @param title what people call the lab
@@ -190,6 +190,11 @@ public record LabManifest(
     public LabManifest withRulesAndSteps(List<Guidance.Rule> hints, List<Step> steps) {
         return copy(
                 parts, tests, design, new Guidance(hints, guidance.closed(), guidance.stress(), steps), junit, rules);
+    }
+
+    LabManifest withOmittedSteps(List<String> ids) {
+        Guidance marked = new Guidance(guidance.rules(), guidance.closed(), guidance.stress(), guidance.steps(), ids);
+        return copy(parts, tests, design, marked, junit, rules);
     }
 
     /** Whether the lab's tests are ordinary JUnit tests, without a contract and without simulation. */

@@ -4,7 +4,9 @@ import dev.assay.grader.io.InvalidJson;
 import dev.assay.grader.io.JsonSyntax;
 import dev.assay.grader.io.JsonValue;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
@@ -24,7 +26,8 @@ final class ManifestReader {
     static LabManifest read(Path file, boolean withTests) {
         String place = placeOf(file);
         // The rules speak of values; with missing or mistyped values they would only repeat what has been said.
-        LabManifest manifest = parse(place, text(file), lab -> manifest(lab, withTests));
+        LabManifest manifest = parse(place, text(file), lab -> manifest(lab, withTests)
+                .withOmittedSteps(optionalList(lab.get("omittedSteps"), JsonValue::string)));
         ManifestRules rules = new ManifestRules(manifest, place);
         List<String> problems = withTests ? rules.problems() : rules.problemsOfHead();
         if (!problems.isEmpty()) {
@@ -48,7 +51,7 @@ final class ManifestReader {
                 ? found.group().replaceAll("[^\\n]", " ")
                 : Matcher.quoteReplacement(found.group()));
         return parse(file.toString(), plain, json -> {
-            json.only("schema", "lab", "parts", "off");
+            json.only("schema", "lab", "parts", "off", "steps", "notes");
             require(json.get("schema"), Overrides.SCHEMA);
             require(json.get("lab"), lab.id());
             SortedMap<String, Integer> weights = new TreeMap<>();
@@ -56,8 +59,20 @@ final class ManifestReader {
                     .only(lab.parts().stream().map(LabManifest.Part::id).toArray(String[]::new))
                     .fields()
                     .forEach((id, weight) -> weights.put(id, points(weight))));
-            return new Overrides(lab, weights, new TreeSet<>(optionalList(json.get("off"), JsonValue::string)));
+            return new Overrides(
+                    lab, weights, new TreeSet<>(optionalList(json.get("off"), JsonValue::string)),
+                    json.get("steps").ifPresent().map(steps -> steps.list(JsonValue::string)),
+                    json.get("notes").ifPresent().map(notes -> fileBeside(file, notes)));
         });
+    }
+
+    private static Path fileBeside(Path file, JsonValue name) {
+        try {
+            return file.resolveSibling(name.string().replace('\\', '/'));
+        } catch (InvalidPathException e) {
+            name.expected("the path of a file");
+            return file;
+        }
     }
 
     /** The last three names of a path ({@code labs/chat/lab.json}): enough to find it, the same on every machine. */
@@ -81,7 +96,7 @@ final class ManifestReader {
         }
         lab.only(
                 "schema", "id", "title", "version", "contract", "studentPackage", "entry", "solution", "skeletonFloor",
-                "fuelPerTest", "design", "rules", "closed", "steps", "parts", "tests", "stress");
+                "fuelPerTest", "design", "rules", "closed", "steps", "omittedSteps", "parts", "tests", "stress");
         require(lab.get("schema"), LabManifest.SCHEMA);
         return new LabManifest(
                 lab.get("id").string(),
@@ -118,7 +133,7 @@ final class ManifestReader {
     private static LabManifest.Part part(JsonValue part) {
         part.only("id", "title", "points");
         return new LabManifest.Part(
-                part.get("id").string(), part.get("title").string(), 100 * points(part.get("points")));
+                part.get("id").string(), part.get("title").string(), hundredths(part.get("points")));
     }
 
     private static LabManifest.Test test(JsonValue test) {
@@ -128,7 +143,7 @@ final class ManifestReader {
                 test.get("part").string(),
                 test.get("title").string(),
                 word(test.get("visibility"), LabManifest.Visibility.values(), LabManifest.Visibility::word),
-                100 * points(test.get("points")),
+                hundredths(test.get("points")),
                 test.get("schedules").intValue(1, 1_000_000),
                 test.get("hint").string(),
                 word(test.get("feedback"), LabManifest.Feedback.values(), LabManifest.Feedback::word),
@@ -159,6 +174,11 @@ final class ManifestReader {
     /** Released versions read an empty string as the first value, so packs may rely on it. */
     private static <E> E word(JsonValue value, E[] values, Function<E, String> spelling) {
         return value.string().isEmpty() ? values[0] : value.oneOf(values, spelling);
+    }
+
+    /** Overrides can leave fractions of points in a published manifest. */
+    private static int hundredths(JsonValue value) {
+        return JUnitManifestJson.hundredths(value, BigDecimal.valueOf(LabManifest.MAX_POINTS / 100));
     }
 
     /** Whole points, at most those of a whole lab. */

@@ -44,6 +44,7 @@ final class ManifestWriter {
                 + optional("rules", guidance.rules().stream().map(ManifestWriter::rule).toList())
                 + (closed.isEmpty() ? "" : ",\n  \"closed\": [%s]".formatted(closed))
                 + optional("steps", guidance.steps().stream().map(ManifestWriter::step).toList())
+                + optional("omittedSteps", guidance.omitted().stream().map(PRETTY::toJson).toList())
                 + field("parts", lab.parts().stream().map(ManifestWriter::part).toList())
                 + field("tests", lab.tests().stream().map(ManifestWriter::test).toList())
                 + optional("stress", guidance.stress().stream().map(ManifestWriter::test).toList())
@@ -78,8 +79,8 @@ final class ManifestWriter {
     }
 
     private static String part(LabManifest.Part part) {
-        return "{ \"id\": %s, \"title\": %s, \"points\": %d }".formatted(
-                PRETTY.toJson(part.id()), PRETTY.toJson(part.title()), whole(part.points()));
+        return "{ \"id\": %s, \"title\": %s, \"points\": %s }".formatted(
+                PRETTY.toJson(part.id()), PRETTY.toJson(part.title()), JUnitManifestJson.decimal(part.points()));
     }
 
     private static String step(Step step) {
@@ -100,7 +101,7 @@ final class ManifestWriter {
         json.addProperty("part", test.part());
         json.addProperty("title", test.title());
         json.addProperty("visibility", test.visibility().word());
-        json.addProperty("points", whole(test.points()));
+        json.addProperty("points", JUnitManifestJson.decimal(test.points()));
         json.addProperty("schedules", test.schedules());
         json.addProperty("hint", test.hint());
         if (!test.hintFor().isEmpty()) {
@@ -128,12 +129,5 @@ final class ManifestWriter {
         return value instanceof JsonArray texts
                 ? texts.asList().stream().map(PRETTY::toJson).collect(Collectors.joining(", ", "[", "]"))
                 : PRETTY.toJson(value);
-    }
-
-    private static int whole(int hundredths) {
-        if (hundredths % 100 != 0) {
-            throw new IllegalArgumentException("lab.json states whole points, not " + hundredths + " hundredths");
-        }
-        return hundredths / 100;
     }
 }

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 
 /**
  * What an instructor wants otherwise than a lab states it (schema {@code assay/overrides/v1}): other weights of parts,
- * and tests that are not run.
+ * tests that are not run, the assigned steps, and notes for the handout.
  *
  * <p>A lab has 100 points all the same. The weights of all parts, those from here and the lab's own, are scaled to 100;
  * a part without a test that has points weighs nothing. In a part, the tests that are left share its points in
@@ -27,8 +27,12 @@ import java.util.stream.IntStream;
  * @param stated the lab as its manifest states it
  * @param parts new weights by part; parts that are not named keep their points as weight
  * @param off the ids of the tests that are not run
+ * @param steps the ids of the assigned steps; if absent, those steps are assigned that complete a part with points
+ * @param notes a Markdown file, which need not exist where the lab is only graded
  */
-public record Overrides(LabManifest stated, SortedMap<String, Integer> parts, SortedSet<String> off) {
+public record Overrides(
+        LabManifest stated, SortedMap<String, Integer> parts, SortedSet<String> off, Optional<List<String>> steps,
+        Optional<Path> notes) {
     /** The {@code schema} of every file of overrides that this grader reads. */
     public static final String SCHEMA = "assay/overrides/v1";
 
@@ -36,6 +40,12 @@ public record Overrides(LabManifest stated, SortedMap<String, Integer> parts, So
     public Overrides {
         parts = Collections.unmodifiableSortedMap(new TreeMap<>(parts));
         off = Collections.unmodifiableSortedSet(new TreeSet<>(off));
+        steps = steps.map(List::copyOf);
+    }
+
+    /** Overrides that name neither steps nor notes. */
+    public Overrides(LabManifest stated, SortedMap<String, Integer> parts, SortedSet<String> off) {
+        this(stated, parts, off, Optional.empty(), Optional.empty());
     }
 
     /**
@@ -60,6 +70,7 @@ public record Overrides(LabManifest stated, SortedMap<String, Integer> parts, So
 
     private List<String> problems(String place) {
         List<String> problems = new ArrayList<>();
+        steps.ifPresent(ids -> StepSelection.problems(stated, ids).forEach(problem -> problems.add(place + ": " + problem)));
         for (String id : off) {
             if (stated.test(id).isEmpty() && stated.rule(id).isEmpty()) {
                 List<String> known = stated.entries().stream().map(LabManifest.Test::id).toList();
@@ -74,6 +85,10 @@ public record Overrides(LabManifest stated, SortedMap<String, Integer> parts, So
                 problems.add(
                         "%s: part \"%s\" has weight %d, but none of its enabled tests has points; set its weight to 0"
                         .formatted(place, id, weight));
+            } else if (weight > 0 && !isAssigned(id)) {
+                stated.guidance().step(id).ifPresent(step -> problems.add(
+                        "%s: part \"%s\" has weight %d, but is not assigned; add \"%s\" to \"steps\", or remove the weight"
+                        .formatted(place, id, weight, step.id())));
             }
         });
         if (problems.isEmpty() && weights().stream().allMatch(weight -> weight == 0)) {
@@ -83,8 +98,26 @@ public record Overrides(LabManifest stated, SortedMap<String, Integer> parts, So
         return problems;
     }
 
-    /** The lab as it is graded. */
+    /** The lab as it is graded and published: with the assigned steps, and those that they need. */
     public LabManifest manifest() {
+        return new StepSelection(weighted(), steps).manifest();
+    }
+
+    /** A sentence for each step that students must write although it is not assigned. */
+    public List<String> neededSteps() {
+        return new StepSelection(weighted(), steps).explainNeeded();
+    }
+
+    boolean hasOnlyNotes() {
+        return notes.isPresent() && parts.isEmpty() && off.isEmpty() && steps.isEmpty();
+    }
+
+    private boolean isAssigned(String partId) {
+        return steps.isEmpty() || stated.guidance().step(partId).filter(step -> steps.get().contains(step.id())).isPresent();
+    }
+
+    /** The lab with its new points, and still with all steps. */
+    LabManifest weighted() {
         List<Integer> points = share(LabManifest.MAX_POINTS, weights());
         List<LabManifest.Part> theirParts = new ArrayList<>();
         SortedMap<String, Integer> worth = new TreeMap<>();
@@ -117,9 +150,11 @@ public record Overrides(LabManifest stated, SortedMap<String, Integer> parts, So
                         .toList());
     }
 
-    /** What is otherwise, for people: {@code part A weighs 40; without D2, E3}. */
+    /** What is otherwise, for people: {@code steps A, D; part A weighs 40; without D2, E3}. */
     public String words() {
         StringJoiner words = new StringJoiner("; ");
+        steps.map(ids -> stated.guidance().steps().stream().map(Step::id).filter(ids::contains).toList())
+                .ifPresent(ids -> words.add(StepSelection.names(ids)));
         parts.forEach((id, weight) -> words.add("part %s weighs %d".formatted(id, weight)));
         if (!off.isEmpty()) {
             words.add("without " + String.join(", ", off));
@@ -150,7 +185,7 @@ public record Overrides(LabManifest stated, SortedMap<String, Integer> parts, So
     /** The weights of all parts, in their order and in hundredths. */
     private List<Integer> weights() {
         return stated.parts().stream()
-                .map(part -> worthOfTests(part.id()) == 0
+                .map(part -> worthOfTests(part.id()) == 0 || !isAssigned(part.id())
                         ? 0
                         : Optional.ofNullable(parts.get(part.id())).map(weight -> 100 * weight).orElse(part.points()))
                 .toList();

@@ -31,7 +31,7 @@ final class StepRules {
     }
 
     private void check() {
-        if (steps.size() < MIN_STEPS) {
+        if (steps.size() + lab.guidance().omitted().size() < MIN_STEPS) {
             problems.add("\"steps\" has %d entries; declare at least %d, or remove the list"
                     .formatted(steps.size(), MIN_STEPS));
         }

@@ -202,11 +202,11 @@ class LabManifestTest {
         assertProblem(
                 GOOD.replace("\"version\": \"1\",", "\"versoin\": \"1\",")
                         .replace("\"schedules\": 4", "\"schedules\": 0")
-                        .replace("\"points\": 40 }", "\"points\": 40.5 }")
+                        .replace("\"points\": 40 }", "\"points\": 40.555 }")
                         .replace("\"visibility\": \"public\"", "\"visibility\": \"PUBLIC\""),
                 "labs/tiny/lab.json: versoin is not a known field; did you mean \"version\"?",
                 "labs/tiny/lab.json: version is missing; it must be a string in quotes",
-                "labs/tiny/lab.json: parts[\"B\"].points is 40.5; it must be a whole number from 0 to 100",
+                "labs/tiny/lab.json: parts[\"B\"].points is 40.555; it must be a number from 0 to 100 with at most two decimals",
                 "labs/tiny/lab.json: tests[\"P1\"].visibility is \"PUBLIC\"; it must be \"public\" or \"hidden\" or "
                         + "\"open\"",
                 "labs/tiny/lab.json: tests[\"A1\"].schedules is 0; it must be a whole number from 1 to 1000000");

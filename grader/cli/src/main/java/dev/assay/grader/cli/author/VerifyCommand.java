@@ -310,7 +310,7 @@ public final class VerifyCommand extends LabCommand {
                 }
             }
             VerifyReport report = verifier.verify(
-                    course.on(program.labFolders().lab(id)),
+                    course.on(program.labFolders().lab(id)).withAllSteps(),
                     options(),
                     (name, done, count) -> line.show("%s: %d of %d: %s".formatted(id, done, count, name)));
             // The handout shows runs of buggy solutions, which mean nothing until the lab passes.

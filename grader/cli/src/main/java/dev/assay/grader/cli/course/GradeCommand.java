@@ -280,7 +280,7 @@ public final class GradeCommand extends LabCommand {
                             : "warning: a test was stopped because it used far more CPU time than its instruction count explains.")
                             + " This score depends on the machine, so an instructor should review it.");
                 }
-                if (!path.startsWith("git:") && StudentProject.isOutdated(Path.of(path), onShelf.manifest())) {
+                if (!path.startsWith("git:") && StudentProject.isOutdated(Path.of(path), (publicTests ? onShelf : lab).manifest())) {
                     terminal.say("this project has another edition of the lab; `./assay update PACKAGE` updates it");
                 }
                 tellGitHub(content);

@@ -2,11 +2,9 @@ package dev.assay.grader.cli.publish;
 
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
-import dev.assay.grader.cli.support.LabNames;
 import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
-import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.platform.Classroom50Bundle;
 import dev.assay.grader.publish.platform.PackageSelfTest;
@@ -47,14 +45,16 @@ final class Classroom50Command extends LabCommand {
     @Mixin
     private SelfTestOption selfTest;
 
+    @Mixin
+    private OverridesOption overrides;
+
     @Override
     public Integer call() throws IOException {
-        OutputFolder.asked(spec, out);
         Installation program = program();
-        LabFolders labFolders = program.labFolders();
-        for (String id : LabNames.meant(labFolders, labIds)) {
-            Path folder = out.resolve(id);
-            Lab lab = announced(labFolders.lab(id));
+        List<Lab> labs = overrides.labs(program.labFolders(), labIds, terminal);
+        OutputFolder.asked(spec, out);
+        for (Lab lab : labs) {
+            Path folder = out.resolve(announced(lab).manifest().id());
             Bundle bundle = new Classroom50Bundle(program).of(lab);
             selfTest.run(new PackageSelfTest(program, bundle).withPublicTestsOnly(), List.of(lab), terminal);
             Classroom50Bundle.write(bundle, folder);

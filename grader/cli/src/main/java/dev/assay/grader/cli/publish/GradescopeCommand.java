@@ -9,6 +9,7 @@ import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
+import dev.assay.grader.lab.Overrides;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.platform.GradescopePackage;
 import dev.assay.grader.publish.platform.JavaRuntime;
@@ -71,7 +72,7 @@ final class GradescopeCommand extends LabCommand {
     @Option(
             names = "--overrides",
             paramLabel = "FILE",
-            description = "JSON file that changes the weights of parts or turns tests off, as for `assay grade`. It"
+            description = "JSON file that assigns steps, changes the weights of parts or turns tests off, as for `assay grade`. It"
                     + " needs exactly one LAB.")
     private Path overrides;
 
@@ -108,6 +109,10 @@ final class GradescopeCommand extends LabCommand {
         }
         if (overrides != null && labIds.size() != 1) {
             throw usage("--overrides needs exactly one LAB, because overrides apply to one lab");
+        }
+        if (overrides != null) {
+            Lab lab = program().labFolders().lab(labIds.getFirst());
+            OverridesOption.announce(lab.with(Overrides.read(overrides, lab.manifest())), terminal);
         }
         OutputFolder.asked(spec, out);
         Installation program = program();

@@ -2,7 +2,6 @@ package dev.assay.grader.cli.publish;
 
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
-import dev.assay.grader.cli.support.LabNames;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.publish.Bundle;
@@ -13,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -41,6 +41,9 @@ final class PracticeCommand extends LabCommand {
             description = "The pack's folder. Labs that were published there earlier are removed.")
     private Path out;
 
+    @Mixin
+    private OverridesOption overrides;
+
     @Override
     public Integer call() throws IOException {
         PublishedFolder folder = new PublishedFolder(out, ".practice-pack");
@@ -50,8 +53,8 @@ final class PracticeCommand extends LabCommand {
         }
         LabFolders labs = program().labFolders();
         Bundle program = new Bundle();
-        for (String id : LabNames.meant(labs, labIds.stream().distinct().toList())) {
-            Lab lab = announced(labs.lab(id));
+        for (Lab lab : overrides.labs(labs, labIds.stream().distinct().toList(), terminal)) {
+            String id = announced(lab).manifest().id();
             if (lab.withPublicTests().manifest().entries().isEmpty()) {
                 throw usage("%s has no public tests to practice with; make at least one test public".formatted(id));
             }

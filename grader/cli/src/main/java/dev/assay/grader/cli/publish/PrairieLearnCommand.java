@@ -3,7 +3,6 @@ package dev.assay.grader.cli.publish;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.FeedbackOption;
 import dev.assay.grader.cli.support.LabCommand;
-import dev.assay.grader.cli.support.LabNames;
 import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
@@ -52,13 +51,16 @@ final class PrairieLearnCommand extends LabCommand {
     @Mixin
     private SelfTestOption selfTest;
 
+    @Mixin
+    private OverridesOption overrides;
+
     @Override
     public Integer call() throws IOException {
-        OutputFolder.asked(spec, out);
         Installation program = program();
         LabFolders labFolders = program.labFolders();
-        List<Lab> labs = LabNames.meant(labFolders, labIds).stream().map(labFolders::lab).map(this::announced).toList();
-        Bundle bundle = new PrairieLearnCourse(program).of(labs, feedback.gradeOptions());
+        List<Lab> labs = overrides.labs(labFolders, labIds, terminal).stream().map(this::announced).toList();
+        OutputFolder.asked(spec, out);
+        Bundle bundle = new PrairieLearnCourse(program).of(labs, feedback.gradeOptions(), overrides.file());
         selfTest.run(new PackageSelfTest(program, bundle, PrairieLearnCourse.SHARED), labs, terminal);
         PrairieLearnCourse.write(bundle, out);
         terminal.out().println(out.resolve("serverFilesCourse").resolve("assay"));

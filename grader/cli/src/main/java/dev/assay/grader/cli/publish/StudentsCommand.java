@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -38,7 +39,7 @@ import picocli.CommandLine.Parameters;
         },
         exitCodeList = {
             "0:The packages were written.",
-            "2:The lab does not exist, or other files in the output folder would be overwritten.",
+            "2:The lab does not exist, the overrides are invalid, or other files in the output folder would be overwritten.",
             "4:A lab is invalid, or a file could not be written."
         },
         footer = {
@@ -76,6 +77,9 @@ final class StudentsCommand extends LabCommand {
     @Option(names = "--no-stress", description = "Do not include the stress tests that `assay stress` runs.")
     private boolean noStress;
 
+    @Mixin
+    private OverridesOption overrides;
+
     @Override
     public Integer call() throws IOException {
         Installation program = program();
@@ -91,14 +95,15 @@ final class StudentsCommand extends LabCommand {
         if (allowsOwn && earlier.isEmpty()) {
             throw usage("--allow-own: none of these labs builds on an earlier lab; remove the option");
         }
-        for (String id : meant) {
+        for (Lab lab : overrides.labs(labFolders, labIds, terminal)) {
+            String id = lab.manifest().id();
             StudentPackage.Contents contents = new StudentPackage.Contents(openTests, !noStress);
             Bundle earlierLab = new Bundle();
             if (earlier.containsKey(id)) {
                 new ProgramFiles(earlierLab, StudentPackage.HOME + "/").addPublic(earlier.get(id));
             }
             Path folder = out.resolve(id);
-            Bundle project = new StudentPackage(program, announced(labFolders.lab(id)), contents)
+            Bundle project = new StudentPackage(program, announced(lab), contents)
                     .bundle(earlierLab, Edition.in(folder));
             PublishedFolder published = published(id);
             published.clear(StudentPackage.HOME);

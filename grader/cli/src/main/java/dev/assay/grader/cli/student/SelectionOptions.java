@@ -62,6 +62,11 @@ final class SelectionOptions {
         if (part == null) {
             return tests;
         }
+        if (lab.guidance().omitted().contains(part)) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--part: step %s is not assigned; choose one of %s".formatted(part, choices(lab)));
+        }
         Optional<Step> step = step(lab);
         List<String> ofPart = lab.entries().stream()
                 .filter(test ->

@@ -6,8 +6,10 @@ import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.ProgramFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -17,6 +19,8 @@ import java.util.UUID;
 public final class PrairieLearnCourse {
     /** Where the program is in the course's folder. */
     public static final String SHARED = "serverFilesCourse/assay/";
+
+    private static final String OVERRIDES = "overrides.json";
 
     private final Installation installation;
 
@@ -29,6 +33,11 @@ public final class PrairieLearnCourse {
      */
     public static void write(Bundle bundle, Path course) throws IOException {
         BuiltProgram.forget(course.resolve(SHARED));
+        for (String path : bundle.items().keySet()) {
+            if (path.endsWith("/tests/lab")) {
+                Files.deleteIfExists(course.resolve(path).resolveSibling(OVERRIDES));
+            }
+        }
         bundle.writeFolder(course);
     }
 
@@ -36,8 +45,9 @@ public final class PrairieLearnCourse {
      * The questions and their grader. Hidden tests are among the files; students never see these folders.
      *
      * @param gradeOptions further options for {@code assay grade}: plain words, which the shell takes as they are
+     * @param overrides the checked overrides file of the only lab
      */
-    public Bundle of(List<Lab> labs, List<String> gradeOptions) throws IOException {
+    public Bundle of(List<Lab> labs, List<String> gradeOptions, Optional<Path> overrides) throws IOException {
         Bundle bundle = new Bundle();
         ProgramFiles program = new BuiltProgram(installation).addTo(bundle, SHARED, labs);
         bundle.add(SHARED + "unfinished.json", PackageTemplate.text("prairielearn-unfinished.json"));
@@ -52,6 +62,9 @@ public final class PrairieLearnCourse {
             bundle.add(question + "info.json", info.replace("@uuid@", uuid.toString()));
             bundle.add(question + "question.html", PackageTemplate.text("prairielearn-question.html", lab.manifest()));
             bundle.add(question + "tests/lab", id + "\n");
+            if (overrides.isPresent()) {
+                bundle.add(question + "tests/" + OVERRIDES, Files.readAllBytes(overrides.get()));
+            }
             program.addWhole(lab);
         }
         return bundle;

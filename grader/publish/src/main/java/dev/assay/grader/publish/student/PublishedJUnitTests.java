@@ -25,16 +25,16 @@ import java.util.stream.Stream;
 record PublishedJUnitTests(LabManifest manifest, TestJar jar) {
     static PublishedJUnitTests of(Lab lab, boolean opensHiddenTests) {
         TestJar open = TestJar.read(lab.publicJar());
-        LabManifest stated = lab.manifest();
+        LabManifest assigned = lab.manifest();
         if (!opensHiddenTests) {
-            return new PublishedJUnitTests(stated, open);
+            return new PublishedJUnitTests(assigned, open);
         }
         TestJar all = open.with(TestJar.read(lab.hiddenJar()));
-        Set<String> closed = stated.tests().stream()
-                .filter(stated.guidance()::isClosed)
+        Set<String> closed = lab.stated().tests().stream()
+                .filter(lab.stated().guidance()::isClosed)
                 .flatMap(PublishedJUnitTests::classes)
                 .collect(Collectors.toSet());
-        List<Test> opened = stated.tests().stream()
+        List<Test> opened = assigned.tests().stream()
                 .filter(test -> test.isHidden()
                         && Collections.disjoint(
                                 needs(classes(test).toList(), all).keySet(), closed))
@@ -45,9 +45,11 @@ record PublishedJUnitTests(LabManifest manifest, TestJar jar) {
         sources.keySet().retainAll(classes.keySet().stream().map(all::sourceOf).toList());
         SortedMap<String, byte[]> resources = new TreeMap<>(all.resources());
         if (!closed.isEmpty()) {
-            resources.keySet().removeIf(path -> sources.values().stream().noneMatch(text -> names(text, path, stated)));
+            resources
+                    .keySet()
+                    .removeIf(path -> sources.values().stream().noneMatch(text -> names(text, path, assigned)));
         }
-        return new PublishedJUnitTests(stated.opening(opened), open.with(new TestJar(classes, sources, resources)));
+        return new PublishedJUnitTests(assigned.opening(opened), open.with(new TestJar(classes, sources, resources)));
     }
 
     /** Whether a source names a resource. Cases in different folders often share a file name, such as 1.in. */

@@ -40,16 +40,16 @@ final class PublishedTests {
     private final LabManifest manifest;
 
     PublishedTests(Lab lab, StudentPackage.Contents contents) throws IOException {
-        LabManifest stated = lab.manifest();
+        LabManifest assigned = lab.manifest();
         all.putAll(entries(lab.publicJar()));
         kept.addAll(all.keySet());
         if (contents.hasOpenTests()) {
             all.putAll(entries(lab.hiddenJar()));
         }
-        List<Test> opened = contents.hasOpenTests() ? openable(stated) : List.of();
-        manifest = (contents.hasStress() ? stated : stated.withoutStressTests()).opening(opened);
+        List<Test> opened = contents.hasOpenTests() ? openable(assigned, lab.stated()) : List.of();
+        manifest = (contents.hasStress() ? assigned : assigned.withoutStressTests()).opening(opened);
         if (!contents.hasStress()) {
-            Set<String> folders = stated.guidance().stress().stream()
+            Set<String> folders = lab.stated().guidance().stress().stream()
                     .map(test -> folder(file(test)))
                     .collect(Collectors.toSet());
             kept.removeIf(name -> folders.contains(folder(name)));
@@ -79,9 +79,9 @@ final class PublishedTests {
     }
 
     /** The tests with points, except closed ones and those whose classes use a closed test's class. */
-    private List<Test> openable(LabManifest lab) {
-        Set<String> closed = lab.tests().stream()
-                .filter(lab.guidance()::isClosed)
+    private List<Test> openable(LabManifest lab, LabManifest whole) {
+        Set<String> closed = whole.tests().stream()
+                .filter(whole.guidance()::isClosed)
                 .map(PublishedTests::file)
                 .collect(Collectors.toSet());
         List<Test> openable = lab.tests().stream()

@@ -7,9 +7,9 @@ import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
-import dev.assay.grader.lab.RuleText;
 import dev.assay.grader.lab.SuppliedTests;
 import dev.assay.grader.pack.JUnitSources;
+import dev.assay.grader.publish.AssignedHandout;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.ProgramFiles;
 import dev.assay.grader.skeleton.Skeleton;
@@ -71,6 +71,8 @@ public final class StudentPackage {
     private final Lab lab;
     private final Contents contents;
     private final String readmeSection;
+    private final String courseDetails;
+    private final UnassignedTests unassigned;
 
     /**
      * What the instructor puts into a package besides the public tests.
@@ -93,15 +95,22 @@ public final class StudentPackage {
 
     /** The same with other contents. */
     public StudentPackage(Installation installation, Lab lab, Contents contents) {
-        this(installation, lab, contents, "");
+        this(installation, lab, contents, "", "");
     }
 
     /** The same with Markdown added to the end of the README. */
     public StudentPackage withReadmeSection(String markdown) {
-        return new StudentPackage(installation, lab, contents, markdown);
+        return new StudentPackage(installation, lab, contents, markdown, courseDetails);
     }
 
-    private StudentPackage(Installation installation, Lab lab, Contents contents, String readmeSection) {
+    /** The same with Markdown at the top of the README and the handout, such as the deadline and how to submit. */
+    public StudentPackage withCourseDetails(String markdown) {
+        return new StudentPackage(installation, lab, contents, readmeSection, markdown);
+    }
+
+    private StudentPackage(Installation installation, Lab lab, Contents contents, String readmeSection, String courseDetails) {
+        this.courseDetails = courseDetails;
+        this.unassigned = new UnassignedTests(lab);
         this.readmeSection = readmeSection;
         this.installation = installation;
         this.lab = lab;
@@ -154,11 +163,11 @@ public final class StudentPackage {
                     && path.startsWith(TESTS)
                     && !tests.hasSource(path.substring(TESTS.length()));
             if (!NOT_FROM_SKELETON.contains(path) && !isLeftOut) {
-                bundle.add(path, file.getValue());
+                addSource(bundle, path, file.getValue());
             }
         }
         addOpenSources(bundle, tests);
-        bundle.add("README.md", filled(resource("README.md.template")) + readmeSection);
+        bundle.add("README.md", readme(resource("README.md.template")));
         addProgram(bundle, tests.manifest(), tests.jar());
         addPages(bundle);
         return bundle;
@@ -172,20 +181,20 @@ public final class StudentPackage {
         Skeleton skeleton = new Skeleton(installation, lab.manifest().id());
         skeleton.files(HOME).forEach((path, text) -> {
             if (!NOT_FROM_SKELETON.contains(path) && !path.startsWith(TESTS)) {
-                bundle.add(path, text);
+                addSource(bundle, path, text);
             }
         });
         bundle.add("pom.xml", skeleton.junitPom(libraries, JUnitSources.LIBRARIES, "${project.basedir}/" + HOME));
-        tests.jar().sources().forEach((path, text) -> bundle.add(TESTS + path, text));
+        tests.jar().sources().forEach((path, text) -> addSource(bundle, TESTS + path, text));
         boolean hidesTests = tests.manifest().tests().stream().anyMatch(LabManifest.Test::isHidden);
         boolean hasGoals = !lab.manifest().goals().isEmpty();
         boolean isTesting = lab.manifest().gradesOnlyStudentTests();
-        bundle.add("README.md", filled(resource("junit-README.md.template")
+        bundle.add("README.md", readme(resource("junit-README.md.template")
                 .replace("@contents@", isTesting ? "the code to test" : "code to complete, the tests,")
                 .replace("@run@", isTesting ? "your tests" : "them")
                 .replace("@steps@", resource(isTesting ? "testing-steps.md.template" : "junit-steps.md.template"))
                 .replace("@graded@", isTesting ? "`src/test/java`" : hasGoals ? "`src/main/java` and `src/test/java`" : "`src/main/java`")
-                .replace("@points@", isTesting ? GOALS : (hidesTests ? SOME_HIDDEN : NONE_HIDDEN) + (hasGoals ? " " + GOALS : ""))) + readmeSection);
+                .replace("@points@", isTesting ? GOALS : (hidesTests ? SOME_HIDDEN : NONE_HIDDEN) + (hasGoals ? " " + GOALS : ""))));
         Bundle jar = new Bundle();
         tests.jar().entries().forEach(jar::add);
         addProgram(bundle, tests.manifest(), jar.zipped());
@@ -215,6 +224,18 @@ public final class StudentPackage {
         return bundle;
     }
 
+    private String readme(String template) {
+        return AssignedHandout.belowTitle(filled(template), courseDetails) + readmeSection;
+    }
+
+    private void addSource(Bundle bundle, String path, String text) {
+        if (path.endsWith(".java")) {
+            bundle.add(path, path.startsWith(TESTS) ? unassigned.disabledIn(text) : UnassignedTodos.removedFrom(text, lab));
+        } else {
+            bundle.add(path, text);
+        }
+    }
+
     /** Adds Assay with the lab, once the tests' sources are in the bundle. */
     private void addProgram(Bundle bundle, LabManifest manifest, byte[] tests) throws IOException {
         bundle.add(".gitattributes", resource("gitattributes.template"));
@@ -241,7 +262,7 @@ public final class StudentPackage {
         if (contents.hasOpenTests() && Files.isDirectory(hidden)) {
             new Bundle().addAll("", hidden).items().forEach((path, source) -> {
                 if (tests.hasSource(path) && !bundle.items().containsKey(TESTS + path)) {
-                    bundle.add(TESTS + path, source.bytes());
+                    addSource(bundle, TESTS + path, new String(source.bytes(), StandardCharsets.UTF_8));
                 }
             });
         }
@@ -282,7 +303,10 @@ public final class StudentPackage {
             pages.put(page, guide(page));
         }
         if (hasHandout()) {
-            pages.put(handout(), RuleText.addedTo(Files.readString(sources().resolve(handout())), lab.manifest()));
+            Path source = sources().resolve(handout());
+            AssignedHandout assigned = AssignedHandout.of(lab, Files.exists(source) ? Files.readString(source) : "", courseDetails);
+            pages.put(handout(), assigned.markdown());
+            assigned.images().forEach(bundle::add);
             String figures = "handouts/figures/%s/".formatted(lab.manifest().id());
             if (Files.isDirectory(sources().resolve(figures))) {
                 bundle.addAll(figures, sources().resolve(figures));
@@ -330,7 +354,7 @@ public final class StudentPackage {
 
     /** A lab that is still being written may be tried by students before its handout is. */
     private boolean hasHandout() {
-        return Files.exists(sources().resolve(handout()));
+        return Files.exists(sources().resolve(handout())) || lab.notes().isPresent();
     }
 
     private byte[] launcher(String name, String lineEnd, Bundle withJars) throws IOException {

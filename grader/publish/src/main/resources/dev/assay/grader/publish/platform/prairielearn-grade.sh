@@ -13,6 +13,9 @@ mkdir -p "$root/results"
 cp "$program/unfinished.json" "$results"
 
 set -- grade "$(cat "$root/tests/lab")" "$root/student/submission.zip" --formats prairielearn --out "$scratch"@options@
+if [ -f "$root/tests/overrides.json" ]; then
+    set -- "$@" --overrides "$root/tests/overrides.json"
+fi
 if [ -f "$program/course.key" ]; then
     # Everybody in this container can read it there; Assay takes a key only from a file that is ours alone.
     (umask 077 && cat "$program/course.key" > "$scratch/course.key")

@@ -1,0 +1,63 @@
+package dev.assay.grader.publish;
+
+import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.RuleText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.commonmark.node.Heading;
+import org.commonmark.node.Link;
+
+/**
+ * A handout as students get it, both in their project and on the site.
+ *
+ * @param images the images of the instructor's notes, by their paths in a project or a site
+ */
+public record AssignedHandout(String markdown, Map<String, byte[]> images) {
+    /**
+     * Applies a lab's overrides and notes to its handout, and adds its code rules and goals.
+     *
+     * @param source the author's Markdown; empty if the lab has no handout
+     * @param courseDetails Markdown that precedes the notes, such as the deadline; may be empty
+     * @throws InvalidLab if the notes are missing or cannot be published
+     */
+    public static AssignedHandout of(Lab lab, String source, String courseDetails) {
+        Map<String, byte[]> images = new TreeMap<>();
+        String notes = lab.notes()
+                .map(file -> new InstructorNotes(file, images).markdown())
+                .orElse("");
+        String whole = source.isEmpty() ? "# " + lab.manifest().title() + "\n" : source;
+        String selected = lab.overrides().isPresent() ? HandoutSelection.apply(lab, whole) : whole;
+        String text = RuleText.addedTo(belowTitle(belowTitle(selected, notes), courseDetails), lab.manifest());
+        return new AssignedHandout(selected.equals(whole) ? text : withoutLostLinks(text, whole), images);
+    }
+
+    /** A page with a section inserted after its title, or at its start if it does not start with one. */
+    public static String belowTitle(String page, String section) {
+        if (section.isBlank()) {
+            return page;
+        }
+        MarkdownSource source = new MarkdownSource(page);
+        String inserted = section.stripTrailing() + "\n\n---\n";
+        if (source.blocks().isEmpty()
+                || !(source.blocks().getFirst() instanceof Heading title && title.getLevel() == 1)) {
+            return inserted + "\n" + page;
+        }
+        source.replace(title, source.text(title) + "\n\n" + inserted);
+        return source.edited();
+    }
+
+    /** Turns the links to removed sections into text. */
+    private static String withoutLostLinks(String text, String whole) {
+        MarkdownSource source = new MarkdownSource(text);
+        List<String> lost = new ArrayList<>(new MarkdownSource(whole).anchors());
+        lost.removeAll(source.anchors());
+        source.all(Link.class).stream()
+                .filter(link ->
+                        lost.stream().anyMatch(anchor -> link.getDestination().equals("#" + anchor)))
+                .forEach(link -> source.replace(link, source.content(link)));
+        return source.edited();
+    }
+}

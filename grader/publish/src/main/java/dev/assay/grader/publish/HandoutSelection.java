@@ -1,0 +1,149 @@
+package dev.assay.grader.publish;
+
+import dev.assay.grader.handout.StepLists;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.Step;
+import dev.assay.grader.score.Points;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.commonmark.ext.gfm.tables.TableBlock;
+import org.commonmark.node.BulletList;
+import org.commonmark.node.FencedCodeBlock;
+import org.commonmark.node.Heading;
+import org.commonmark.node.LinkReferenceDefinition;
+import org.commonmark.node.Node;
+
+/** Gives a handout's source the steps, points and tests of a lab with overrides. */
+final class HandoutSelection {
+    private static final Pattern STEP_HEADING = Pattern.compile("Step (\\w+(?:[-.]\\w+)*)");
+    private static final Pattern FROM_MANIFEST = Pattern.compile("- \\*\\*(Points|Public tests|Stress tests):");
+
+    private final Lab lab;
+    private final List<String> omitted;
+    private final MarkdownSource source;
+
+    private HandoutSelection(Lab lab, String handout) {
+        this.lab = lab;
+        this.omitted = lab.manifest().guidance().omitted();
+        this.source = new MarkdownSource(handout);
+    }
+
+    static String apply(Lab lab, String handout) {
+        HandoutSelection selection = new HandoutSelection(lab, handout);
+        selection.source.blocks().forEach(selection::select);
+        selection.source.all(TableBlock.class).forEach(selection::fillTable);
+        return selection.source.edited();
+    }
+
+    private void select(Node block) {
+        Node next = block.getNext();
+        Matcher condition = StepLists.WITH_STEPS.matcher(source.text(block));
+        Optional<String> step = listedStep(block);
+        if (block instanceof Heading heading && isOmitted(heading)) {
+            remove(heading);
+        } else if (condition.matches()
+                && next != null
+                && Stream.of(condition.group(1).split(" ", -1)).anyMatch(omitted::contains)) {
+            remove(block);
+            remove(next);
+        } else if (step.isPresent() && next instanceof BulletList) {
+            lab.manifest()
+                    .guidance()
+                    .step(step.get())
+                    .ifPresentOrElse(kept -> fillList(next, kept), () -> remove(next));
+        } else if (!omitted.isEmpty()
+                && source.text(block).startsWith("<!-- run: check")
+                && next instanceof FencedCodeBlock output) {
+            // The progress and the totals around the example's failures are those of the whole lab.
+            source.replace(
+                    output,
+                    Stream.of(output.getLiteral().strip().split("\n\n", -1))
+                            .filter(paragraph -> paragraph.startsWith("✗") || paragraph.startsWith("    "))
+                            .collect(Collectors.joining("\n\n", "```console\n$ ./assay check\n…\n", "\n```")));
+        }
+    }
+
+    private Optional<String> listedStep(Node block) {
+        return Optional.of(StepLists.STEP.matcher(source.text(block)))
+                .filter(Matcher::matches)
+                .map(step -> step.group(1));
+    }
+
+    /** A section belongs to the steps whose lists it has, or else to the step in its heading. */
+    private boolean isOmitted(Heading heading) {
+        List<String> listed =
+                section(heading).flatMap(block -> listedStep(block).stream()).toList();
+        Matcher named = STEP_HEADING.matcher(source.content(heading));
+        return listed.isEmpty() ? named.lookingAt() && omitted.contains(named.group(1)) : omitted.containsAll(listed);
+    }
+
+    private static Stream<Node> section(Heading heading) {
+        return Stream.iterate(
+                heading.getNext(),
+                block -> block != null && !(block instanceof Heading other && other.getLevel() <= heading.getLevel()),
+                Node::getNext);
+    }
+
+    private void remove(Node block) {
+        source.remove(block);
+        if (block instanceof Heading heading) {
+            section(heading)
+                    .filter(inner -> !(inner instanceof LinkReferenceDefinition))
+                    .forEach(source::remove);
+        }
+    }
+
+    private void fillList(Node list, Step step) {
+        // The generated list ends at the first empty line, but in Markdown it can continue with the author's items.
+        List<String> old = source.text(list).lines().toList();
+        List<String> lines = new ArrayList<>(old.stream()
+                .takeWhile(
+                        line -> !line.isBlank() && !FROM_MANIFEST.matcher(line).lookingAt())
+                .toList());
+        if (step.parts().isEmpty()
+                && !lab.stated()
+                        .guidance()
+                        .step(step.id())
+                        .orElseThrow()
+                        .parts()
+                        .isEmpty()) {
+            lines.add("- **Points:** none, but a later step needs this code");
+        }
+        lines.addAll(StepLists.pointsAndTests(lab.manifest(), step));
+        old.stream().dropWhile(line -> !line.isBlank()).forEach(lines::add);
+        source.replace(list, String.join("\n", lines));
+    }
+
+    /** A table of parts has their ids in its first column, and a column "points". */
+    private void fillTable(TableBlock table) {
+        int column = MarkdownSource.children(table.getFirstChild().getFirstChild()).stream()
+                .map(cell -> plain(cell).toLowerCase(Locale.ROOT))
+                .toList()
+                .indexOf("points");
+        for (Node row : MarkdownSource.children(table.getLastChild())) {
+            Predicate<LabManifest.Part> isNamed = part -> part.id().equals(plain(row.getFirstChild()));
+            if (column > 0 && lab.stated().parts().stream().anyMatch(isNamed)) {
+                lab.manifest().parts().stream()
+                        .filter(isNamed)
+                        .findFirst()
+                        .ifPresentOrElse(
+                                part -> source.replace(
+                                        MarkdownSource.children(row).get(column),
+                                        " " + Points.words(part.points()) + " "),
+                                () -> source.removeRow(row));
+            }
+        }
+    }
+
+    private String plain(Node cell) {
+        return source.content(cell).replaceAll("[*_`]", "").strip();
+    }
+}
