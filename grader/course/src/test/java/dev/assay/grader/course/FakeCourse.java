@@ -49,6 +49,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
@@ -99,7 +100,8 @@ public final class FakeCourse implements AutoCloseable {
 
     /** Ten percent a day, for at most five days. */
     public static Policy policy(Policy.Attempts attempts, String due) {
-        return new Policy(attempts, Duration.ZERO, 0, 0, 10, 5, Map.of(LAB, ZonedDateTime.parse(due)), Map.of());
+        return new Policy(
+                attempts, Duration.ZERO, 0, 0, 10, 5, Map.of(LAB, ZonedDateTime.parse(due)), Map.of(), Set.of());
     }
 
     public Path write(String path, String text) throws IOException {

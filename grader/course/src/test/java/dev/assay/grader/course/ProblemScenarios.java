@@ -344,6 +344,17 @@ record ProblemScenarios(FakeCourse course) {
                     update(ROSTER, "'bo': {'excused': ['kvv']}");
                     edit("\"labs\": {", "\"labs\": {\"kvs\": {\"due\": \"2020-10-01 12:00\"}, ");
                 };
+            case UNKNOWN_SECTION -> () -> update(ROSTER + ", 'sectionDue': {'Tue': '2020-10-08 12:00'}", "");
+            case UNCLEAR_SECTION, SECTION_WITHOUT_DEADLINE ->
+                () -> {
+                    course.write("class.csv", "student,section\nada,Tue\nbo,\ncy,Wed\n");
+                    cause(ProblemType.UNKNOWN_SECTION);
+                };
+            case RENAMED_ASSIGNMENT ->
+                () -> {
+                    update();
+                    edit("\"kv\": {", "\"kv-a\": {\"lab\": \"kv\", ");
+                };
             case ITEM_SPELLED_TWICE -> () -> rubric("ada,report,5,x\nbo,report,5,x\nbo,reprot,3,x");
             case SIMILAR_ITEMS -> () -> rubric("ada,report,5,x\nbo,report,5,x\nbo,report draft,3,x");
             case IGNORED_COLUMNS ->

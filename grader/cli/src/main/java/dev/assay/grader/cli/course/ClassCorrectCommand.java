@@ -49,7 +49,7 @@ final class ClassCorrectCommand extends LabCommand {
     @Parameters(paramLabel = "STUDENT", description = "The student's id, as listed by `assay class status`.")
     private String student;
 
-    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id.")
+    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id or assignment's name.")
     private String labId;
 
     @Option(
@@ -89,7 +89,7 @@ final class ClassCorrectCommand extends LabCommand {
             names = "--submission",
             paramLabel = "DIGEST",
             description = "The start of the submission's digest, as shown in score.json (default: the latest"
-                    + " submission).")
+                    + " submission, or the one that counts for a checkpoint).")
     private String digest;
 
     @Option(names = "--group", description = "Apply the correction to every member of the student's group.")
@@ -106,7 +106,7 @@ final class ClassCorrectCommand extends LabCommand {
         try (Gradebook grades = store.openExisting()) {
             Person person = store.person(grades, student, labId);
             student = person.id();
-            Attempt meant = meant(own(grades));
+            Attempt meant = meant(grades, own(grades));
             Set<String> ids = (isForGroup ? SubmissionOption.group(store, grades.ledger(), labId, person) : List.of(person))
                     .stream().map(Person::id).collect(Collectors.toSet());
             Map<String, Attempt> before = withSources(grades, meant, ids);
@@ -143,9 +143,9 @@ final class ClassCorrectCommand extends LabCommand {
         return own;
     }
 
-    private Attempt meant(List<Attempt> own) {
+    private Attempt meant(Gradebook grades, List<Attempt> own) {
         if (digest == null) {
-            return own.getLast();
+            return MarksOption.countedInCheckpoint(store, grades, labId, student).orElse(own.getLast());
         }
         List<Attempt> found = own.stream().filter(one -> one.digest().startsWith(digest)).toList();
         if (digest.isBlank() || found.stream().map(Attempt::digest).distinct().count() != 1) {

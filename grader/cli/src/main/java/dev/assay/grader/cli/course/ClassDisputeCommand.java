@@ -5,7 +5,9 @@ import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.grading.Assignment;
 import dev.assay.grader.course.grading.Dispute;
+import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.lab.Capability;
@@ -13,6 +15,7 @@ import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -46,7 +49,7 @@ final class ClassDisputeCommand extends LabCommand {
     @Parameters(index = "1", paramLabel = "TEST", description = "The id of the disputed test.")
     private String testId;
 
-    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id.")
+    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id or assignment's name.")
     private String labId;
 
     @Mixin
@@ -65,7 +68,8 @@ final class ClassDisputeCommand extends LabCommand {
     @Override
     public Integer call() throws IOException {
         Installation program = program();
-        Lab lab = course.on(program.labFolders().lab(labId), store.course());
+        Assignment assignment = store.assignment(labId, program, course);
+        Lab lab = assignment.lab();
         if (lab.manifest().test(testId).isEmpty()) {
             throw usage("%s has no test \"%s\"; score.json lists the lab's tests".formatted(labId, testId));
         }
@@ -73,7 +77,10 @@ final class ClassDisputeCommand extends LabCommand {
                 Grader grader = grader(program, terminal::say)) {
             GradingSettings.of(lab).differences(grades, labId).forEach(one -> store.say(labId + ": " + one));
             String id = store.person(grades, student, labId).id();
-            Dispute dispute = Dispute.over(lab, id, grades.ledger().counted(labId, id), testId, grades.store(), grader);
+            List<Attempt> attempts = MarksOption.countedInCheckpoint(store, grades, labId, id)
+                    .map(List::of)
+                    .orElseGet(() -> grades.ledger().counted(labId, id));
+            Dispute dispute = Dispute.over(assignment, id, attempts, testId, grades.store(), grader);
             dispute.evidence().writeZip(out, "");
             terminal.out().println(dispute.isTheSame()
                     ? "The new result is identical, byte for byte."

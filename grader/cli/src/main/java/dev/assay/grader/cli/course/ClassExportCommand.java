@@ -289,6 +289,7 @@ final class ClassExportCommand extends LabCommand {
         for (String lab : labs) {
             String title = Optional.ofNullable(column)
                     .or(() -> term.settings(lab).column())
+                    .or(() -> Optional.of(lab).filter(name -> !ledger.labOf(name).equals(name)))
                     .or(() -> ledger.attempts(lab).stream().findFirst().map(one -> one.score().labTitle()))
                     .orElse(lab);
             if (columns.put(title, released(term, lab)) != null) {

@@ -44,7 +44,7 @@ import picocli.CommandLine.Option;
         },
         footer = "  assay class feedback --lab raft-election --submissions submissions.zip --out feedback")
 final class ClassFeedbackCommand extends LabCommand {
-    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id.")
+    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id or assignment's name.")
     private String labId;
 
     @Option(
@@ -86,7 +86,7 @@ final class ClassFeedbackCommand extends LabCommand {
         }
         Installation program = program();
         try (Gradebook grades = store.openGraded()) {
-            Lab lab = program.labFolders().lab(labId);
+            Lab lab = program.labFolders().lab(grades.ledger().labOf(labId));
             boolean isFull = grades.ledger().course().filter(CourseFile::isFullFeedback).isPresent();
             FeedbackLevel chosen = level != null ? level : isFull ? FeedbackLevel.FULL : FeedbackLevel.STANDARD;
             List<Mark> all = marks.termWith(store, grades, labId).releasedMarks(labId);

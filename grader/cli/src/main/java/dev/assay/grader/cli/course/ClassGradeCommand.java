@@ -7,6 +7,7 @@ import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.grading.Assignment;
 import dev.assay.grader.course.grading.ClassGrading;
 import dev.assay.grader.course.grading.ClassGrading.Result;
 import dev.assay.grader.course.grading.ClassGrading.Status;
@@ -60,7 +61,7 @@ import picocli.CommandLine.Option;
             "  assay class grade --lab raft-election --submissions roster.csv     # columns student and path"
         })
 final class ClassGradeCommand extends LabCommand {
-    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id.")
+    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id or assignment's name.")
     private String labId;
 
     @Option(
@@ -135,7 +136,8 @@ final class ClassGradeCommand extends LabCommand {
         }
         int atOnce = jobs.count(spec);
         Installation program = programForGrading(Set.of());
-        Lab lab = course.on(program.labFolders().lab(labId), store.course());
+        Assignment assignment = store.assignment(labId, program, course);
+        Lab lab = assignment.lab();
         store.course().filter(file -> !file.labs().isEmpty() && file.lab(labId).isEmpty()).ifPresent(file -> {
             throw usage("%s is not a lab of this course (%s); add it to labs in %s"
                     .formatted(labId, String.join(", ", file.labs().keySet()), file.file()));
@@ -143,7 +145,7 @@ final class ClassGradeCommand extends LabCommand {
         ProgressLine line = new ProgressLine(terminal, execution.isVerbose);
         try (Gradebook grades = store.open();
                 Grader grader = graderForClass(program, line::announce)) {
-            ClassGrading grading = new ClassGrading(lab, grader, grades.store());
+            ClassGrading grading = new ClassGrading(assignment, grader, grades.store());
             Imports imports = new Imports(
                     grades, labId, LabIntake.of(lab), uploads -> grading.receive(uploads, atOnce));
             try (UploadFinder finder = find(imports, grades, lab)) {
@@ -151,7 +153,7 @@ final class ClassGradeCommand extends LabCommand {
                 Ledger before = grades.ledger();
                 GradeEffect effect = new GradeEffect(store, grades);
                 prepare(grades, finder);
-                ClassUpdate.recordSettings(store.course(), grades, lab, grader, program, store::say);
+                ClassUpdate.recordSettings(store.course(), grades, assignment, grader, program, store::say);
                 Imports.Added added = imports.add(finder, store.name(submissions), zone(grades));
                 List<Result> results = execution.grade(grading, added.work(), atOnce, isAnew, line);
                 effect.print();

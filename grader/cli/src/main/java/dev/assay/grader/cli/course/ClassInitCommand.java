@@ -7,6 +7,7 @@ import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
+import dev.assay.grader.cli.support.LabPacks;
 import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.model.CourseFile;
@@ -20,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,8 +59,9 @@ final class ClassInitCommand extends LabCommand {
 
     @Option(
             names = "--lab",
-            paramLabel = "LAB[=DUE]",
-            description = "A lab's id and, optionally, its deadline. Repeat the option for each lab.")
+            paramLabel = "[NAME:]LAB[=DUE]",
+            description = "A lab's id and, optionally, its deadline. Repeat the option for each lab. To assign a lab"
+                    + " more than once, give each assignment a name.")
     private List<String> labs = List.of();
 
     @Option(
@@ -111,15 +114,18 @@ final class ClassInitCommand extends LabCommand {
                     + " to the URL instead");
         }
         Path folder = file.toAbsolutePath().normalize().getParent();
+        LabFolders known = program().labFolders();
         try {
             String text = new GsonBuilder()
                             .setPrettyPrinting()
                             .serializeNulls()
                             .disableHtmlEscaping()
                             .create()
-                            .toJson(json(folder))
+                            .toJson(json(folder, known))
                     + "\n";
-            CourseJson.parse(file, text);
+            CourseJson.parse(file, text).nameCollision(known.ids()).ifPresent(message -> {
+                throw usage(message);
+            });
             OutputFolder out = new OutputFolder(folder);
             out.write(CourseFile.SCHEMA_FILE, CourseJson.schema());
             out.write(file.getFileName().toString(), text.getBytes(StandardCharsets.UTF_8));
@@ -148,7 +154,7 @@ final class ClassInitCommand extends LabCommand {
                 courseKey);
     }
 
-    private JsonObject json(Path folder) throws IOException, UnusableDataException {
+    private JsonObject json(Path folder, LabFolders known) throws IOException, UnusableDataException {
         JsonObject json = new JsonObject();
         json.addProperty("$schema", CourseFile.SCHEMA_FILE);
         json.addProperty("schema", CourseFile.SCHEMA);
@@ -162,6 +168,15 @@ final class ClassInitCommand extends LabCommand {
         JsonArray lists = new JsonArray();
         classLists.forEach(list -> lists.add(Place.name(folder, list)));
         json.add("classList", lists);
+        // A pack elsewhere may have another path on each machine that uses this file.
+        JsonArray packs = new JsonArray();
+        LabPacks.places(spec).stream()
+                .map(pack -> pack.toAbsolutePath().normalize())
+                .filter(pack -> pack.startsWith(folder))
+                .forEach(pack -> packs.add(pack.equals(folder) ? "." : Place.name(folder, pack)));
+        if (!packs.isEmpty()) {
+            json.add("packs", packs);
+        }
         JsonObject rules = rules();
         json.add("attempts", rules.has("attempts") ? rules.get("attempts") : new JsonPrimitive("best"));
         JsonObject late = object(rules, "late");
@@ -172,21 +187,41 @@ final class ClassInitCommand extends LabCommand {
             late.addProperty("percentPerDay", percentPerDay);
         }
         json.add("late", late);
-        LabFolders known = program().labFolders();
+
         JsonObject byLab = new JsonObject();
         object(rules, "due")
                 .entrySet()
                 .forEach(due -> object(byLab, due.getKey()).add("due", due.getValue()));
+        Map<String, String> given = new HashMap<>();
         for (String lab : labs) {
             String[] parts = lab.split("=", 2);
-            known.lab(parts[0]);
-            JsonObject settings = object(byLab, parts[0]);
+            List<String> names = List.of(parts[0].split(":", 2));
+            String name = names.getFirst();
+            String id = names.getLast();
+            known.lab(id);
+            if (!given.computeIfAbsent(name, _ -> lab).equals(lab)) {
+                throw usage(("--lab names %s twice; give each checkpoint its own name, as in --lab \"part-1:%s=DUE\""
+                                + " --lab \"part-2:%s=DUE\"")
+                        .formatted(name, id, id));
+            }
+            JsonObject settings = object(byLab, name);
+            if (!name.equals(id)) {
+                settings.addProperty("lab", id);
+            }
             if (parts.length > 1 || !settings.has("due")) {
                 settings.addProperty("due", parts.length > 1 ? parts[1] : null);
             }
         }
         submissions.forEach((lab, path) -> {
-            known.lab(lab);
+            if (!given.containsKey(lab)) {
+                known.lab(lab);
+                if (byLab.keySet().stream()
+                        .anyMatch(name -> new JsonPrimitive(lab)
+                                .equals(object(byLab, name).get("lab")))) {
+                    throw usage(
+                            "--submissions: %s is assigned under another name; use the name from --lab".formatted(lab));
+                }
+            }
             object(byLab, lab).addProperty("submissions", Place.name(folder, path));
         });
         for (String lab : byLab.keySet()) {

@@ -54,7 +54,7 @@ final class ClassQuestionsCommand extends LabCommand {
     private static final String LIST = ".assay-questions";
     private static final int MOST_CHARS = 200;
 
-    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id.")
+    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id or assignment's name.")
     private String labId;
 
     @Option(
@@ -99,7 +99,7 @@ final class ClassQuestionsCommand extends LabCommand {
             throw usage("--out: " + objection.get());
         }
         Installation program = program();
-        Lab lab = course.on(program.labFolders().lab(labId), store.course());
+        Lab lab = store.assignment(labId, program, course).lab();
         ProgressLine line = new ProgressLine(terminal, false);
         try (Gradebook grades = store.openExisting();
                 Questioner questioner = new Questioner(program, lab, line::announce)) {

@@ -5,6 +5,7 @@ import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.terminal.ProgressLine;
+import dev.assay.grader.course.grading.Assignment;
 import dev.assay.grader.course.grading.ClassGrading.Status;
 import dev.assay.grader.course.grading.Regrading;
 import dev.assay.grader.course.grading.Regrading.Change;
@@ -45,7 +46,7 @@ final class ClassRegradeCommand extends LabCommand {
     private static final int MOST_CHARS = 60;
     private static final int MOST_WORDS = 200;
 
-    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id.")
+    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id or assignment's name.")
     private String labId;
 
     @Mixin
@@ -60,7 +61,8 @@ final class ClassRegradeCommand extends LabCommand {
     @Override
     public Integer call() throws IOException {
         Installation program = program();
-        Lab lab = course.on(program.labFolders().lab(labId), store.course());
+        Assignment assignment = store.assignment(labId, program, course);
+        Lab lab = assignment.lab();
         ProgressLine line = new ProgressLine(terminal, verbose);
         try (Gradebook grades = store.openExisting();
                 Grader grader = new Grader(program, line::announce)) {
@@ -70,9 +72,9 @@ final class ClassRegradeCommand extends LabCommand {
             }
             settings.differences(grades, labId).forEach(one -> store.say(labId + ": " + one));
             GradeEffect effect = new GradeEffect(store, grades);
-            ClassUpdate.recordSettings(store.course(), grades, lab, grader, program, store::say);
+            ClassUpdate.recordSettings(store.course(), grades, assignment, grader, program, store::say);
             AtomicInteger troubles = new AtomicInteger();
-            List<Change> changes = new Regrading(lab, grader, grades.store())
+            List<Change> changes = new Regrading(assignment, grader, grades.store())
                     .run(
                             grades.ledger().submissions(labId).values().stream()
                                     .flatMap(List::stream)

@@ -78,14 +78,15 @@ final class ClassReportCommand extends LabCommand {
     private String labPage(Gradebook grades) throws IOException {
         List<Mark> all = marks.of(store, grades, labId);
         List<Attempt> attempts = grades.ledger().attempts(labId);
-        String title = attempts.isEmpty() ? labId : attempts.getFirst().score().labTitle();
-        return new ClassReport(title, attempts, all, matrix(), grades.similarity(labId), isAnonymous)
+        String title = attempts.isEmpty() ? labId : attempts.getFirst().score().labTitle()
+                + (grades.ledger().labOf(labId).equals(labId) ? "" : " (" + labId + ")");
+        return new ClassReport(title, attempts, all, matrix(grades.ledger().labOf(labId)), grades.similarity(labId), isAnonymous)
                 .html(grades.ledger().latestByGroup(labId));
     }
 
     /** Where somebody has written down which test catches which known mistake. */
-    private Optional<KillMatrix> matrix() throws IOException {
-        Optional<Path> table = LabPacks.asBuilt(spec).sources(labId).map(checkout -> KillMatrix.file(checkout, labId));
+    private Optional<KillMatrix> matrix(String id) throws IOException {
+        Optional<Path> table = LabPacks.asBuilt(spec).sources(id).map(checkout -> KillMatrix.file(checkout, id));
         return table.isPresent() && Files.isRegularFile(table.get())
                 ? KillMatrix.read(Files.readString(table.get()))
                 : Optional.empty();

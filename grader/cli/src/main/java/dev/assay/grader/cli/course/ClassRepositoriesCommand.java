@@ -40,7 +40,7 @@ import picocli.CommandLine.Option;
         },
         footer = "  assay class repositories --lab raft-election --course github/grading")
 final class ClassRepositoriesCommand extends LabCommand {
-    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id.")
+    @Option(names = "--lab", paramLabel = "LAB", required = true, description = "The lab's id or assignment's name.")
     private String labId;
 
     @Mixin

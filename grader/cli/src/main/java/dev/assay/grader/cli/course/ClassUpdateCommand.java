@@ -9,16 +9,17 @@ import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.github.GitHub;
 import dev.assay.grader.course.github.LabRepositories;
+import dev.assay.grader.course.grading.Assignment;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.workflow.ClassUpdate;
 import dev.assay.grader.course.workflow.CourseDatabase;
 import dev.assay.grader.lab.Installation;
-import dev.assay.grader.lab.Lab;
 import dev.assay.grader.report.WorkflowCommands;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -113,10 +114,10 @@ final class ClassUpdateCommand extends LabCommand {
                     .formatted(course.file()));
         }
         String place = store.place();
-        Installation program = programForGrading(course.labs().keySet());
-        List<Lab> labs = course.labs().keySet().stream()
-                .map(id -> CourseChoices.withoutOptions(spec)
-                        .on(program.labFolders().lab(id), store.course()))
+        Installation program = programForGrading(
+                course.labs().keySet().stream().map(course::labOf).collect(Collectors.toSet()));
+        List<Assignment> labs = course.labs().keySet().stream()
+                .map(name -> store.assignment(name, program, CourseChoices.withoutOptions(spec)))
                 .toList();
         if (isRestored) {
             new CourseDatabase(course, place, store::say).acceptRestored();

@@ -3,6 +3,7 @@ package dev.assay.grader.cli.course;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.read.PolicyJson;
@@ -59,6 +60,15 @@ final class MarksOption {
             options.say("final grades are shown without a policy: " + unfit.getMessage());
         }
         return underCourseFile(options, store);
+    }
+
+    /** The attempt that counts for a checkpoint, whose latest one may be work for the next; empty for other labs. */
+    static Optional<Attempt> countedInCheckpoint(StoreOption options, Gradebook store, String labId, String studentId) {
+        return store.ledger().course().filter(course -> !course.otherCheckpoints(labId).isEmpty())
+                .flatMap(_ -> underCourseFile(options, store).marks(labId).stream()
+                        .filter(mark -> mark.student().id().equals(studentId))
+                        .findFirst())
+                .flatMap(Mark::attempt);
     }
 
     private static Optional<String> forgottenPolicy(Gradebook store) {

@@ -1,7 +1,9 @@
 package dev.assay.grader.cli.course;
 
+import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.LabPacks;
 import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.grading.Assignment;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Place;
 import dev.assay.grader.course.people.ClassList;
@@ -14,6 +16,7 @@ import dev.assay.grader.course.update.CourseFolder;
 import dev.assay.grader.course.update.Gradebook;
 import dev.assay.grader.course.workflow.CourseDatabase;
 import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.NearName;
 import dev.assay.grader.report.WorkflowCommands;
 import java.io.IOException;
@@ -33,7 +36,7 @@ import picocli.CommandLine.Spec;
  * The course file and the store, which every command about a class needs. An option wins over an environment variable,
  * and that wins over the course file.
  */
-final class StoreOption {
+final class StoreOption implements LabPacks.OfCourse {
     private static final String VARIABLE = "ASSAY_STORE";
     private static final String DEFAULT = "class.db";
 
@@ -77,6 +80,30 @@ final class StoreOption {
             }
         }
         return Optional.ofNullable(course);
+    }
+
+    @Override
+    public List<Path> coursePacks() {
+        return course().map(CourseFile::packs).orElse(List.of());
+    }
+
+    /**
+     * The assignment that {@code --lab} names.
+     *
+     * @throws ParameterException if the course assigns that lab only under other names
+     */
+    Assignment assignment(String name, Installation program, CourseChoices choices) {
+        List<String> names = namesFor(name);
+        if (!names.contains(name)) {
+            throw usage("the course assigns %s as %s; pass an assignment's name to --lab"
+                    .formatted(name, String.join(" and ", names)));
+        }
+        return new Assignment(name, choices.assigned(program.labFolders(), name, course()));
+    }
+
+    /** The names of a lab's assignments; the text itself if it is not the id of an assigned lab. */
+    List<String> namesFor(String text) {
+        return course().map(file -> file.assignmentsOf(text)).filter(names -> !names.isEmpty()).orElse(List.of(text));
     }
 
     /** The course file's settings for a lab; empty if there are none. */
@@ -179,6 +206,11 @@ final class StoreOption {
     }
 
     private Gradebook withLists(String where) throws IOException {
+        course().filter(file -> file.labs().values().stream().anyMatch(lab -> lab.lab().isPresent()))
+                .flatMap(file -> file.nameCollision(installedLabs()))
+                .ifPresent(message -> {
+                    throw usage(message);
+                });
         check(where);
         Gradebook store = connect(where);
         boolean isReady = false;

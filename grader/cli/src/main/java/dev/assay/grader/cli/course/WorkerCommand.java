@@ -5,7 +5,6 @@ import dev.assay.grader.UserFacingException;
 import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
-import dev.assay.grader.cli.support.LabNames;
 import dev.assay.grader.cli.support.SandboxLevelOption;
 import dev.assay.grader.course.grading.ClassGrading;
 import dev.assay.grader.course.grading.GradingQueue;
@@ -84,10 +83,10 @@ public final class WorkerCommand extends LabCommand {
                 terminal.say("nothing was graded: " + tooLow.get());
                 return ExitCode.TROUBLE;
             }
-            Map<Kind, ClassGrading> labs = LabNames.meant(program.labFolders(), wanted).stream()
-                    .map(id -> new ClassGrading(
-                            course.on(program.labFolders().lab(id), store.course()), grader, grades.store()))
-                    .collect(Collectors.toMap(ClassGrading::kind, one -> one));
+            Map<Kind, ClassGrading> labs = (wanted.isEmpty() ? program.labFolders().requireIds() : wanted).stream()
+                    .flatMap(text -> store.namesFor(text).stream())
+                    .map(name -> new ClassGrading(store.assignment(name, program, course), grader, grades.store()))
+                    .collect(Collectors.toMap(ClassGrading::kind, one -> one, (first, _) -> first));
             GradingQueue queue = new GradingQueue(grades.store(), labs.keySet());
             Set<GradingQueue.Job> failed = ConcurrentHashMap.newKeySet();
             GradingQueue.Work work = queue.work(atOnce, job -> {

@@ -26,6 +26,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Calculates one student's final grade in one lab, and records each step. */
 public final class Calculation {
@@ -76,8 +78,7 @@ public final class Calculation {
             Collection<String> labs,
             List<Student> students,
             BiFunction<String, Student, Standing> standings) {
-        Comparator<String> byDeadline = Comparator.comparing(
-                lab -> policy.due().containsKey(lab) ? policy.due().get(lab).toInstant() : Instant.MAX);
+        Comparator<String> byDeadline = Comparator.comparing(policy::dueOrNever);
         List<Mark> marks = new ArrayList<>();
         Map<String, Integer> spent = new HashMap<>();
         for (String lab : labs.stream()
@@ -103,8 +104,8 @@ public final class Calculation {
         List<Candidate> all = standing.attempts().stream()
                 .map(attempt -> candidate(attempt, freeDaysLeft))
                 .toList();
-        Optional<Candidate> chosen =
-                all.stream().filter(one -> one.daysLate() <= policy.mostDays()).reduce(choice());
+        Optional<Candidate> chosen = choose(
+                all.stream().filter(one -> one.daysLate() <= policy.mostDays()).toList());
         // Work that came too late is mentioned if it would have mattered.
         Optional<Candidate> tooLate = all.stream()
                 .filter(one -> one.daysLate() > policy.mostDays())
@@ -167,6 +168,28 @@ public final class Calculation {
                 standing, List.copyOf(steps), deadline.map(ZonedDateTime::toInstant), hasTooLateWork, false);
     }
 
+    /** A late push to a shared repository may be work for another checkpoint, so it counts only if it raises the grade. */
+    private Optional<Candidate> choose(List<Candidate> candidates) {
+        Predicate<Candidate> isLatePush = one -> one.daysLate() > 0 && isShared(one.attempt());
+        return Stream.concat(
+                        candidates.stream().filter(isLatePush.negate()).reduce(choice()).stream(),
+                        candidates.stream().filter(isLatePush).sorted(Comparator.comparing(Candidate::time)))
+                .reduce((kept, next) -> worth(next) > worth(kept) ? next : kept);
+    }
+
+    private boolean isShared(Attempt attempt) {
+        return policy.checkpoints().contains(labId) && LabChecks.isCommit(attempt);
+    }
+
+    /** The hundredths of a point that an attempt would add to the final grade. */
+    private int worth(Candidate candidate) {
+        return standing.setGrade().isPresent() ? 0 : scaled(candidate);
+    }
+
+    private int scaled(Candidate candidate) {
+        return (int) Math.round((double) candidate.points() * standing.lab().testPoints() / LabManifest.MAX_POINTS);
+    }
+
     private BinaryOperator<Candidate> choice() {
         return switch (policy.attempts()) {
             case BEST ->
@@ -184,6 +207,11 @@ public final class Calculation {
         int free = attempt.points() == 0 || policy.lossPerDay() == 0
                 ? 0
                 : Math.min(late, Math.min(policy.mostFreeDays(), freeDaysLeft));
+        Candidate candidate = penalized(attempt, late, free);
+        return isShared(attempt) && worth(candidate) == 0 ? penalized(attempt, late, 0) : candidate;
+    }
+
+    private Candidate penalized(Attempt attempt, int late, int free) {
         return new Candidate(attempt, late, free, (int) Math.min(PERCENT, (long) (late - free) * policy.lossPerDay()));
     }
 
@@ -195,7 +223,10 @@ public final class Calculation {
                 describe(attempt)
                         + (attempts == 1
                                 ? ""
-                                : ", the " + policy.attempts().name().toLowerCase(Locale.ROOT) + " of " + attempts),
+                                : isShared(attempt)
+                                        ? ", one of " + attempts + "; a late push counts only if it raises the grade"
+                                        : ", the " + policy.attempts().name().toLowerCase(Locale.ROOT) + " of "
+                                                + attempts),
                 source(attempt)));
         add(
                 Step.SCORE,
@@ -232,7 +263,7 @@ public final class Calculation {
         }
         int testPoints = standing.lab().testPoints();
         if (testPoints != LabManifest.MAX_POINTS) {
-            int scaled = (int) Math.round((double) chosen.points() * testPoints / LabManifest.MAX_POINTS);
+            int scaled = scaled(chosen);
             add(
                     Step.SCALE,
                     StoredScore.points(testPoints),
@@ -281,8 +312,8 @@ public final class Calculation {
     /** The later of the policy's deadline and the platform's; empty if neither has one. */
     private Optional<ZonedDateTime> deadline() {
         int extraDays = exceptions.extraDays().getOrDefault(labId, 0);
-        Optional<ZonedDateTime> due = Optional.ofNullable(
-                        exceptions.due().getOrDefault(labId, policy.due().get(labId)))
+        Optional<ZonedDateTime> due = Optional.ofNullable(exceptions.due().get(labId))
+                .or(() -> policy.regularDue(student.id(), labId))
                 .map(time -> standing.isLocalClock() ? time.withZoneSameLocal(ZoneOffset.UTC) : time);
         if (due.isEmpty()) {
             return standing.deadline().map(time -> time.atZone(ZoneOffset.UTC).plusDays(extraDays));
@@ -308,7 +339,10 @@ public final class Calculation {
                                 ? ownField("due")
                                 : exceptions.extraDays().containsKey(labId)
                                         ? ownField("extraDays")
-                                        : policyFile + ", due")));
+                                        : policyFile
+                                                + (exceptions.sectionDue().containsKey(labId)
+                                                        ? ", sectionDue"
+                                                        : ", due"))));
     }
 
     /** How late work at this time would be for the student of a final grade. */

@@ -248,7 +248,7 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
         }
     }
 
-    private static boolean isCommit(Attempt submission) {
+    static boolean isCommit(Attempt submission) {
         return submission.origin().startsWith("git:")
                 || (submission.stored().line() == 0
                         && Identifier.parse(submission.stored().account()).kind() == Identifier.Kind.GITHUB);
@@ -271,7 +271,7 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                                 run.source().name(),
                                 Released.ZONES.of(
                                         run.source().name(), run.source().zone(), zone))));
-        Optional.ofNullable(policy.due().get(labId)).ifPresent(due -> {
+        policy.regularDue(mark.student().id(), labId).ifPresent(due -> {
             if (standing.isLocalClock()) {
                 problems.note(
                         ProblemType.ASSUMED_TIME_ZONE, labId, due.getZone().getId());

@@ -263,6 +263,22 @@ public enum ProblemType {
             Reach.LAB_ATTEMPTS,
             "an exception has no effect; use an id that `assay class status` lists"),
     UNKNOWN_LAB(Kind.INEFFECTIVE, Reach.ATTEMPTS, "a rule has no effect; fix the lab's id"),
+    UNKNOWN_SECTION(
+            Kind.INEFFECTIVE,
+            Reach.LAB_ATTEMPTS,
+            "no student is in a section that has a deadline; fix its name in sectionDue, or add a column named section"
+                    + " to the file that classList names"),
+    UNCLEAR_SECTION(
+            Kind.CONFLICTING,
+            Reach.ATTEMPTS,
+            "the student's deadline is unclear; fix their section in the class list or set their own due, or accept the"
+                    + " problem to use their sections' latest deadline, or the lab's if they have no section"),
+    RENAMED_ASSIGNMENT(
+            Kind.STALE,
+            Reach.LAB_ATTEMPTS,
+            "the lab was graded under another name, whose attempts, corrections and other actions do not carry over;"
+                    + " restore that name, or repeat the actions that still apply and accept the problem"),
+    SECTION_WITHOUT_DEADLINE("these sections are not in sectionDue, so the lab's deadline applies to them"),
     ASSUMED_RUBRIC(
             "the rubric is not declared, so Assay assumes this formula; check the proposed items, and paste them into the lab in the course file"),
     UNTOUCHED_TEMPLATE("no submission, because the repository still has the template's sources"),

@@ -93,8 +93,16 @@ final class PushChecks {
                     .findFirst()
                     .ifPresent(push -> checkAttempt(mark, attempt, push, attempts));
         }
-        List<Item> changes =
-                own.stream().filter(item -> item.kind() != Kind.UNCHANGED).toList();
+        boolean isFinal = hasLaterCheckpoint()
+                && mark.daysLate() == 0
+                && mark.attempt()
+                        .filter(one ->
+                                one.hasPoints() && one.points() >= one.score().max())
+                        .isPresent();
+        List<Item> changes = own.stream()
+                .filter(item -> !(isFinal && isLate(mark, item.push())))
+                .filter(item -> item.kind() != Kind.UNCHANGED)
+                .toList();
         if (!changes.isEmpty()) {
             checkChanges(mark, changes);
         }
@@ -115,6 +123,11 @@ final class PushChecks {
                     Evidence.of(repository.id(), repository.readVersion()));
         }
         for (Push.Branch branch : ledger.ungradedBranches(labId, repository)) {
+            if (hasLaterCheckpoint()
+                    && isLate(mark, branch.pushedAt())
+                    && onTimeBranch(mark).isEmpty()) {
+                continue; // The later checkpoint reports this branch.
+            }
             boolean hasNoPoints = mark.reached() == 0;
             // A deleted branch has probably been merged if the default branch changed after it.
             boolean isFollowed = pushes.getOrDefault(student.id(), List.of()).stream()
@@ -189,9 +202,11 @@ final class PushChecks {
                 type -> problems.add(type, labId, mark.student(), "commit " + commit, Released.COMMIT.of(commit));
         boolean isCounted = mark.attempt().equals(Optional.of(attempt));
         boolean isLast = policy.attempts() == Policy.Attempts.LAST;
-        boolean couldCount = isLast
-                ? mark.submittedAt().filter(push.pushedAt()::isBefore).isEmpty()
-                : mark.daysLate() > 0 || attempt.points() > mark.reached();
+        boolean couldCount = policy.checkpoints().contains(labId)
+                ? couldRaise(mark, attempt)
+                : isLast
+                        ? mark.submittedAt().filter(push.pushedAt()::isBefore).isEmpty()
+                        : mark.daysLate() > 0 || attempt.points() > mark.reached();
         if (isLate(mark, push) && !push.isRecorded() && (isCounted || couldCount)) {
             add.accept(ProblemType.UNRECORDED_PUSH);
         }
@@ -215,6 +230,22 @@ final class PushChecks {
                         .noneMatch(id -> id.value().equalsIgnoreCase(push.pusher()))) {
             addPusher(ProblemType.UNKNOWN_PUSHER, mark, push);
         }
+    }
+
+    /** Whether an attempt could raise the grade if it were on time, and is the first late one with that many points. */
+    private boolean couldRaise(Mark mark, Attempt attempt) {
+        return attempt.points() > (mark.daysLate() > 0 ? 0 : mark.reached())
+                && mark.basis().standing().attempts().stream()
+                        .takeWhile(other -> !other.equals(attempt))
+                        .filter(other -> isLate(mark, other.submittedAt()))
+                        .allMatch(other -> other.points() < attempt.points());
+    }
+
+    /** Whether students go on to work for a later checkpoint in this lab's repositories. */
+    private boolean hasLaterCheckpoint() {
+        return ledger.course().stream()
+                .flatMap(course -> course.otherCheckpoints(labId).stream())
+                .anyMatch(other -> policy.dueOrNever(other).isAfter(policy.dueOrNever(labId)));
     }
 
     /** Names a branch whose work may have been finished on time, but did not reach the default branch on time. */
@@ -242,6 +273,10 @@ final class PushChecks {
         String detail = "commit %s by %s".formatted(Submission.abbreviate(push.commit()), push.pusher())
                 + onTimeBranch(mark).map(branch -> "; " + branch).orElse("");
         problems.add(type, labId, mark.student(), detail, Evidence.of(push.commit()));
+    }
+
+    private boolean isLate(Mark mark, Optional<Instant> time) {
+        return time.filter(one -> Calculation.daysLate(policy, mark, one) > 0).isPresent();
     }
 
     private boolean isLate(Mark mark, Push push) {

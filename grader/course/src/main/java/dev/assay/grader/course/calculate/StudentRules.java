@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 
 /** The exceptions and set grades of a course, under the ids of the students whom their texts name. */
 final class StudentRules {
+    private final Ledger ledger;
     private final ClassList people;
     private final Collection<String> labs;
     private final Problems problems;
@@ -29,7 +30,8 @@ final class StudentRules {
     private final Policy policy;
 
     /** @param labs the ids that a rule may name */
-    StudentRules(Ledger ledger, Policy stated, Collection<String> labs, Problems problems) {
+    StudentRules(Ledger ledger, Policy stated, Sections sections, Collection<String> labs, Problems problems) {
+        this.ledger = ledger;
         people = ledger.classList();
         this.labs = labs;
         this.problems = problems;
@@ -92,10 +94,14 @@ final class StudentRules {
                             days.getOrDefault(id, Map.of()),
                             due.getOrDefault(id, Map.of()),
                             excusedFrom,
-                            credit.getOrDefault(id, Map.of())));
+                            credit.getOrDefault(id, Map.of()),
+                            sections.deadlines(person)));
             students.get(id).due().forEach((lab, time) -> {
                 boolean hasDays = students.get(id).extraDays().containsKey(lab);
-                if (hasDays || time.isBefore(stated.due().getOrDefault(lab, time))) {
+                ZonedDateTime regular = students.get(id)
+                        .sectionDue()
+                        .getOrDefault(lab, stated.due().getOrDefault(lab, time));
+                if (hasDays || time.isBefore(regular)) {
                     problems.add(
                             ProblemType.CONTRADICTORY_RULES,
                             lab,
@@ -121,7 +127,11 @@ final class StudentRules {
                 stated.lossPerDay(),
                 stated.mostDays(),
                 stated.due(),
-                students);
+                students,
+                ledger.course().stream()
+                        .flatMap(course -> course.labs().keySet().stream()
+                                .filter(name -> !course.otherCheckpoints(name).isEmpty()))
+                        .collect(Collectors.toUnmodifiableSet()));
     }
 
     private <T> void put(
@@ -153,6 +163,11 @@ final class StudentRules {
     }
 
     private String unknownLab(String field, String labId) {
+        List<String> names = ledger.replacements(labId);
+        if (!names.isEmpty()) {
+            return "%s lists \"%s\", which the course assigns as %s"
+                    .formatted(field, labId, String.join(" and ", names));
+        }
         return "%s lists the unknown lab \"%s\"%s".formatted(field, labId, NearName.question(labId, labs));
     }
 

@@ -59,12 +59,18 @@ public final class Term {
         listed.keySet().stream()
                 .filter(lab -> listed.get(lab).withholdsDoubtful())
                 .forEach(known::add);
-        StudentRules rules = new StudentRules(ledger, stated, known, found);
+        known.removeIf(lab -> !ledger.replacements(lab).isEmpty());
+        Sections sections = new Sections(ledger, stated);
+        StudentRules rules = new StudentRules(ledger, stated, sections, known, found);
         policy = rules.policy();
 
         Map<String, ManualPoints> manual = new HashMap<>();
         for (String lab : labsWithPoints(rules)) {
-            if (!listed.containsKey(lab) && ledger.runs(lab).stream().anyMatch(Run::hasCourseSubmissions)) {
+            if (!listed.containsKey(lab)
+                    && (ledger.runs(lab).stream().anyMatch(Run::hasCourseSubmissions)
+                            || !ledger.labOf(lab).equals(lab)
+                            || !ledger.replacements(lab).isEmpty())) {
+                checkRename(lab, found);
                 found.note(ProblemType.REMOVED_LAB, "", lab);
             } else {
 
@@ -93,12 +99,22 @@ public final class Term {
                     .toList();
             LabChecks checks = new LabChecks(ledger, policy, lab, found);
             checks.checkGrades(calculated);
+            sections.check(lab, calculated, policy, found);
             marks.forEach(checks::checkMaximum);
             manual.get(lab).check(calculated, settings(lab));
             labs().stream().takeWhile(other -> !other.equals(lab)).forEach(manual.get(lab)::checkReuse);
             people.checkGroups(lab);
         });
         problems = found.all();
+    }
+
+    /** An assignment that was first read after another one of its lab was last read may be that one under a new name. */
+    private void checkRename(String removed, Problems found) {
+        long lastRun =
+                ledger.runs(removed).stream().mapToLong(Run::number).max().orElse(0);
+        ledger.replacements(removed).stream()
+                .filter(name -> ledger.runs(name).stream().allMatch(run -> run.number() > lastRun))
+                .forEach(name -> found.add(ProblemType.RENAMED_ASSIGNMENT, name, "", removed, Evidence.of(removed)));
     }
 
     private Set<String> labsWithPoints(StudentRules rules) {
@@ -216,15 +232,23 @@ public final class Term {
         return Calculation.daysLate(policy, mark, time);
     }
 
+    /** Whether an assignment shares its repositories, so that a late push counts only if it raises the grade. */
+    public boolean isCheckpoint(String labId) {
+        return policy.checkpoints().contains(labId);
+    }
+
     /** Whether the best attempt counts, and not the last. */
     public boolean countsBestAttempt() {
         return policy.attempts() == Policy.Attempts.BEST;
     }
 
-    /** The last moments that are on time in a lab, for the class and for students with extensions; earliest first. */
+    /** The last moments that are on time in a lab, for the class, sections and students with extensions; earliest first. */
     public List<Instant> cutoffs(String labId) {
         return Stream.concat(
-                        Stream.ofNullable(policy.due().get(labId)).map(due -> due.toInstant()),
+                        Stream.concat(
+                                        Stream.ofNullable(policy.due().get(labId)),
+                                        settings(labId).sectionDue().values().stream())
+                                .map(due -> due.toInstant()),
                         marks(labId).stream().flatMap(mark -> mark.basis().deadline().stream()))
                 .map(time -> time.plus(policy.grace()))
                 .distinct()

@@ -38,6 +38,9 @@ final class PushStatus {
         if (term.isTooLate(late.getFirst())) {
             return "This code is %s late and does not count.".formatted(days);
         }
+        if (term.isCheckpoint(marks.getFirst().labId())) {
+            return "This is %s late, and counts only if it raises your grade.".formatted(days);
+        }
         return term.countsBestAttempt()
                 ? "This attempt is %s late. Your best attempt counts.".formatted(days)
                 : "This code is accepted as an attempt, %s late.".formatted(days);

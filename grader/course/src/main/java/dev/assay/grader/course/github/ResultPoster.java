@@ -21,6 +21,7 @@ import dev.assay.grader.score.Points;
 import dev.assay.grader.score.Scorecard;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -59,6 +60,9 @@ public final class ResultPoster {
     private final DateTimeFormatter times;
     private final Set<Submission.Key> ungraded;
 
+    /** Until then, the pushes to a shared repository are work for an earlier checkpoint. */
+    private final Instant release;
+
     /** The feedback for a push, and the status without remarks, which identifies the comment. */
     private record Feedback(Status score, Attempt attempt, boolean isFirst) {}
 
@@ -81,11 +85,20 @@ public final class ResultPoster {
         audience = course.isFullFeedback() ? Audience.STUDENT_FULL : Audience.STUDENT;
         times = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'xxx", Locale.ROOT)
                 .withZone(course.zone().orElse(ZoneOffset.UTC));
+        release = course.publications()
+                .get(lab.labId())
+                .release()
+                .filter(_ -> term.isCheckpoint(lab.labId()))
+                .map(ZonedDateTime::toInstant)
+                .orElse(Instant.MIN);
         ungraded = ledger.ungraded(lab.labId()).stream().map(Submission::key).collect(Collectors.toSet());
     }
 
     /** Queues what is new. After a regrade, each student's latest push and the one that counts get their new scores. */
     public void enqueue(Consumer<String> say) {
+        if (github.host().now().isBefore(release)) {
+            return;
+        }
         Map<Long, GitHub.Repository> remotes = new HashMap<>();
         Set<Long> stored = ledger.repositories(lab.labId()).stream()
                 .map(Push.Repository::id)
@@ -154,7 +167,9 @@ public final class ResultPoster {
                 Priority priority = i == items.size() - 1
                         ? Priority.LATEST_STATUS
                         : isCounted ? Priority.COUNTED_STATUS : Priority.OLDER_STATUS;
-                enqueuePush(remote, item, disclosures.get(i), priority, attempts, marks);
+                if (priority != Priority.OLDER_STATUS || !push.pushedAt().isBefore(release)) {
+                    enqueuePush(remote, item, disclosures.get(i), priority, attempts, marks);
+                }
             }
         }
     }
@@ -274,7 +289,8 @@ public final class ResultPoster {
         if (isMissing) {
             Scorecard card = view.apply(
                     audience, ScoreJson.read(store.scoreJson(feedback.attempt().grade())));
-            String markdown = CommitComment.of(feedback.score(), card, audience, times.format(push.pushedAt()));
+            String markdown = CommitComment.of(feedback.score(), card, audience, times.format(push.pushedAt()))
+                    + (term.isCheckpoint(lab.labId()) ? "It is for the checkpoint `%s`.\n".formatted(lab.labId()) : "");
             isRefused = !queue.comment(remote, push.commit(), markdown);
         }
         store.pushes().recordPosted(lab.labId(), push, description + (isRefused ? COMMENT_REFUSED : ""));

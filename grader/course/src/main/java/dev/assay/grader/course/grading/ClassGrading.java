@@ -33,15 +33,14 @@ public final class ClassGrading {
     private final SubmissionGrading grading;
 
     /**
-     * @param lab as the course has it, with its key and its overrides
      * @param grader grades what is new
      * @param store has the grades of what is known, and gets the new ones
      */
-    public ClassGrading(Lab lab, Grader grader, ClassStore store) {
-        this.lab = lab;
+    public ClassGrading(Assignment assignment, Grader grader, ClassStore store) {
+        this.lab = assignment.lab();
         this.grader = grader;
         this.store = store;
-        this.grading = new SubmissionGrading(lab, grader, store);
+        this.grading = new SubmissionGrading(assignment, grader, store);
     }
 
     /** The work that this is, for those who share a queue. */

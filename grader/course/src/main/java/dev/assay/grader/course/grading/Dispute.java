@@ -56,13 +56,13 @@ public record Dispute(boolean isTheSame, String difference, Bundle evidence) {
      * @throws UnusableDataException if nothing is on file, or no grade comes of it now
      */
     public static Dispute over(
-            Lab lab, String studentId, List<Attempt> all, String testId, ClassStore store, Grader grader)
+            Assignment assignment, String studentId, List<Attempt> all, String testId, ClassStore store, Grader grader)
             throws UnusableDataException {
-        String labId = lab.manifest().id();
+        Lab lab = assignment.lab();
         if (all.isEmpty()) {
             throw new UnusableDataException(
                     "%s has no submission for %s; `assay class status` lists the students who have one".formatted(
-                    studentId, labId));
+                    studentId, assignment.name()));
         }
         StoredGrade filed = all.getLast().grade();
         byte[] original = store.scoreJson(filed);

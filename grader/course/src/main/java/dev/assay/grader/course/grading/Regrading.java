@@ -11,7 +11,6 @@ import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.course.store.StoreException;
-import dev.assay.grader.lab.Lab;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,18 +19,17 @@ import java.util.Optional;
  * when it was graded.
  */
 public final class Regrading {
-    private final Lab lab;
+    private final Assignment assignment;
     private final ClassStore store;
     private final SubmissionGrading grading;
 
     /**
-     * @param lab as the course has it, with its key and its overrides
      * @param store has the old grades, and gets the new ones
      */
-    public Regrading(Lab lab, Grader grader, ClassStore store) {
-        this.lab = lab;
+    public Regrading(Assignment assignment, Grader grader, ClassStore store) {
+        this.assignment = assignment;
         this.store = store;
-        this.grading = new SubmissionGrading(lab, grader, store);
+        this.grading = new SubmissionGrading(assignment, grader, store);
     }
 
     /**
@@ -68,7 +66,7 @@ public final class Regrading {
                         && (!cause(one).isEmpty()
                                 || store.reusableScore(one.grade().key()).isEmpty()))
                 .toList();
-        GradingQueue.Kind kind = GradingQueue.Kind.of(lab.manifest().id(), grading.identity());
+        GradingQueue.Kind kind = GradingQueue.Kind.of(assignment.lab().manifest().id(), grading.identity());
         ProgressCount count = new ProgressCount(watcher);
         Parallel.map(outdated, threads, old -> {
             Result graded = new Result(old.student(), old.stored(), Status.GRADED, "");
@@ -87,7 +85,7 @@ public final class Regrading {
     private Optional<Change> replace(Attempt old) {
         GradeKey key = new GradeKey(old.digest(), grading.identity());
         return store.score(key).map(json -> {
-            store.recount(lab.manifest().id(), old.stored().account(), key, json);
+            store.recount(assignment.name(), old.stored().account(), key, json);
             return new Change(
                     old.student(),
                     old.score(),

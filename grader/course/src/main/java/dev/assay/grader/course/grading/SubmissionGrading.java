@@ -34,14 +34,16 @@ import java.util.stream.Collectors;
 
 /** Grades one submission and puts the grade into the store: for runs over a class, for workers, and for regrades. */
 final class SubmissionGrading {
+    private final String name;
     private final Lab lab;
     private final Grader grader;
     private final ClassStore store;
     private final GradeInputs identity;
     private final Intake intake;
 
-    SubmissionGrading(Lab lab, Grader grader, ClassStore store) {
-        this.lab = lab;
+    SubmissionGrading(Assignment assignment, Grader grader, ClassStore store) {
+        this.name = assignment.name();
+        this.lab = assignment.lab();
         this.grader = grader;
         this.store = store;
         this.identity = grader.identity(lab);
@@ -126,7 +128,7 @@ final class SubmissionGrading {
                                     .formatted(Points.words(verdict.card().score())));
         }
         boolean isAsBefore = storeVerdict(key, verdict, json);
-        store.note(lab.manifest().id(), received.submission(), key, json);
+        store.note(name, received.submission(), key, json);
         return isAsBefore
                 ? received.graded(json)
                 : received.with(Status.DIFFERENT,
@@ -140,7 +142,7 @@ final class SubmissionGrading {
             return received.with(Status.TROUBLE,
                     "no worker could grade it; see the workers' output for the reason");
         }
-        store.note(lab.manifest().id(), received.submission(), key, json.get());
+        store.note(name, received.submission(), key, json.get());
         return received.graded(json.get());
     }
 

@@ -179,6 +179,18 @@ public record CourseFile(
                         .toList();
     }
 
+    /**
+     * The other assignments for which students keep working in this one's repository. Unlike {@link #sharingRepositories},
+     * this includes those that are graded from clones, or are not published on GitHub yet.
+     */
+    public List<String> otherCheckpoints(String name) {
+        return assignmentsOf(labOf(name)).stream()
+                .filter(other -> labs.containsKey(name)
+                        && !other.equals(name)
+                        && repositoryPrefix(other).equalsIgnoreCase(repositoryPrefix(name)))
+                .toList();
+    }
+
     /** A message with the remedy if an assignment of one lab is named after another of these labs; else empty. */
     public Optional<String> nameCollision(Collection<String> labIds) {
         return labs.keySet().stream()

@@ -20,6 +20,8 @@ public record Fact(String account, Kind kind, String value) {
         ALIAS,
         /** The account is a row of a class list. */
         LISTED,
+        /** A cell of a class list's section column, which may name several sections. */
+        SECTION,
         /** The student's group in this lab. The platform has already given its submission to each member. */
         GROUP,
         /** The key of a group's account whose submissions count for this student. */

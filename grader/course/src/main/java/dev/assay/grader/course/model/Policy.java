@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -20,6 +21,7 @@ import java.util.TreeMap;
  * @param due when labs are due, by id; a lab that is not here is never late. Days are those of the time's zone: where
  *     clocks change, one has 23 or 25 hours
  * @param students exceptions, by the student's id
+ * @param checkpoints the assignments whose repositories also hold the work for another assignment
  */
 public record Policy(
         Attempts attempts,
@@ -29,14 +31,15 @@ public record Policy(
         int lossPerDay,
         int mostDays,
         Map<String, ZonedDateTime> due,
-        Map<String, Exceptions> students) {
+        Map<String, Exceptions> students,
+        Set<String> checkpoints) {
 
     /** The {@code schema} of every policy that this grader reads. */
     public static final String SCHEMA = "assay/policy/v1";
 
     /** The best attempt counts, and nothing is ever late. */
     public static final Policy LENIENT =
-            new Policy(Attempts.BEST, Duration.ZERO, 0, 0, 0, Integer.MAX_VALUE, Map.of(), Map.of());
+            new Policy(Attempts.BEST, Duration.ZERO, 0, 0, 0, Integer.MAX_VALUE, Map.of(), Map.of(), Set.of());
 
     /** Copies the maps. */
     public Policy {
@@ -57,14 +60,15 @@ public record Policy(
      *
      * @param extraDays how many days later a lab is due, by its id
      * @param due the student's own deadlines, by lab
+     * @param sectionDue the deadlines of the student's section, by lab
      * @param excused labs that do not count
      * @param extraCredit hundredths of a point to be added, by lab; more than 100 points in all are possible
      */
     public record Exceptions(
             Map<String, Integer> extraDays, Map<String, ZonedDateTime> due, Set<String> excused,
-            Map<String, Integer> extraCredit) {
+            Map<String, Integer> extraCredit, Map<String, ZonedDateTime> sectionDue) {
         /** Nothing is otherwise. */
-        public static final Exceptions NONE = new Exceptions(Map.of(), Map.of(), Set.of(), Map.of());
+        public static final Exceptions NONE = new Exceptions(Map.of(), Map.of(), Set.of(), Map.of(), Map.of());
 
         /** Copies the collections. */
         public Exceptions {
@@ -78,6 +82,11 @@ public record Policy(
     /** The class's deadline for a lab; {@link Instant#MAX} if it has none. */
     public Instant dueOrNever(String labId) {
         return due.containsKey(labId) ? due.get(labId).toInstant() : Instant.MAX;
+    }
+
+    /** A student's deadline before any extension: that of their section, or else that of the class. */
+    public Optional<ZonedDateTime> regularDue(String studentId, String labId) {
+        return Optional.ofNullable(of(studentId).sectionDue().getOrDefault(labId, due.get(labId)));
     }
 
     /** What is otherwise for a student. */

@@ -9,6 +9,9 @@ import java.util.Optional;
  * @param labId empty for a setting of the whole course
  */
 public record Setting(String labId, String name) {
+    /** The id of an assignment's lab. It is absent if that has always been the assignment's name. */
+    public static final String LAB_ID = "lab id";
+
     /** The lab's digest at the last command that could grade. */
     public static final String LAB_DIGEST = "lab digest";
 

@@ -86,6 +86,13 @@ public final class ClassListFile {
      */
     public static Reading read(Path file, Source source, Predicate<String> isListed, Consumer<String> say)
             throws IOException, UnusableDataException {
+        return read(file, source, false, isListed, say);
+    }
+
+    /** The same, optionally with the students' sections. */
+    public static Reading read(
+            Path file, Source source, boolean withSections, Predicate<String> isListed, Consumer<String> say)
+            throws IOException, UnusableDataException {
         ClassListFile list = open(file);
         boolean isGroups = !source.labId().isEmpty();
         if (isGroups && list.group < 0) {
@@ -100,6 +107,7 @@ public final class ClassListFile {
         if (facts.isEmpty() && !isGroups) {
             throw new UnusableDataException("%s has only a header; add a row for each student".formatted(file));
         }
+        facts.removeIf(fact -> fact.kind() == Fact.Kind.SECTION && !withSections);
         facts.addAll(doubts.facts());
         return new Reading(source, facts, List.of());
     }
@@ -142,6 +150,7 @@ public final class ClassListFile {
         List<Fact> facts = new ArrayList<>();
         Map<String, Student> seen = new HashMap<>();
         int role = table.column("role", "roles", "rolle", "rollen");
+        int section = table.column("section", "sections", "section name");
         int staff = 0;
         List<CsvRow> body = new ArrayList<>(table.body());
         for (CsvRow row : table.body().stream().filter(this::isFootnote).toList()) {
@@ -185,6 +194,7 @@ public final class ClassListFile {
             Optional<String> error = DelimitedTable.formulaError(row, List.of(group));
             if (!isGroups) {
                 facts.add(new Fact(key, Fact.Kind.LISTED, ""));
+                nonEmpty(row, section).forEach(cell -> facts.add(new Fact(key, Fact.Kind.SECTION, cell)));
             } else if (error.isPresent()) {
                 doubts.reject(key, row, "has %s in place of a group".formatted(error.get()));
             } else {

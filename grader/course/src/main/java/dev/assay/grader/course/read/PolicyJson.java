@@ -74,7 +74,8 @@ public final class PolicyJson {
                 number(late, "percentPerDay", 100).orElse(0),
                 number(late, "mostDays", Integer.MAX_VALUE).orElse(Integer.MAX_VALUE),
                 due,
-                map(all.get("students"), student -> exceptions(student, zone, otherStudentFields)));
+                map(all.get("students"), student -> exceptions(student, zone, otherStudentFields)),
+                Set.of());
     }
 
     private static Optional<Integer> number(Optional<JsonValue> object, String name, int max) {
@@ -91,7 +92,8 @@ public final class PolicyJson {
                         .ifPresent()
                         .map(labs -> labs.list(JsonValue::string))
                         .orElse(List.of())),
-                map(student.get("extraCredit"), PolicyJson::hundredths));
+                map(student.get("extraCredit"), PolicyJson::hundredths),
+                Map.of());
     }
 
     static int hundredths(JsonValue points) {

@@ -9,6 +9,7 @@ import dev.assay.grader.course.model.Reading;
 import dev.assay.grader.course.model.Revision;
 import dev.assay.grader.course.model.Rubric;
 import dev.assay.grader.course.model.RubricItem;
+import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.Source;
 import dev.assay.grader.course.read.ClassListFile;
 import dev.assay.grader.course.read.CourseJson;
@@ -55,10 +56,12 @@ public final class CourseFolder {
     /**
      * Records what has changed. May be called once.
      *
-     * @throws UnusableDataException if a class list cannot be read, or the groups of a lab that withholds no grades
+     * @throws UnusableDataException if a class list cannot be read, or the groups of a lab that withholds no grades,
+     *     or if an assignment with submissions now names another lab
      */
     public void recordStatements(Runnable beforeFirstChange) throws IOException, UnusableDataException {
         this.beforeFirstChange = beforeFirstChange;
+        recordLabIds();
         recordFirstCourseFile();
         String text = courseText();
         changed("", Source.Role.COURSE, digest(text), List.of(course.file()))
@@ -82,6 +85,24 @@ public final class CourseFolder {
                     failure(
                             lab.getValue().rubric(),
                             () -> recordRubric(id, lab.getValue().rubric())));
+        }
+    }
+
+    /** Only the files of one lab are stored from a submission, so regrading them as another lab would give zeros. */
+    private void recordLabIds() throws UnusableDataException {
+        for (String name : course.labs().keySet()) {
+            String recorded = book.history().setting(name, Setting.LAB_ID).orElse(name);
+            if (recorded.equals(course.labOf(name))) {
+                continue;
+            }
+            if (book.store().readings().runs().stream()
+                    .anyMatch(run -> run.labId().equals(name) && run.submissions() > 0)) {
+                throw new UnusableDataException(
+                        ("labs.%s has submissions for the lab %s, but now assigns %s; restore \"lab\": \"%s\","
+                                        + " or give the new assignment another name")
+                                .formatted(name, recorded, course.labOf(name), recorded));
+            }
+            book.history().record(name, Setting.LAB_ID, course.labOf(name));
         }
     }
 
@@ -128,14 +149,19 @@ public final class CourseFolder {
 
     private void recordLists(String labId, Source.Role role, List<Path> files)
             throws IOException, UnusableDataException {
-        Optional<Revision> revision = changed(labId, role, digest(files), files);
-        if (revision.isEmpty() || wereImportedByEarlierRelease(labId, role, files)) {
+        // The first deadline of a section makes Assay read an unchanged class list again.
+        boolean withSections = role == Source.Role.CLASS_LIST
+                && course.labs().values().stream()
+                        .anyMatch(lab -> !lab.sectionDue().isEmpty());
+        Optional<Revision> revision =
+                changed(labId, role, digest(files) + (withSections ? " with sections" : ""), files);
+        if (revision.isEmpty() || (!withSections && wereImportedByEarlierRelease(labId, role, files))) {
             return;
         }
         List<Reading> readings = new ArrayList<>();
         for (Path file : files) {
             readings.add(ClassListFile.read(
-                    file, Source.of(labId, role, name(file), Optional.empty()), book::isListed, say));
+                    file, Source.of(labId, role, name(file), Optional.empty()), withSections, book::isListed, say));
         }
         add(revision.get(), "", readings);
         for (Reading reading : readings) {

@@ -36,7 +36,7 @@ public record SettingFiles(CourseFolder folder, CourseFile course, String labId,
                 .filter(path -> !path.isEmpty() && course.labs().get(labId).namesSubmissions())
                 .map(course.file()::resolveSibling);
         Optional<Path> sources = recorded.flatMap(last -> Stream.concat(
-                        packs.stream().map(pack -> pack.resolve("labs").resolve(labId)), Stream.of(last))
+                        packs.stream().map(pack -> pack.resolve("labs").resolve(course.labOf(labId))), Stream.of(last))
                 .filter(path -> Files.isReadable(path.resolve("lab.json")))
                 .findFirst());
         folder.recordProblem(

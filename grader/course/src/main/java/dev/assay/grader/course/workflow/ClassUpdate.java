@@ -11,6 +11,7 @@ import dev.assay.grader.course.github.LabRepositories;
 import dev.assay.grader.course.github.PostQueue;
 import dev.assay.grader.course.github.PushCollector;
 import dev.assay.grader.course.github.ResultPoster;
+import dev.assay.grader.course.grading.Assignment;
 import dev.assay.grader.course.grading.ClassGrading;
 import dev.assay.grader.course.grading.ClassGrading.Result;
 import dev.assay.grader.course.grading.ClassGrading.Status;
@@ -52,13 +53,13 @@ public record ClassUpdate(
     /**
      * What to update.
      *
-     * @param repositories by lab id, for the labs whose pushes are fetched from GitHub
+     * @param repositories by assignment name, for the labs whose pushes are fetched from GitHub
      * @param regrades whether a lab that has changed is regraded
      * @param accepted the ids of the problems that the instructor accepts for {@code reason}
      */
     public record Request(
             CourseFile course,
-            List<Lab> labs,
+            List<Assignment> assignments,
             GitHub github,
             Map<String, LabRepositories> repositories,
             boolean postsNothing,
@@ -122,9 +123,9 @@ public record ClassUpdate(
             UpdateReport report = new UpdateReport(grades, program.labFolders().ids());
             folder.recordStatements(() -> {});
             boolean isComplete = true;
-            for (Lab lab : request.labs()) {
-                isComplete &= grade(lab, folder, grades);
-                isComplete &= regrade(lab, report, grades);
+            for (Assignment assignment : request.assignments()) {
+                isComplete &= grade(assignment, folder, grades);
+                isComplete &= regrade(assignment, report, grades);
             }
             // Last, so that a limit on writing cannot keep a lab from being read.
             isComplete &= post(report, grades);
@@ -138,9 +139,9 @@ public record ClassUpdate(
                     + (request.isDryRun() ? " would change; nothing was stored" : " changed"));
             FeedbackFolder feedback = new FeedbackFolder(request.course(), grades, say);
             for (String id : term.labs()) {
-                for (Lab lab : request.labs()) {
-                    if (!request.isDryRun() && lab.manifest().id().equals(id)) {
-                        isValid &= feedback.update(lab.manifest(), term.releasedMarks(id));
+                for (Assignment assignment : request.assignments()) {
+                    if (!request.isDryRun() && assignment.name().equals(id)) {
+                        isValid &= feedback.update(id, assignment.lab().manifest(), term.releasedMarks(id));
                     }
                 }
             }
@@ -153,9 +154,10 @@ public record ClassUpdate(
     }
 
     /** Returns whether every push was fetched and every submission has a result. */
-    private boolean grade(Lab lab, CourseFolder folder, Gradebook grades)
+    private boolean grade(Assignment assignment, CourseFolder folder, Gradebook grades)
             throws IOException, InterruptedException, UnusableDataException {
-        String labId = lab.manifest().id();
+        String labId = assignment.name();
+        Lab lab = assignment.lab();
         GradingSettings settings = GradingSettings.of(lab);
         Optional<String> forgotten = folder.settingFiles(labId).forgottenField(settings);
         if (forgotten.isPresent()) {
@@ -166,8 +168,8 @@ public record ClassUpdate(
         }
         settings.differences(grades, labId)
                 .forEach(one -> say.accept("regrading %s, because %s".formatted(labId, one)));
-        recordSettings(Optional.of(request.course()), grades, lab, grader, program, say);
-        ClassGrading grading = new ClassGrading(lab, grader, grades.store());
+        recordSettings(Optional.of(request.course()), grades, assignment, grader, program, say);
+        ClassGrading grading = new ClassGrading(assignment, grader, grades.store());
         Imports imports =
                 new Imports(grades, labId, LabIntake.of(lab), uploads -> grading.receive(uploads, request.threads()));
         boolean isRead = folder.submissions(labId).read(imports);
@@ -194,8 +196,9 @@ public record ClassUpdate(
     }
 
     /** Replaces the scores from other versions of a lab, unless the instructor has accepted them. */
-    private boolean regrade(Lab lab, UpdateReport report, Gradebook grades) throws InterruptedException {
-        String labId = lab.manifest().id();
+    private boolean regrade(Assignment assignment, UpdateReport report, Gradebook grades) throws InterruptedException {
+        String labId = assignment.name();
+        Lab lab = assignment.lab();
         Set<ProblemType> outdated = Set.of(ProblemType.CHANGED_LAB, ProblemType.MIXED_VERSIONS);
         if (!request.regrades()
                 || report.term().problems().stream()
@@ -211,26 +214,28 @@ public record ClassUpdate(
                 .map(one -> Result.stored(one.stored()))
                 .distinct()
                 .toList();
-        return grade(labId, new ClassGrading(lab, grader, grades.store()), work);
+        return grade(labId, new ClassGrading(assignment, grader, grades.store()), work);
     }
 
     /** Records the overrides and the key under which a lab is graded from now on. */
     public static void recordSettings(
             Optional<CourseFile> course,
             Gradebook grades,
-            Lab lab,
+            Assignment assignment,
             Grader grader,
             Installation program,
             Consumer<String> say)
             throws IOException {
-        String labId = lab.manifest().id();
+        String labId = assignment.name();
+        Lab lab = assignment.lab();
         GradingSettings.recordGoals(grades, labId, !lab.manifest().goals().isEmpty());
         GradingSettings.of(lab).record(grades, labId, grader.identity(lab).labDigest());
         if (course.flatMap(file -> file.lab(labId)).isPresent()) {
-            Optional<Path> pack = program.packOf(labId).flatMap(LabPack::sources);
+            Optional<Path> pack = program.packOf(lab.manifest().id()).flatMap(LabPack::sources);
             new CourseFolder(course.get(), grades, say)
                     .settingFiles(labId)
-                    .record(pack.map(root -> root.resolve("labs").resolve(labId)));
+                    .record(pack.map(
+                            root -> root.resolve("labs").resolve(lab.manifest().id())));
         }
     }
 
@@ -240,14 +245,14 @@ public record ClassUpdate(
             return true;
         }
         PostQueue queue = new PostQueue(request.github(), say);
-        for (Lab lab : request.labs()) {
-            LabRepositories repositories =
-                    request.repositories().get(lab.manifest().id());
+        for (Assignment assignment : request.assignments()) {
+            LabRepositories repositories = request.repositories().get(assignment.name());
             if (repositories != null) {
                 new ResultPoster(
                                 request.github(),
                                 repositories,
-                                (audience, card) -> audience.of(card, lab.manifest()),
+                                (audience, card) ->
+                                        audience.of(card, assignment.lab().manifest()),
                                 grades,
                                 report.term(),
                                 queue)

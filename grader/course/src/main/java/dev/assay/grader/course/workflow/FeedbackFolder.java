@@ -40,9 +40,9 @@ record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
      *
      * @return whether the folder could be used
      */
-    boolean update(LabManifest lab, List<Mark> marks) throws IOException {
+    boolean update(String name, LabManifest lab, List<Mark> marks) throws IOException {
         Path top = course.file().resolveSibling("feedback");
-        Path out = top.resolve(lab.id());
+        Path out = top.resolve(name);
         String stamp = stamp(marks);
         if (Files.isRegularFile(out.resolve(STAMP))
                 && Files.readString(out.resolve(STAMP)).equals(stamp)
@@ -67,7 +67,7 @@ record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
                 book.store(),
                 lab,
                 marks,
-                UploadPackages.ofStored(book.store(), book.ledger(), lab.id()),
+                UploadPackages.ofStored(book.store(), book.ledger(), name),
                 course.isFullFeedback() ? Audience.STUDENT_FULL : Audience.STUDENT);
         folder.write(feedback.files());
         Files.writeString(out.resolve(STAMP), stamp);

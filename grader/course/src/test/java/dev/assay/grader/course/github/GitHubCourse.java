@@ -56,33 +56,41 @@ final class GitHubCourse implements AutoCloseable {
         github.now = DUE.plus(Duration.ofHours(hours));
     }
 
-    private LabRepositories lab() throws Exception {
+    private LabRepositories lab(String name) throws Exception {
         course.update();
-        return LabRepositories.of(CourseJson.read(course.folder.resolve(CourseFile.NAME)), "kv", Map.of());
+        return LabRepositories.of(CourseJson.read(course.folder.resolve(CourseFile.NAME)), name, Map.of());
     }
 
     StudentRepositories.Outcome createRepositories() throws Exception {
-        LabRepositories lab = lab();
+        LabRepositories lab = lab("kv");
         return new StudentRepositories(new GitHub(github), lab, log::add).create(course.book.ledger());
     }
 
     /** One run. Returns whether every request succeeded. */
     boolean run() throws Exception {
-        LabRepositories lab = lab();
+        return run("kv");
+    }
+
+    boolean run(String name) throws Exception {
+        LabRepositories lab = lab(name);
         GitHub client = new GitHub(github);
         boolean isRead = new PushCollector(
-                        client, lab, course.term().cutoffs("kv"), course.store, this::receive, log::add)
+                        client, lab, course.term().cutoffs(name), course.store, this::receive, log::add)
                 .collect();
-        course.book.ledger().ungraded("kv").forEach(row -> score(row, points(row.digest())));
+        course.book.ledger().ungraded(name).forEach(row -> score(name, row, points(row.digest())));
         PostQueue queue = new PostQueue(client, log::add);
         new ResultPoster(client, lab, (_, card) -> card, course.book, course.term(), queue).enqueue(log::add);
         return queue.send(course.store.history()) && isRead;
     }
 
     void score(Submission row, int points) {
+        score("kv", row, points);
+    }
+
+    private void score(String name, Submission row, int points) {
         GradeKey key = new GradeKey(row.digest(), new GradeInputs("lab", "grader", "25"));
         course.store.keep(key, FakeCourse.score(points), new StoredGrade.Cost(1, 1), Map.of());
-        course.store.note("kv", row, key, FakeCourse.score(points));
+        course.store.note(name, row, key, FakeCourse.score(points));
     }
 
     private static int points(String code) {

@@ -4,6 +4,7 @@ import dev.assay.grader.Grader;
 import dev.assay.grader.course.FakeCourse;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.grading.Assignment;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.read.CourseJson;
 import dev.assay.grader.course.store.ClassStore;
@@ -119,7 +120,16 @@ final class SmallCourse {
 
     ClassUpdate.Outcome update() throws IOException, InterruptedException, UnusableDataException {
         var request = new ClassUpdate.Request(
-                file(), List.of(new Lab(MANIFEST, folder)), null, Map.of(), true, false, false, 1, List.of(), "");
+                file(),
+                List.of(new Assignment("kv", new Lab(MANIFEST, folder))),
+                null,
+                Map.of(),
+                true,
+                false,
+                false,
+                1,
+                List.of(),
+                "");
         return new ClassUpdate(
                         request,
                         new Installation(folder, Optional.empty(), List.of()),

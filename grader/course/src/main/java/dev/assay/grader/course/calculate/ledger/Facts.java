@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The accounts in a store, and what a set of runs says about them. */
 final class Facts {
@@ -41,6 +42,7 @@ final class Facts {
         private String email = "";
         private boolean isListed;
         private final Set<String> aliases = new HashSet<>();
+        private final Set<String> sections = new HashSet<>();
         private final Set<Long> runs = new HashSet<>();
     }
 
@@ -144,6 +146,15 @@ final class Facts {
                 .toList();
     }
 
+    List<String> sections(Person person) {
+        return person.accounts().stream()
+                .flatMap(account -> Stream.ofNullable(drafts.get(account.key())))
+                .flatMap(draft -> draft.sections.stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
     private Draft draft(String key) {
         return drafts.computeIfAbsent(key, _ -> new Draft());
     }
@@ -163,6 +174,7 @@ final class Facts {
             }
             case EMAIL -> draft.email = fact.value();
             case ALIAS -> draft.aliases.add(fact.value());
+            case SECTION -> draft.sections.add(fact.value());
             case LISTED -> draft.isListed = true;
             case TEAM_PLACE, DOUBTFUL_ROW -> {}
             case GROUP, GROUP_ACCOUNT, TEAM, DEADLINE, STATUS, LOCAL_CLOCK -> {

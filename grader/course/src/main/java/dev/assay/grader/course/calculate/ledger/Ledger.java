@@ -167,6 +167,23 @@ public final class Ledger {
                 .filter(value -> !value.isEmpty());
     }
 
+    /** The id of an assignment's lab, even if the course file no longer lists the assignment. */
+    public String labOf(String name) {
+        return setting(name, Setting.LAB_ID).orElse(name);
+    }
+
+    /** For a lab's id or a former name that the course file does not list, the listed assignments of the same lab. */
+    public List<String> replacements(String name) {
+        return course().filter(course -> course.lab(name).isEmpty())
+                .map(course -> course.assignmentsOf(labOf(name)))
+                .orElse(List.of());
+    }
+
+    /** A person's cells in the class lists' section column, sorted. They are read only if a section has a deadline. */
+    public List<String> sections(Person person) {
+        return facts.sections(person);
+    }
+
     /** Whether an attempt's score is from before the last change of settings. An upgrade alone is no such change. */
     public boolean isOutdated(String labId, Attempt attempt) {
         return attempt.stored().wasRead()
