@@ -56,7 +56,8 @@ public final class LabPacks {
                 continue;
             }
             LabPack pack = LabPack.in(place).orElseThrow(() -> new ParameterException(spec.commandLine(),
-                    "no labs found in %s; create one with `assay new-lab ID --dir %s`".formatted(place, place)));
+                    "no labs found in %s; create one with `assay new-lab ID --dir %s`".formatted(place, place)
+                            + (packs.contains(place) || fromEnvironment().contains(place) ? "" : ", or fix packs in the course file")));
             new PackBuild(program, compiler, terminal::say).update(pack, labIds);
             found.add(pack);
         }
