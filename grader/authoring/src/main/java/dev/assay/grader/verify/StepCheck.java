@@ -25,12 +25,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Checks that a student can work through a lab in the order of its steps: the solution of each step passes the tests so
- * far, earns the points of its parts, and is sent to the next step.
+ * Checks that a student can work through a lab in the order of its steps: the solution of each step passes the public
+ * tests so far and is sent to the next step. With only the steps that it needs, it passes all of its own tests.
  */
 final class StepCheck {
     private final Lab lab;
@@ -102,74 +103,121 @@ final class StepCheck {
     /** Checks the solution of a student who has finished so many steps. */
     private VerifyFindings check(int done) {
         VerifyFindings findings = new VerifyFindings();
-        SubmittedSources sources;
         try {
-            sources = solutions.after(done);
+            Optional<Built> inOrder = build(solutions.after(done), "", findings);
+            if (inOrder.isPresent()) {
+                check(done, inOrder.get(), findings);
+            }
         } catch (Overlay.Invalid e) {
             findings.problems.add("cannot be derived: " + e.getMessage());
-            return findings;
         } catch (IOException e) {
             throw new UncheckedIOException("the edit of a step cannot be read", e);
-        }
-        PreparedSolution prepared = examiner.prepare(sources);
-        if (!(prepared instanceof PreparedSolution.Fit fit)) {
-            findings.problems.add(((SolutionResult.Unfit) prepared).why());
-            return findings;
-        }
-        if (done == 0) {
-            checkStubsAreListed(fit, sources, findings);
-        }
-        UnwrittenCode unwritten = UnwrittenCode.in(lab, fit.compiled(), sources.files());
-        SortedMap<String, byte[]> marked = StubMarks.addedTo(fit.admitted(), unwritten.stubs());
-        // As in a student's project: without the reference solution, and with the standard seed.
-        Lab open = lab.withPublicTests();
-        Optional<List<Outcome>> checked =
-                outcomes(examiner.examine(fit, _ -> ExaminationRequest.of(open, marked)), findings);
-        checked.ifPresent(
-                outcomes -> checkProgress(done, new WorkOrder(open.manifest(), unwritten), outcomes, findings));
-
-        List<Outcome> soFar = new ArrayList<>(checked.orElse(List.of()));
-        soFar.removeIf(outcome ->
-                !isFinished(done, lab.manifest().test(outcome.testId()).orElseThrow()));
-        Lab stress = lab.withStressTests();
-        List<LabManifest.Test> stressTests = finished(done, stress.manifest().tests());
-        if (!stressTests.isEmpty()) {
-            outcomes(
-                            examiner.examine(
-                                    fit,
-                                    _ -> ExaminationRequest.of(stress, marked).withTests(stressTests)),
-                            findings)
-                    .ifPresent(soFar::addAll);
-        }
-        List<LabManifest.Test> graded = finished(done, lab.manifest().tests());
-        if (graded.stream().anyMatch(test -> test.points() > 0) && !isReference(done, sources)) {
-            SolutionResult result = gradedExaminer.examine(
-                    fit,
-                    all -> all.withReference(reference)
-                            .withSeed(options.rootSeeds().getFirst(), 1)
-                            .withTests(graded));
-            outcomes(result, findings)
-                    .ifPresent(outcomes -> outcomes.stream()
-                            .filter(outcome -> lab.manifest()
-                                            .test(outcome.testId())
-                                            .orElseThrow()
-                                            .points()
-                                    > 0)
-                            .forEach(soFar::add));
-        }
-        soFar.removeIf(Outcome::hasPassed);
-        if (!soFar.isEmpty()) {
-            findings.problems.add(
-                    "must pass the tests of the steps so far, but fails those below. If a test needs a method of a"
-                            + " later step, move the method or the test.\n" + lines(soFar));
         }
         return findings;
     }
 
-    /** The reference solution is graded by another check. */
-    private boolean isReference(int done, SubmittedSources sources) {
-        return done == steps.size()
-                && sources.digest().equals(solutions.reference().digest());
+    private void check(int done, Built inOrder, VerifyFindings findings) throws IOException, Overlay.Invalid {
+        Lab open = lab.withPublicTests();
+        List<Outcome> soFar = new ArrayList<>(runAsStudent(open, _ -> true, inOrder, findings));
+        if (!soFar.isEmpty()) {
+            checkProgress(done, new WorkOrder(open.manifest(), inOrder.unwritten()), soFar, findings);
+        }
+        if (done == 0) {
+            checkStubsAreListed(inOrder.fit(), inOrder.sources(), findings);
+            return;
+        }
+        soFar.removeIf(outcome -> lab.manifest().guidance().stepIndex(test(outcome)) >= done);
+        Step step = steps.get(done - 1);
+        List<Step> skipped = new ArrayList<>(steps.subList(0, done));
+        skipped.removeAll(lab.manifest().guidance().withNeeded(List.of(step.id())));
+        if (skipped.isEmpty()) {
+            soFar.addAll(runStressAndGraded(step, inOrder, findings));
+        } else {
+            checkWithout(skipped, step, findings);
+        }
+        requirePassed(
+                soFar,
+                "must pass the tests of the steps so far, but fails those below. If a test needs a method of a"
+                        + " later step, move the method or the test.",
+                findings);
+    }
+
+    private void checkWithout(List<Step> skipped, Step step, VerifyFindings findings)
+            throws IOException, Overlay.Invalid {
+        String without = "without the steps that its \"needs\" leave out (%s) "
+                .formatted(skipped.stream().map(Step::id).collect(Collectors.joining(", ")));
+        build(solutions.only(List.of(step.id())), without, findings).ifPresent(minimal -> {
+            List<Outcome> own = new ArrayList<>(runAsStudent(lab.withPublicTests(), step::has, minimal, findings));
+            own.addAll(runStressAndGraded(step, minimal, findings));
+            requirePassed(
+                    own,
+                    without + "fails the tests below. Add the missing step to \"needs\", or give the tests a"
+                            + " stand-in for it.",
+                    findings);
+        });
+    }
+
+    private record Built(SubmittedSources sources, PreparedSolution.Fit fit, UnwrittenCode unwritten) {}
+
+    private Optional<Built> build(SubmittedSources sources, String problemPrefix, VerifyFindings findings) {
+        PreparedSolution prepared = examiner.prepare(sources);
+        if (prepared instanceof PreparedSolution.Fit fit) {
+            return Optional.of(new Built(sources, fit, UnwrittenCode.in(lab, fit.compiled(), sources.files())));
+        }
+        findings.problems.add(problemPrefix + ((SolutionResult.Unfit) prepared).why());
+        return Optional.empty();
+    }
+
+    /** As in a student's project: without the reference solution, and with the standard seed. */
+    private List<Outcome> runAsStudent(
+            Lab suite, Predicate<LabManifest.Test> isWanted, Built solution, VerifyFindings findings) {
+        List<LabManifest.Test> tests = withPrerequisites(suite, isWanted);
+        if (tests.isEmpty()) {
+            return List.of();
+        }
+        SortedMap<String, byte[]> marked = StubMarks.addedTo(
+                solution.fit().admitted(), solution.unwritten().stubs());
+        return outcomes(
+                examiner.examine(
+                        solution.fit(),
+                        _ -> ExaminationRequest.of(suite, marked).withTests(tests)),
+                findings);
+    }
+
+    private List<Outcome> runStressAndGraded(Step step, Built solution, VerifyFindings findings) {
+        List<Outcome> outcomes = new ArrayList<>(runAsStudent(lab.withStressTests(), step::has, solution, findings));
+        List<LabManifest.Test> graded = withPrerequisites(lab, test -> step.has(test) && test.points() > 0);
+        // The reference solution is graded by another check.
+        if (!graded.isEmpty()
+                && !solution.sources().digest().equals(solutions.reference().digest())) {
+            SolutionResult result = gradedExaminer.examine(
+                    solution.fit(),
+                    all -> all.withReference(reference)
+                            .withSeed(options.rootSeeds().getFirst(), 1)
+                            .withTests(graded));
+            outcomes.addAll(outcomes(result, findings));
+        }
+        return outcomes;
+    }
+
+    /** The wanted tests, and the earlier ones that must pass before they run. */
+    private static List<LabManifest.Test> withPrerequisites(Lab suite, Predicate<LabManifest.Test> isWanted) {
+        List<LabManifest.Test> tests = new ArrayList<>();
+        for (LabManifest.Test test : suite.manifest().tests().reversed()) {
+            if (isWanted.test(test)
+                    || tests.stream().anyMatch(later -> later.needs().contains(test.id()))) {
+                tests.addFirst(test);
+            }
+        }
+        return tests;
+    }
+
+    private static void requirePassed(List<Outcome> outcomes, String problem, VerifyFindings findings) {
+        List<Outcome> failed =
+                outcomes.stream().filter(outcome -> !outcome.hasPassed()).toList();
+        if (!failed.isEmpty()) {
+            findings.problems.add(problem + "\n" + lines(failed));
+        }
     }
 
     private void checkProgress(int done, WorkOrder order, List<Outcome> outcomes, VerifyFindings findings) {
@@ -214,23 +262,20 @@ final class StepCheck {
                                 name -> findings.problems.add("has a stub in %s, which no step lists".formatted(name)));
     }
 
-    private List<LabManifest.Test> finished(int done, List<LabManifest.Test> tests) {
-        return tests.stream().filter(test -> isFinished(done, test)).toList();
+    private LabManifest.Test test(Outcome outcome) {
+        return lab.manifest().test(outcome.testId()).orElseThrow();
     }
 
-    private boolean isFinished(int done, LabManifest.Test test) {
-        return lab.manifest().guidance().stepIndex(test) < done;
-    }
-
-    private static Optional<List<Outcome>> outcomes(SolutionResult result, VerifyFindings findings) {
+    /** The outcomes of a run. If there are none, the findings say why. */
+    private static List<Outcome> outcomes(SolutionResult result, VerifyFindings findings) {
         switch (result) {
             case SolutionResult.Examined examined -> {
-                return Optional.of(examined.outcomes());
+                return examined.outcomes();
             }
             case SolutionResult.Unfit unfit -> findings.problems.add(unfit.why());
             case SolutionResult.Unknown unknown -> findings.troubles.add("could not be run: " + unknown.why());
         }
-        return Optional.empty();
+        return List.of();
     }
 
     private static String lines(List<Outcome> outcomes) {

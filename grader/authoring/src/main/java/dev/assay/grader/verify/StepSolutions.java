@@ -4,11 +4,13 @@ import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.Step;
 import dev.assay.grader.pack.Overlay;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 
 /** Derives what a student has written after each step of a lab, from the reference solution and the skeleton. */
@@ -49,8 +51,32 @@ public final class StepSolutions {
         List<String> later =
                 new ArrayList<>(guidance.methodsOfFirstSteps(guidance.steps().size()));
         later.removeAll(guidance.methodsOfFirstSteps(count));
-        return SubmittedSources.of(
-                edited.files().stream().map(file -> withStubs(file, later)).toList(), List.of());
+        return withBodies(edited, later, stubs);
+    }
+
+    /**
+     * The solution of a student who has written only these steps and those that they need. Each method of a skipped
+     * step has the body that it had before that step.
+     *
+     * @param stepIds at least one id of a step
+     * @throws Overlay.Invalid if a step's edit does not apply
+     */
+    public SubmittedSources only(Collection<String> stepIds) throws IOException, Overlay.Invalid {
+        List<Step> steps = lab.guidance().steps();
+        List<Step> written = lab.guidance().withNeeded(stepIds);
+        int last = steps.indexOf(written.getLast());
+        SubmittedSources sources = after(last + 1);
+        for (int index = last - 1; index >= 0; index--) {
+            Step step = steps.get(index);
+            if (!written.contains(step)) {
+                boolean isAllNew = lab.guidance().newMethods(step).equals(step.methods());
+                sources = withBodies(
+                        sources,
+                        step.methods(),
+                        isAllNew ? stubs : SourceMethod.in(after(index).files()));
+            }
+        }
+        return sources;
     }
 
     SubmittedSources reference() {
@@ -64,13 +90,20 @@ public final class StepSolutions {
                 .toList();
     }
 
-    private SourceFile withStubs(SourceFile file, List<String> names) {
+    private static SubmittedSources withBodies(SubmittedSources sources, List<String> names, List<SourceMethod> from) {
+        List<SourceMethod> bodies =
+                from.stream().filter(method -> names.contains(method.name())).toList();
+        return SubmittedSources.of(
+                sources.files().stream().map(file -> withBodies(file, bodies)).toList(), List.of());
+    }
+
+    private static SourceFile withBodies(SourceFile file, List<SourceMethod> bodies) {
         StringBuilder text = new StringBuilder(file.text());
         for (SourceMethod method : SourceMethod.in(List.of(file)).reversed()) {
-            stubs.stream()
-                    .filter(stub -> names.contains(stub.name()) && stub.hasSameSignature(method))
+            bodies.stream()
+                    .filter(method::hasSameSignature)
                     .findFirst()
-                    .ifPresent(stub -> text.replace(method.bodyStart(), method.bodyEnd(), stub.body()));
+                    .ifPresent(other -> text.replace(method.bodyStart(), method.bodyEnd(), other.body()));
         }
         return SourceFile.of(file.path(), text.toString());
     }

@@ -33,6 +33,11 @@ public final class StubLog {
         isOpen = false;
     }
 
+    /** Forgets all stubs but these. */
+    public static synchronized void keepOnly(List<String> stubs) {
+        REACHED.retainAll(stubs);
+    }
+
     /** Whether no stub was reached. */
     public static synchronized boolean isEmpty() {
         return REACHED.isEmpty();

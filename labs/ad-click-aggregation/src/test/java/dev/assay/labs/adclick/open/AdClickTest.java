@@ -8,6 +8,7 @@ import dev.assay.kit.port.LogEntry;
 import dev.assay.labs.adclick.AdClickSolution;
 import dev.assay.labs.adclick.AdConfig;
 import dev.assay.labs.adclick.AdCount;
+import dev.assay.labs.adclick.Aggregators;
 import dev.assay.labs.adclick.Click;
 import dev.assay.labs.adclick.ClickAggregator;
 import dev.assay.labs.adclick.ClickCube;
@@ -32,6 +33,7 @@ import dev.assay.labs.adclick.TopN;
 import dev.assay.labs.adclick.Verdict;
 import dev.assay.labs.adclick.testbed.Entrance;
 import dev.assay.labs.adclick.testbed.MemoryTable;
+import dev.assay.labs.adclick.testbed.RunningTotals;
 import dev.assay.labs.adclick.testbed.Site;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Schedule;
@@ -233,7 +235,8 @@ final class AdClickTest {
 
     private static void works(AdClickSolution solution, Schedule schedule, boolean crashes) {
         AdConfig config = AdConfig.standard(List.of());
-        Site site = new Site(new World(setup(solution, schedule)), solution, solution, config, 1).load(sample());
+        Aggregators aggregators = RunningTotals.unlessWritten(solution);
+        Site site = new Site(new World(setup(solution, schedule)), solution, aggregators, config, 1).load(sample());
         var owner = site.keepOwned(0, "worker");
         if (crashes) {
             site.await(
@@ -244,7 +247,7 @@ final class AdClickTest {
         }
         site.awaitConsumed(0, 600_000);
         List<String> expected = new ArrayList<>();
-        ClickAggregator aggregator = solution.aggregator(config, 0);
+        ClickAggregator aggregator = aggregators.aggregator(config, 0);
         sample().forEach(
                         entry -> aggregator.accept(entry).results().forEach(result -> expected.add(result.toString())));
         List<String> actual = new ArrayList<>();

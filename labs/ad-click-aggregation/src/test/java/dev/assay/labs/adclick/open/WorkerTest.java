@@ -13,6 +13,7 @@ import dev.assay.labs.adclick.LogEvent;
 import dev.assay.labs.adclick.Result;
 import dev.assay.labs.adclick.testbed.Ledger;
 import dev.assay.labs.adclick.testbed.Owner;
+import dev.assay.labs.adclick.testbed.RunningTotals;
 import dev.assay.labs.adclick.testbed.Site;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Explorer;
@@ -27,7 +28,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
-/** Examples of the rules in {@link AggregationWorker}. The workers run your aggregator. */
+/** Examples of the rules in {@link AggregationWorker}. The workers run your aggregator, if it is written. */
 @Part(id = "P", title = "Public tests")
 final class WorkerTest {
     /** With one click a second, every record produces a result. */
@@ -48,10 +49,10 @@ final class WorkerTest {
             site = new Site(
                     new World(setup.withLatency(Latency.millis(1, 3)).withFaults(faults)),
                     solution,
-                    solution,
+                    RunningTotals.unlessWritten(solution),
                     CONFIG,
                     1);
-            model = solution.aggregator(CONFIG, 0);
+            model = RunningTotals.unlessWritten(solution).aggregator(CONFIG, 0);
             Ledger.watch(site, 0, due);
         }
 

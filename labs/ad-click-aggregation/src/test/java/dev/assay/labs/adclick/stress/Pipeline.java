@@ -18,6 +18,7 @@ import dev.assay.labs.adclick.Tables;
 import dev.assay.labs.adclick.Tier;
 import dev.assay.labs.adclick.testbed.Ledger;
 import dev.assay.labs.adclick.testbed.Owner;
+import dev.assay.labs.adclick.testbed.RunningTotals;
 import dev.assay.labs.adclick.testbed.Site;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
@@ -64,7 +65,8 @@ final class Pipeline {
 
     /** The results of each record, by the solution's own aggregator: a wrong count is not the worker's mistake. */
     static List<List<Result>> due(AdClickSolution solution, AdConfig config, List<LogEntry<LogEvent>> log) {
-        ClickAggregator aggregator = solution.aggregator(config, log.getFirst().partition());
+        ClickAggregator aggregator = RunningTotals.unlessWritten(solution)
+                .aggregator(config, log.getFirst().partition());
         return log.stream().map(entry -> aggregator.accept(entry).results()).toList();
     }
 
@@ -90,7 +92,11 @@ final class Pipeline {
             FaultSwarm swarm = swarm(schedule, "clicks", "results", "checkpoints");
             RandomLog source = new RandomLog(random);
             Site site = new Site(
-                    world(solution, schedule, Latency.millis(1, 4), swarm), solution, solution, source.config, 1);
+                    world(solution, schedule, Latency.millis(1, 4), swarm),
+                    solution,
+                    RunningTotals.unlessWritten(solution),
+                    source.config,
+                    1);
             List<LogEntry<LogEvent>> log = watchedLog(solution, site, source, random, 0, 700);
             swarm.start();
             site.keepOwned(0, "worker 0");
@@ -132,7 +138,7 @@ final class Pipeline {
             Site site = new Site(
                     world(solution, schedule, Latency.millis(1, 4), Faults.none()),
                     solution,
-                    solution,
+                    RunningTotals.unlessWritten(solution),
                     source.config,
                     2);
             List<LogEntry<LogEvent>> backlog =
@@ -204,7 +210,11 @@ final class Pipeline {
             };
             RandomLog source = new RandomLog(random);
             Site site = new Site(
-                    world(solution, schedule, Latency.millis(1, 4), faults), solution, solution, source.config, 1);
+                    world(solution, schedule, Latency.millis(1, 4), faults),
+                    solution,
+                    RunningTotals.unlessWritten(solution),
+                    source.config,
+                    1);
             site.load(watchedLog(solution, site, source, random, 0, 2_000));
             site.own(0, "first");
             site.world().runUntil(() -> callsLeft[0] < 0, 10_000);

@@ -19,6 +19,7 @@ import dev.assay.labs.adclick.StoredRow;
 import dev.assay.labs.adclick.Tier;
 import dev.assay.labs.adclick.testbed.Ledger;
 import dev.assay.labs.adclick.testbed.Owner;
+import dev.assay.labs.adclick.testbed.RunningTotals;
 import dev.assay.labs.adclick.testbed.Site;
 import dev.assay.labs.adclick.testbed.Situation;
 import dev.assay.simulator.CallOutcome;
@@ -105,7 +106,7 @@ final class Storms {
                     "commit",
                     "committed",
                     "save");
-            retention = new Retention(solution);
+            retention = new Retention(RunningTotals.unlessWritten(solution));
             site = new Site(
                     Pipeline.world(solution, schedule, Latency.millis(1, 4), storm), solution, retention, CONFIG, 2);
         }

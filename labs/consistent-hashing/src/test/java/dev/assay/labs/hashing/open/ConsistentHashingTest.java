@@ -3,6 +3,7 @@ package dev.assay.labs.hashing.open;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Require;
+import dev.assay.exam.Unwritten;
 import dev.assay.labs.hashing.Arc;
 import dev.assay.labs.hashing.BoundedLoad;
 import dev.assay.labs.hashing.Hash64;
@@ -12,6 +13,7 @@ import dev.assay.labs.hashing.Partitioner;
 import dev.assay.labs.hashing.Rendezvous;
 import dev.assay.labs.hashing.Ring;
 import dev.assay.labs.hashing.testbed.ArcRules;
+import dev.assay.labs.hashing.testbed.CircleRing;
 import dev.assay.labs.hashing.testbed.Inputs;
 import dev.assay.labs.hashing.testbed.SlotLedger;
 import dev.assay.labs.hashing.testbed.TableHasher;
@@ -105,7 +107,7 @@ final class ConsistentHashingTest {
     @Test
     @Check(id = "P6", title = "The capacity of ten keys on three nodes and 25 %")
     void capacity(HashingSolution solution) {
-        long capacity = solution.boundedLoad(solution.ring(drawing(), 1), 25).capacity(10, 3);
+        long capacity = solution.boundedLoad(ringOrStandIn(solution, drawing()), 25).capacity(10, 3);
         Require.equal("capacity", "capacity(10, 3) at 25 %", 5L, capacity);
     }
 
@@ -320,16 +322,26 @@ final class ConsistentHashingTest {
     @Test
     @Check(id = "P20", title = "The capacity is exact, even for large numbers")
     void exactCapacity(HashingSolution solution) {
-        BoundedLoad loads = solution.boundedLoad(solution.ring(drawing(), 1), 10);
+        BoundedLoad loads = solution.boundedLoad(ringOrStandIn(solution, drawing()), 10);
         Require.equal("capacity", "capacity(50, 1) at 10 %", 55L, loads.capacity(50, 1));
         Require.equal("capacity", "capacity(10^11, 10^8) at 10 %", 1_100L,
                 loads.capacity(100_000_000_000L, 100_000_000));
     }
 
+    /** Your ring, or the testbed's if yours has no preference lists yet. */
+    private static Ring ringOrStandIn(HashingSolution solution, TableHasher hasher) {
+        boolean isUnwritten = Unwritten.stops(() -> {
+            Ring ring = solution.ring(drawing().place("key", 50), 1);
+            ring.add("A");
+            ring.replicas("key", 1);
+        });
+        return isUnwritten ? new CircleRing(hasher, 1) : solution.ring(hasher, 1);
+    }
+
     /** Assigns four keys at 50 to A, B and C with an epsilon of 25 %. The capacities are 1, 1, 2 and 2. */
     private static BoundedLoad fourKeys(HashingSolution solution) {
         TableHasher hasher = drawing().place("k1", 50).place("k2", 50).place("k3", 50).place("k4", 50);
-        BoundedLoad loads = solution.boundedLoad(solution.ring(hasher, 1), 25);
+        BoundedLoad loads = solution.boundedLoad(ringOrStandIn(solution, hasher), 25);
         List.of("A", "B", "C").forEach(loads::addNode);
         Require.equal("placement", "assign(k1), with the preference list [A, B, C],", "A", loads.assign("k1"));
         Require.equal("placement", "assign(k2), with one key on A and a capacity of 1,", "B", loads.assign("k2"));

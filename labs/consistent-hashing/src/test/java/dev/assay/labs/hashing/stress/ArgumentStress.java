@@ -12,6 +12,7 @@ import dev.assay.labs.hashing.Maglev;
 import dev.assay.labs.hashing.Partitioner;
 import dev.assay.labs.hashing.Rendezvous;
 import dev.assay.labs.hashing.Slots;
+import dev.assay.labs.hashing.testbed.CircleRing;
 import dev.assay.labs.hashing.testbed.Inputs;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
@@ -24,8 +25,8 @@ import org.junit.jupiter.api.Test;
 @Part(id = Part.STRESS, title = "Stress")
 final class ArgumentStress {
     @Test
-    @Check(id = "X13", title = "Invalid and very large arguments for all classes but the ring")
-    void arguments(HashingSolution solution, Schedules schedules) {
+    @Check(id = "X14", title = "Invalid and very large arguments for modulo")
+    void modulo(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Hasher hasher = Inputs.hasher(schedule);
             List<String> nodes = List.of("a", "b");
@@ -35,6 +36,21 @@ final class ArgumentStress {
                     "moved() for 20,000 keys that all move",
                     20_000,
                     solution.moved(modulo, _ -> "c", Inputs.keys(schedule, 20_000)));
+        });
+    }
+
+    @Test
+    @Check(id = "X15", title = "Invalid arguments for bounded loads")
+    void loads(HashingSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> boundedLoads(solution, Inputs.hasher(schedule)));
+    }
+
+    @Test
+    @Check(id = "X13", title = "Invalid and very large arguments for the alternatives to the ring")
+    void arguments(HashingSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Hasher hasher = Inputs.hasher(schedule);
+            List<String> nodes = List.of("a", "b");
             Rendezvous rendezvous = made(solution::rendezvous, hasher, nodes);
             Require.refused("top(key, 0)", IllegalArgumentException.class, () -> rendezvous.top("key", 0));
             Require.refused("top(key, -1)", IllegalArgumentException.class, () -> rendezvous.top("key", -1));
@@ -45,7 +61,6 @@ final class ArgumentStress {
                     Returned.list("top()", String.class, rendezvous.top("key", 2)),
                     rendezvous.top("key", Integer.MAX_VALUE));
             maglev(solution, hasher, schedule.stream("size"));
-            boundedLoads(solution, hasher);
             slots(solution.slots());
         });
     }

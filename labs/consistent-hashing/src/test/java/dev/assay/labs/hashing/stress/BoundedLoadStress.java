@@ -10,6 +10,8 @@ import dev.assay.labs.hashing.Hash64;
 import dev.assay.labs.hashing.Hasher;
 import dev.assay.labs.hashing.HashingSolution;
 import dev.assay.labs.hashing.testbed.Capacities;
+import dev.assay.labs.hashing.testbed.Circle;
+import dev.assay.labs.hashing.testbed.CircleRing;
 import dev.assay.labs.hashing.testbed.Inputs;
 import dev.assay.labs.hashing.testbed.Situation;
 import dev.assay.simulator.Draw;

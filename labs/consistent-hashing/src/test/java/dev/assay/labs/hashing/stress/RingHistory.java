@@ -7,6 +7,7 @@ import dev.assay.labs.hashing.Hasher;
 import dev.assay.labs.hashing.HashingSolution;
 import dev.assay.labs.hashing.Ring;
 import dev.assay.labs.hashing.testbed.ArcRules;
+import dev.assay.labs.hashing.testbed.Circle;
 import dev.assay.labs.hashing.testbed.Inputs;
 import dev.assay.labs.hashing.testbed.Situation;
 import dev.assay.simulator.Draw;

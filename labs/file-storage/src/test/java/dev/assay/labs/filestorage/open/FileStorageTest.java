@@ -7,6 +7,7 @@ import dev.assay.exam.Schedules;
 import dev.assay.kit.port.OutcomeUnknown;
 import dev.assay.labs.filestorage.CdcParams;
 import dev.assay.labs.filestorage.Change;
+import dev.assay.labs.filestorage.Chunker;
 import dev.assay.labs.filestorage.CommitRequest;
 import dev.assay.labs.filestorage.CommitResult;
 import dev.assay.labs.filestorage.Committed;
@@ -23,6 +24,7 @@ import dev.assay.labs.filestorage.NamespaceRow;
 import dev.assay.labs.filestorage.PartLimits;
 import dev.assay.labs.filestorage.Schema;
 import dev.assay.labs.filestorage.UploadPart;
+import dev.assay.labs.filestorage.testbed.Chunkers;
 import dev.assay.labs.filestorage.testbed.Cloud;
 import dev.assay.labs.filestorage.testbed.Device;
 import dev.assay.labs.filestorage.testbed.Lounge;
@@ -68,7 +70,7 @@ final class FileStorageTest {
     private static Device device(FileStorageSolution solution, Cloud cloud, String name) {
         FileService service = cloud.service(solution, cloud.world().instance("service of " + name));
         return new Device(cloud, name, service, Latency.millis(1, 20),
-                data -> solution.uploader(data, solution.fixedChunker(16), Cloud.DIGEST), solution::syncEngine);
+                data -> solution.uploader(data, Chunkers.atMost(solution, 16), Cloud.DIGEST), solution::syncEngine);
     }
 
     /** The contents of a device's files, by path. */
@@ -163,7 +165,8 @@ final class FileStorageTest {
             }
         };
         byte[] content = Cloud.bytes("aaaabbbbaaaacc");
-        Manifest manifest = solution.uploader(data, solution.fixedChunker(4), Cloud.DIGEST).upload("u1", content);
+        Chunker chunker = Chunkers.fixedOr(solution, 4, _ -> new int[] {4, 8, 12, 14});
+        Manifest manifest = solution.uploader(data, chunker, Cloud.DIGEST).upload("u1", content);
         Require.equal(
                 "manifest",
                 "The list of chunk lengths in the manifest that upload() returns",

@@ -12,6 +12,7 @@ import dev.assay.labs.filestorage.FileChunk;
 import dev.assay.labs.filestorage.FileStorageSolution;
 import dev.assay.labs.filestorage.PartLimits;
 import dev.assay.labs.filestorage.Uploader;
+import dev.assay.labs.filestorage.testbed.Chunkers;
 import dev.assay.labs.filestorage.testbed.Cloud;
 import dev.assay.labs.filestorage.testbed.Cuts;
 import dev.assay.labs.filestorage.testbed.Plans;
@@ -138,7 +139,7 @@ final class TransferTest {
                 return Optional.empty();
             }
         };
-        Uploader uploader = solution.uploader(down, solution.fixedChunker(4), Cloud.DIGEST);
+        Uploader uploader = solution.uploader(down, Chunkers.atMost(solution, 4), Cloud.DIGEST);
         try {
             uploader.upload("u1", Cloud.bytes("old!new!"));
         } catch (Unavailable expected) {

@@ -13,6 +13,7 @@ import dev.assay.labs.filestorage.FileStorageSolution;
 import dev.assay.labs.filestorage.Manifest;
 import dev.assay.labs.filestorage.PartLimits;
 import dev.assay.labs.filestorage.Uploader;
+import dev.assay.labs.filestorage.testbed.Chunkers;
 import dev.assay.labs.filestorage.testbed.Cloud;
 import dev.assay.labs.filestorage.testbed.Cuts;
 import dev.assay.labs.filestorage.testbed.Office;
@@ -189,7 +190,7 @@ final class TransferStress {
             byte[] content = Cuts.random(random, (512 << 10) + 1);
             requireStored(
                     plane,
-                    solution.uploader(plane, solution.fixedChunker(8_192), Cloud.DIGEST)
+                    solution.uploader(plane, Chunkers.atMost(solution, 8_192), Cloud.DIGEST)
                             .upload("u", content));
         });
     }

@@ -63,7 +63,7 @@ public final class Household {
         for (int d = 0; d < names.size(); d++) {
             FileService service = cloud.service(backend, world.instance("service" + d));
             Device device = new Device(cloud, names.get(d), service, latency,
-                    data -> backend.uploader(data, backend.fixedChunker(16), Cloud.DIGEST), solution::syncEngine);
+                    data -> backend.uploader(data, Chunkers.atMost(backend, 16), Cloud.DIGEST), solution::syncEngine);
             device.folder().whenWritten(this::written);
             devices.add(device);
         }

@@ -62,13 +62,13 @@ public final class Arena {
     /**
      * An arena without instances.
      *
-     * @param parts what instances are built of
+     * @param parts what instances are built of; a {@link SortedList} stands in for an unwritten ranked set
      * @param clock what all clocks show at the world's time 0
      */
     public Arena(LeaderboardSolution solution, Parts parts, World world, Schedule schedule, LeaderboardConfig config,
             long clock) {
         this.solution = solution;
-        this.parts = parts;
+        this.parts = ListParts.unlessWritten(parts);
         this.world = world;
         this.config = config;
         this.clock = clock;

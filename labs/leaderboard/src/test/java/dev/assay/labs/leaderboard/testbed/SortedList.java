@@ -80,7 +80,7 @@ public final class SortedList implements RankedSet {
         }
         int own = Collections.binarySearch(sorted, new Entry(member, scores.get(member)), ORDER);
         int first = Math.max(0, own - above);
-        return range(first, own - first + 1 + below);
+        return range(first, own - first + 1 + Math.min(below, size()));
     }
 
     /** All members, in order. */

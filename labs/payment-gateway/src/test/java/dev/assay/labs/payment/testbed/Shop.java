@@ -84,7 +84,7 @@ public final class Shop {
         /** One instance, a provider that thinks for 20 to 200 ms, nothing goes wrong, clients ask up to ten times. */
         public Plan(PaymentSolution solution, MoneyCodec money, Schedule schedule) {
             this.solution = solution;
-            this.money = money;
+            this.money = LenientMoney.unlessWritten(money);
             this.schedule = schedule;
             this.trouble = new Trouble(schedule);
             this.bank = new Cards(schedule);

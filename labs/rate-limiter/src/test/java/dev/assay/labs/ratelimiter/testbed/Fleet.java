@@ -32,7 +32,7 @@ public final class Fleet {
     /**
      * Machines.
      *
-     * @param rules names counters
+     * @param rules names counters; a stand-in does if its {@code counterKey} is unwritten
      * @param skewMillis how far ahead a machine's clock is
      */
     public Fleet(
@@ -46,13 +46,14 @@ public final class Fleet {
         this.world = world;
         this.store = new SimulatedCounters(world);
         Counters port = wrapper.apply(store);
+        RuleMatcher names = NumberedCounters.unlessWritten(rules);
         for (int machine = 0; machine < machines; machine++) {
             int number = machine;
             Instance instance = world.instance("n" + machine, skewMillis.applyAsLong(machine));
             instances.add(instance);
-            limiters.add(solution.distributed(instance.name(), port, instance.clock(), rules));
+            limiters.add(solution.distributed(instance.name(), port, instance.clock(), names));
             instance.whenDead(
-                    () -> limiters.set(number, solution.distributed(instance.name(), port, instance.clock(), rules)));
+                    () -> limiters.set(number, solution.distributed(instance.name(), port, instance.clock(), names)));
         }
     }
 

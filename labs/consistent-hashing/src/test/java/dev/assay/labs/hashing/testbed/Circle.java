@@ -1,4 +1,4 @@
-package dev.assay.labs.hashing.stress;
+package dev.assay.labs.hashing.testbed;
 
 import dev.assay.labs.hashing.Hasher;
 import java.util.ArrayList;
@@ -15,31 +15,32 @@ import java.util.stream.Stream;
  * The points of a ring in an unsorted list, which every question scans. It serves to check answers; it is far too slow
  * for the contract, and knows nothing of arcs or errors.
  */
-record Circle(List<Point> points) {
-    static final Circle EMPTY = new Circle(List.of());
+public record Circle(List<Point> points) {
+    public static final Circle EMPTY = new Circle(List.of());
 
-    record Point(String node, long position) {}
+    /** One of a node's positions. */
+    public record Point(String node, long position) {}
 
-    Circle with(String node, int count, Hasher hasher) {
+    public Circle with(String node, int count, Hasher hasher) {
         Stream<Point> added = IntStream.range(0, count).mapToObj(i -> new Point(node, hasher.hash(node + "#" + i)));
         return new Circle(Stream.concat(points.stream(), added).toList());
     }
 
-    Circle without(String node) {
+    public Circle without(String node) {
         return new Circle(
                 points.stream().filter(point -> !point.node().equals(node)).toList());
     }
 
-    List<String> nodes() {
+    public List<String> nodes() {
         return points.stream().map(Point::node).distinct().sorted().toList();
     }
 
-    String ownerAt(long position) {
+    public String ownerAt(long position) {
         return Collections.min(points, byDistanceFrom(position)).node();
     }
 
     /** All owners in the order in which a clockwise walk meets them. */
-    List<String> walkFrom(long position) {
+    public List<String> walkFrom(long position) {
         Set<Long> passed = new HashSet<>();
         List<Point> walk = new ArrayList<>(points);
         walk.sort(byDistanceFrom(position));
@@ -54,7 +55,7 @@ record Circle(List<Point> points) {
     }
 
     /** The points for a message, if they are few. */
-    String shown() {
+    public String shown() {
         return points.size() > 8
                 ? points.size() + " points"
                 : points.stream()

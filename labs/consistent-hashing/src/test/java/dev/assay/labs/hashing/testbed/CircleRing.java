@@ -1,4 +1,4 @@
-package dev.assay.labs.hashing.stress;
+package dev.assay.labs.hashing.testbed;
 
 import dev.assay.labs.hashing.Arc;
 import dev.assay.labs.hashing.Hasher;
@@ -8,13 +8,14 @@ import java.util.NoSuchElementException;
 import java.util.Objects;
 
 /** A {@link Circle} as the ring under bounded loads, so that their tests do not depend on your ring. It has no arcs. */
-final class CircleRing implements Ring {
+public final class CircleRing implements Ring {
     private final Hasher hasher;
     private final int vnodes;
     private Circle circle = Circle.EMPTY;
     private List<String> nodes = List.of();
 
-    CircleRing(Hasher hasher, int vnodes) {
+    /** An empty ring with {@code vnodes} points for each unit of weight. */
+    public CircleRing(Hasher hasher, int vnodes) {
         this.hasher = hasher;
         this.vnodes = vnodes;
     }
