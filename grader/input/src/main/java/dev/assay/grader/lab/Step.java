@@ -65,6 +65,11 @@ public record Step(
                 needs);
     }
 
+    Step withPartsOf(Collection<String> ids) {
+        List<String> kept = parts.stream().filter(ids::contains).toList();
+        return new Step(id, title, methods, tests, stress, kept, needs);
+    }
+
     Step withoutStressTests() {
         return new Step(id, title, methods, tests, List.of(), parts, needs);
     }

@@ -50,17 +50,15 @@ final class StepSelection {
     }
 
     List<String> explainNeeded() {
-        return required(assigned).steps().stream()
-                .filter(step -> !assigned.contains(step))
-                .map(step -> "step %s is needed by %s, so students write it too; it has no points of its own"
-                        .formatted(
-                                titles(List.of(step)),
-                                names(assigned.stream()
-                                        .filter(one ->
-                                                required(List.of(one)).steps().contains(step))
-                                        .map(Step::id)
-                                        .toList())))
+        return only(required(assigned).steps(), step -> !assigned.contains(step)).stream()
+                .map(this::explain)
                 .toList();
+    }
+
+    private String explain(Step needed) {
+        List<Step> users = only(assigned, one -> required(List.of(one)).steps().contains(needed));
+        return "step %s is needed by %s, so students write it too; it has no points of its own"
+                .formatted(titles(List.of(needed)), names(idsOf(users)));
     }
 
     /** Steps, and the ids of tests, rules and goals. */
@@ -117,25 +115,11 @@ final class StepSelection {
                 lab.guidance().rules(),
                 only(lab.guidance().closed(), parts::contains),
                 only(lab.guidance().stress(), test -> isKept.test(test.id())),
-                work.steps().stream()
-                        .map(step -> new Step(
-                                step.id(),
-                                step.title(),
-                                step.methods(),
-                                step.tests(),
-                                step.stress(),
-                                only(step.parts(), parts::contains),
-                                step.needs()))
-                        .toList(),
+                work.steps().stream().map(step -> step.withPartsOf(parts)).toList(),
                 idsOf(only(steps, step -> !work.steps().contains(step))));
-        return lab.copy(
-                        only(lab.parts(), part -> parts.contains(part.id())),
-                        tests,
-                        only(lab.design(), rule -> rule.test().stream().allMatch(isKept)),
-                        guidance,
-                        lab.junit(),
-                        rules)
-                .withGoals(goals);
+        var design = only(lab.design(), rule -> rule.test().stream().allMatch(isKept));
+        var keptParts = only(lab.parts(), part -> parts.contains(part.id()));
+        return lab.copy(keptParts, tests, design, guidance, lab.junit(), rules).withGoals(goals);
     }
 
     private static boolean hasPoints(LabManifest lab, Step step) {

@@ -55,10 +55,8 @@ final class HandoutSelection {
             remove(block);
             remove(next);
         } else if (step.isPresent() && next instanceof BulletList) {
-            lab.manifest()
-                    .guidance()
-                    .step(step.get())
-                    .ifPresentOrElse(kept -> fillList(next, kept), () -> remove(next));
+            Optional<Step> kept = lab.manifest().guidance().step(step.get());
+            kept.ifPresentOrElse(one -> fillList(next, one), () -> remove(next));
         } else if (!omitted.isEmpty()
                 && source.text(block).startsWith("<!-- run: check")
                 && next instanceof FencedCodeBlock output) {
@@ -108,13 +106,8 @@ final class HandoutSelection {
                 .takeWhile(
                         line -> !line.isBlank() && !FROM_MANIFEST.matcher(line).lookingAt())
                 .toList());
-        if (step.parts().isEmpty()
-                && !lab.stated()
-                        .guidance()
-                        .step(step.id())
-                        .orElseThrow()
-                        .parts()
-                        .isEmpty()) {
+        Step stated = lab.stated().guidance().step(step.id()).orElseThrow();
+        if (step.parts().isEmpty() && !stated.parts().isEmpty()) {
             lines.add("- **Points:** none, but a later step needs this code");
         }
         lines.addAll(StepLists.pointsAndTests(lab.manifest(), step));
@@ -129,16 +122,14 @@ final class HandoutSelection {
                 .toList()
                 .indexOf("points");
         for (Node row : MarkdownSource.children(table.getLastChild())) {
-            Predicate<LabManifest.Part> isNamed = part -> part.id().equals(plain(row.getFirstChild()));
-            if (column > 0 && lab.stated().parts().stream().anyMatch(isNamed)) {
-                lab.manifest().parts().stream()
-                        .filter(isNamed)
-                        .findFirst()
-                        .ifPresentOrElse(
-                                part -> source.replace(
-                                        MarkdownSource.children(row).get(column),
-                                        " " + Points.words(part.points()) + " "),
-                                () -> source.removeRow(row));
+            String id = plain(row.getFirstChild());
+            Predicate<LabManifest.Part> isNamed =
+                    part -> column > 0 && part.id().equals(id);
+            if (lab.manifest().parts().stream().anyMatch(isNamed)) {
+                String points = Points.words(lab.manifest().part(id).points());
+                source.replace(MarkdownSource.children(row).get(column), " " + points + " ");
+            } else if (lab.stated().parts().stream().anyMatch(isNamed)) {
+                source.removeRow(row);
             }
         }
     }

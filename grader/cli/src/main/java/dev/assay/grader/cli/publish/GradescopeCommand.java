@@ -3,13 +3,10 @@ package dev.assay.grader.cli.publish;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.FeedbackOption;
 import dev.assay.grader.cli.support.LabCommand;
-import dev.assay.grader.cli.support.LabNames;
 import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
-import dev.assay.grader.lab.LabFolders;
-import dev.assay.grader.lab.Overrides;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.platform.GradescopePackage;
 import dev.assay.grader.publish.platform.JavaRuntime;
@@ -69,12 +66,8 @@ final class GradescopeCommand extends LabCommand {
                     + " score from students who fail a hidden test. Use this option together with `--feedback full`.")
     private boolean afterDueDate;
 
-    @Option(
-            names = "--overrides",
-            paramLabel = "FILE",
-            description = "JSON file that assigns steps, changes the weights of parts or turns tests off, as for `assay grade`. It"
-                    + " needs exactly one LAB.")
-    private Path overrides;
+    @Mixin
+    private OverridesOption overrides;
 
     @Option(
             names = "--daily-limit",
@@ -107,16 +100,14 @@ final class GradescopeCommand extends LabCommand {
             }
             gradeOptions.addAll(List.of("--daily-limit", dailyLimit.toString()));
         }
-        if (overrides != null && labIds.size() != 1) {
-            throw usage("--overrides needs exactly one LAB, because overrides apply to one lab");
-        }
-        if (overrides != null) {
-            Lab lab = program().labFolders().lab(labIds.getFirst());
-            OverridesOption.announce(lab.with(Overrides.read(overrides, lab.manifest())), terminal);
+        Installation program = program();
+        List<Lab> labs;
+        try {
+            labs = overrides.labs(program.labFolders(), labIds, terminal);
+        } catch (InvalidLab invalid) {
+            throw usage(invalid.getMessage());
         }
         OutputFolder.asked(spec, out);
-        Installation program = program();
-        LabFolders labFolders = program.labFolders();
         JavaRuntime java;
         try {
             java = new JavaRuntime(Optional.ofNullable(jdk).orElseGet(() -> Path.of(System.getProperty("java.home"))));
@@ -128,12 +119,11 @@ final class GradescopeCommand extends LabCommand {
                     java.processor(), "if the autograder does not start, publish it from `docker run --platform"
                             + " linux/amd64`"));
         }
-        for (String id : LabNames.meant(labFolders, labIds)) {
-            Path zip = out.resolve("gradescope-%s.zip".formatted(id));
+        for (Lab lab : labs) {
+            Path zip = out.resolve("gradescope-%s.zip".formatted(announced(lab).manifest().id()));
             try {
-                Lab lab = announced(labFolders.lab(id));
                 Bundle bundle = new GradescopePackage(program, java, isSingleUseContainer)
-                        .of(lab, gradeOptions, Optional.ofNullable(overrides));
+                        .of(lab, gradeOptions, overrides.file());
                 selfTest.run(new PackageSelfTest(program, bundle).with(java), List.of(lab), terminal);
                 bundle.writeZip(zip, "");
             } catch (InvalidLab invalid) {

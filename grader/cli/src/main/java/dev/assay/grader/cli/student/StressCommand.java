@@ -121,6 +121,10 @@ public final class StressCommand extends LabCommand {
         }
         Lab lab = named.lab().withStressTests();
         if (lab.manifest().tests().isEmpty()) {
+            if (!lab.manifest().guidance().omitted().isEmpty()) {
+                terminal.out().println("This assignment has no stress tests, so none were run.");
+                return ExitCode.HOLDS;
+            }
             throw usage("this copy of %s has no stress tests; `%s check` runs its public tests"
                     .formatted(lab.manifest().id(), Terminal.program()));
         }

@@ -3,7 +3,6 @@ package dev.assay.grader.publish.platform;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
-import dev.assay.grader.lab.Overrides;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.skeleton.Skeleton;
 import java.io.IOException;
@@ -37,13 +36,11 @@ public final class GradescopePackage {
      * The files of the zip. Hidden tests are among them.
      *
      * @param gradeOptions further options for {@code assay grade}: plain words, which the shell takes as they are
-     * @param overrides a file of overrides, with which every submission is graded
-     * @throws dev.assay.grader.lab.InvalidLab if the overrides cannot be read or do not fit the lab
+     * @param overrides a checked file of overrides, with which every submission is graded
      */
     public Bundle of(Lab lab, List<String> gradeOptions, Optional<Path> overrides) throws IOException {
         Bundle bundle = new Bundle();
         if (overrides.isPresent()) {
-            Overrides.read(overrides.get(), lab.manifest());
             bundle.add("overrides.json", Files.readAllBytes(overrides.get()));
         }
         new BuiltProgram(installation).addTo(bundle, BuiltProgram.FOLDER, List.of(lab)).addWhole(lab);

@@ -109,7 +109,8 @@ public final class PackageSelfTest {
                                     : "the package and this machine's Java",
                             lab.manifest().goals().isEmpty() ? "" : "; the goals were not tested");
         }
-        Scorecard local = gradeHere(grader, isPublicOnly ? lab.withPublicTests() : lab, solution);
+        Scorecard local =
+                gradeHere(grader, isPublicOnly ? lab.withPublicTests() : new Lab(lab.stated(), lab.folder()), solution);
         if (packaged.status() != local.status() || !notPassed(packaged).equals(notPassed(local))) {
             throw failure(
                     id,
