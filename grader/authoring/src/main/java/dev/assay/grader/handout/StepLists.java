@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -124,6 +125,15 @@ public final class StepLists {
                         return checkout.relativize(file.get()).toString().replace('\\', '/');
                     }
                 }
+            }
+        }
+        // A pack has no sources of the kit, so a copy of a built-in lab keeps its links. Publishing checks them.
+        Path handout = checkout.resolve("handouts/%s.md".formatted(lab.id()));
+        if (Files.notExists(checkout.resolve("labs/kit")) && Files.exists(handout)) {
+            Matcher link =
+                    Pattern.compile("labs/kit/[\\w/]+/" + type + "\\.java").matcher(Files.readString(handout));
+            if (link.find()) {
+                return link.group();
             }
         }
         throw new Invalid("the contract has no file %s.java; name a top-level type".formatted(type));

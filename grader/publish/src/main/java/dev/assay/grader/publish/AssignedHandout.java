@@ -3,6 +3,8 @@ package dev.assay.grader.publish;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.RuleText;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +34,19 @@ public record AssignedHandout(String markdown, Map<String, byte[]> images) {
         String selected = lab.overrides().isPresent() ? HandoutSelection.apply(lab, whole) : whole;
         String text = RuleText.addedTo(belowTitle(belowTitle(selected, notes), courseDetails), lab.manifest());
         return new AssignedHandout(selected.equals(whole) ? text : withoutLostLinks(text, whole), images);
+    }
+
+    /**
+     * A notes file under another name and its images, by their paths from its new folder.
+     *
+     * @throws InvalidLab if the notes are missing or cannot be published
+     */
+    public static Map<String, byte[]> copyOfNotes(Path file, String name) {
+        Map<String, byte[]> images = new TreeMap<>();
+        Map<String, byte[]> files = new TreeMap<>();
+        files.put(name, (new InstructorNotes(file, images).markdown() + "\n").getBytes(StandardCharsets.UTF_8));
+        images.forEach((path, bytes) -> files.put(path.substring("handouts/".length()), bytes));
+        return files;
     }
 
     /** A page with a section inserted after its title, or at its start if it does not start with one. */

@@ -70,9 +70,9 @@ class CourseSiteIT {
     @DisplayName("is refused if a project contains the solution to a lab that is released later")
     void solutionOfAFutureLab() throws Exception {
         Program.Result result = publish("""
-                "raft-log": {}, "raft-election": { "release": "2026-11-01" }""", "2026-10-01 00:00");
+                "log": { "lab": "raft-log" }, "vote": { "lab": "raft-election", "release": "2026-11-01" }""", "2026-10-01 00:00");
         assertEquals(2, result.exitCode(), result.err());
-        assertTrue(result.err().contains("raft-log contains the solution to raft-election"), result.err());
+        assertTrue(result.err().contains("log contains the solution to vote"), result.err());
         assertFalse(Files.exists(folder.resolve("site")));
     }
 
@@ -126,6 +126,30 @@ class CourseSiteIT {
                 new ZipFile(folder.resolve("site/downloads/stock.zip").toFile())) {
             assertTrue(zip.stream().anyMatch(entry -> entry.getName().equals("stock/" + picture)));
         }
+    }
+
+    @Test
+    @DisplayName("has its counterpart on GitHub: one template for all checkpoints, and an update for each later one")
+    void checkpointsOnGitHub() throws Exception {
+        Files.writeString(folder.resolve("a.json"), """
+                { "schema": "assay/overrides/v1", "lab": "key-value-server", "steps": ["A"], "notes": "a.md" }
+                """);
+        Files.writeString(folder.resolve("course.json"), """
+                { "schema": "assay/course/v1", "timeZone": "UTC", "labs": {
+                  "all": { "lab": "key-value-server", "due": "2026-10-20 12:00" },
+                  "store": { "lab": "key-value-server", "due": "2026-10-09 12:00", "overrides": "a.json" } } }
+                """);
+        String[] command = {"publish", "github", "key-value-server", "--course", "course.json", "--out", "gh"};
+        assertEquals(2, new Program(folder).run(command).exitCode());
+        assertFalse(Files.exists(folder.resolve("gh")));
+
+        Files.writeString(folder.resolve("a.md"), "Work alone.");
+        Program.Result result = new Program(folder).run(command);
+        assertEquals(0, result.exitCode(), result.err());
+        String handout = Files.readString(folder.resolve("gh/key-value-server-template/handouts/key-value-server.md"));
+        assertTrue(handout.contains("Work alone.") && handout.contains("9 Oct 2026"), handout);
+        assertTrue(Files.exists(folder.resolve("gh/all.zip")));
+        assertEquals("Work alone.\n", Files.readString(folder.resolve("gh/grading/files/store/notes.md")));
     }
 
     private void requireNowhere(String... texts) throws Exception {

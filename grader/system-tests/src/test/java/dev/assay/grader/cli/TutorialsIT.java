@@ -75,15 +75,16 @@ class TutorialsIT {
     }
 
     @Test
-    @DisplayName("for instructors leads to a gradebook with a late penalty and a correction")
+    @DisplayName("for instructors leads to a gradebook with two checkpoints, a late penalty and a correction")
     void firstTerm() throws Exception {
         follow(
                 "tutorials/first-term.md",
-                "student-1,A,100\n",
-                "student-2,A,80\n",
-                "student-6,A,90\n",
+                "Work <strong>alone</strong>",
+                "student-1,A,100,100\n",
+                "student-2,A,80,\n",
+                "student-6,A,90,\n",
                 "1 grade withheld",
-                "student-7,A,\n");
+                "student-7,A,,\n");
     }
 
     @Test
@@ -227,6 +228,7 @@ class TutorialsIT {
 
     /** Masks what changes with the machine or the build: durations, sizes and digests. */
     private static String normalized(String page) {
-        return page.replaceAll("\\b\\d+(\\.\\d+)? (s|MB)\\b", "N $2").replaceAll("\\b[0-9a-f]{12}\\b", "DIGEST");
+        return page.replaceAll("\\b\\d+(\\.\\d+)? (s|MB|files written)\\b", "N $2")
+                .replaceAll("\\b[0-9a-f]{12}\\b", "DIGEST");
     }
 }

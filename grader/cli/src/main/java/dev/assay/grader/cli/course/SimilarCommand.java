@@ -50,7 +50,7 @@ public final class SimilarCommand extends LabCommand {
     private static final int SHOWN = 10;
     private static final int MAX_LINE_CHARS = 400;
 
-    @Parameters(paramLabel = "LAB", description = "The lab's id.")
+    @Parameters(paramLabel = "LAB", description = "The lab's id, or the name of an assignment.")
     private String labId;
 
     @Mixin
@@ -84,7 +84,7 @@ public final class SimilarCommand extends LabCommand {
     @Override
     public Integer call() throws IOException {
         Installation program = program();
-        LabManifest lab = program.labFolders().lab(labId).manifest();
+        LabManifest lab = program.labFolders().lab(store.course().map(file -> file.labOf(labId)).orElse(labId)).manifest();
         boolean hasTests = !lab.goals().isEmpty();
         if (!Files.isRegularFile(jar)) {
             throw usage("%s does not exist; download JPlag from https://github.com/jplag/JPlag/releases"

@@ -1,17 +1,21 @@
 package dev.assay.grader.cli.publish;
 
 import dev.assay.grader.EarlierSolution;
+import dev.assay.grader.cli.support.LabNames;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.Publication;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
-import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.lab.Overrides;
+import dev.assay.grader.publish.AssignedHandout;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.ProgramFiles;
 import dev.assay.grader.publish.site.Course;
+import dev.assay.grader.publish.site.HandoutSite;
+import dev.assay.grader.publish.site.SubmissionText;
 import dev.assay.grader.publish.student.StudentPackage;
 import java.io.IOException;
 import java.time.Instant;
@@ -21,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Takes from a course file what students may see, and builds the projects that the course site offers. */
 final class CourseSite {
@@ -39,7 +44,7 @@ final class CourseSite {
     }
 
     /**
-     * The course with some of its labs.
+     * The course with some of its assignments.
      *
      * @param warn is told about projects that give away a solution before its deadline
      * @throws InvalidLab if a lab's dates or overrides cannot be used
@@ -48,18 +53,10 @@ final class CourseSite {
         List<Course.Assignment> labs = new ArrayList<>();
         for (String id : ids) {
             checkDates(id, warn);
-            CourseFile.LabSettings settings = file.labs().get(id);
-            LabManifest stated = program.labFolders().lab(id).manifest();
-            labs.add(new Course.Assignment(
-                    settings.overrides()
-                            .map(path -> Overrides.read(path, stated).manifest())
-                            .orElse(stated),
-                    settings.overrides().isPresent(),
-                    settings.testPoints(),
-                    settings.maxPoints(),
-                    file.publications().get(id).release(),
-                    due(id),
-                    file.publications().get(id).howToSubmit()));
+            if (HandoutSite.isReserved(id)) {
+                throw invalid(id, "is also the name of a page of the site; rename the assignment");
+            }
+            labs.add(assignment(file, id, lab(id)));
         }
         Policy policy = file.policy();
         Course.LateRules rules = new Course.LateRules(
@@ -72,37 +69,88 @@ final class CourseSite {
         return new Course(file.title().filter(title -> !title.isBlank()).orElse("Labs"), rules, labs, now);
     }
 
-    /** The same zip as {@code assay publish students} writes with the lab's settings into a new folder. */
-    byte[] project(Lab lab) throws IOException {
-        Publication settings = file.publications().get(lab.manifest().id());
+    /**
+     * The assignments that a command's arguments select. The id of a lab that is no entry itself selects all of the lab's
+     * assignments, or stays as it is if there are none.
+     *
+     * @throws InvalidLab if an assignment is named after another lab
+     */
+    static List<String> selected(CourseFile file, LabFolders labs, List<String> arguments) {
+        file.nameCollision(labs.ids()).ifPresent(message -> {
+            throw new InvalidLab(List.of(message));
+        });
+        List<String> names = arguments.stream()
+                .flatMap(one ->
+                        file.labs().containsKey(one) || file.assignmentsOf(one).isEmpty()
+                                ? Stream.of(one)
+                                : file.assignmentsOf(one).stream())
+                .distinct()
+                .toList();
+        LabNames.meant(labs, names.stream().map(file::labOf).toList());
+        return names;
+    }
+
+    /** An assignment's lab with its overrides. The course key is never read. */
+    Lab lab(String name) {
+        Lab stated = program.labFolders().lab(file.labOf(name));
+        return file.labs()
+                .get(name)
+                .overrides()
+                .map(path -> stated.with(Overrides.read(path, stated.manifest())))
+                .orElse(stated);
+    }
+
+    /** What students may see of an entry of a course file, whose lab already has its overrides. */
+    static Course.Assignment assignment(CourseFile file, String name, Lab lab) {
+        CourseFile.LabSettings settings = file.labs().get(name);
+        return new Course.Assignment(
+                name,
+                lab.manifest(),
+                text -> AssignedHandout.of(lab, text, ""),
+                settings.testPoints(),
+                settings.maxPoints(),
+                file.publications().get(name).release(),
+                Optional.ofNullable(file.policy().due().get(name)),
+                settings.sectionDue(),
+                file.publications().get(name).howToSubmit());
+    }
+
+    /** The zip of an assignment's student project, with its deadline and how to submit. */
+    byte[] project(Course.Assignment assignment) throws IOException {
+        Lab lab = lab(assignment.name());
+        Publication settings = file.publications().get(assignment.name());
         StudentPackage.Contents contents =
                 new StudentPackage.Contents(settings.hasOpenTests(), settings.hasStressTests());
         Bundle earlierLab = new Bundle();
         if (settings.allowsOwn()) {
             Lab earlier = EarlierSolution.labBeneath(lab, program.labFolders())
-                    .orElseThrow(() -> invalid(lab.manifest().id(), "builds on no earlier lab; remove allowOwn"));
+                    .orElseThrow(() -> invalid(assignment.name(), "builds on no earlier lab; remove allowOwn"));
             new ProgramFiles(earlierLab, StudentPackage.HOME + "/").addPublic(earlier);
         }
         return new StudentPackage(program, lab, contents)
+                .withCourseDetails(SubmissionText.of(assignment))
                 .bundle(earlierLab, Optional.empty())
-                .zipped(lab.manifest().id());
+                .zipped(assignment.name());
     }
 
     /** Checks the whole schedule now, so that a later unattended build does not fail on a release date. */
     private void checkDates(String id, Consumer<String> warn) {
         Optional<ZonedDateTime> release = file.publications().get(id).release();
-        if (release.isPresent() && due(id).filter(release.get()::isAfter).isPresent()) {
+        if (release.isPresent() && deadlines(id).anyMatch(release.get()::isAfter)) {
             throw invalid(id, "is due before its release; correct one of the two dates");
         }
         Instant visible = visibleFrom(id);
-        for (String earlier : SOLUTIONS_INSIDE.getOrDefault(id, List.of())) {
-            if (file.labs().containsKey(earlier) && visibleFrom(earlier).isAfter(visible)) {
+        List<String> givenAway = SOLUTIONS_INSIDE.getOrDefault(file.labOf(id), List.of()).stream()
+                .flatMap(lab -> file.assignmentsOf(lab).stream())
+                .toList();
+        for (String earlier : givenAway) {
+            if (visibleFrom(earlier).isAfter(visible)) {
                 throw invalid(
                         id,
                         "contains the solution to %s, which is released later; set its release after that lab's deadline"
                                 .formatted(earlier));
             }
-            if (due(earlier).filter(time -> time.toInstant().isAfter(visible)).isPresent()) {
+            if (deadlines(earlier).anyMatch(time -> time.toInstant().isAfter(visible))) {
                 warn.accept(
                         "warning: the project of %s contains the solution to %s, and is released before that lab is due"
                                 .formatted(id, earlier));
@@ -119,8 +167,9 @@ final class CourseSite {
                 .orElse(now);
     }
 
-    private Optional<ZonedDateTime> due(String id) {
-        return Optional.ofNullable(file.policy().due().get(id));
+    private Stream<ZonedDateTime> deadlines(String id) {
+        return Stream.concat(
+                Stream.ofNullable(file.policy().due().get(id)), file.labs().get(id).sectionDue().values().stream());
     }
 
     private InvalidLab invalid(String id, String problem) {

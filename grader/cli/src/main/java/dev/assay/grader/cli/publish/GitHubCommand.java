@@ -2,7 +2,8 @@ package dev.assay.grader.cli.publish;
 
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
-import dev.assay.grader.cli.support.LabNames;
+import dev.assay.grader.cli.support.LabPacks;
+import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.github.LabRepositories;
 import dev.assay.grader.course.model.CourseFile;
@@ -11,7 +12,7 @@ import dev.assay.grader.lab.CourseKey;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
-import dev.assay.grader.lab.Overrides;
+import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.PublishedFolder;
 import dev.assay.grader.publish.github.GitHubRepositories;
 import dev.assay.grader.publish.student.StudentPackage;
@@ -21,7 +22,10 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -46,15 +50,18 @@ import picocli.CommandLine.Parameters;
             "  assay publish github raft-election --org my-course --out github",
             "  assay publish github chat --org my-course --course course.json --daily-limit 3 --out github"
         })
-final class GitHubCommand extends LabCommand {
-    @Parameters(paramLabel = "LAB", arity = "1..*", description = "Lab ids.")
+final class GitHubCommand extends LabCommand implements LabPacks.OfCourse {
+    @Parameters(
+            paramLabel = "LAB",
+            arity = "1..*",
+            description = "Lab ids, or names of assignments in the course file.")
     private List<String> labIds;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
             required = true,
-            description = "Folder for LAB-template/ and grading/.")
+            description = "Folder for LAB-template/, grading/ and the zips of later checkpoints.")
     private Path out;
 
     @Option(
@@ -74,7 +81,8 @@ final class GitHubCommand extends LabCommand {
     @Option(
             names = "--overrides",
             paramLabel = "FILE",
-            description = "JSON file that changes the weights of parts or turns tests off. It needs exactly one LAB.")
+            description =
+                    "JSON file that assigns steps, adds notes, changes weights or turns tests off. It needs exactly one LAB.")
     private Path overrides;
 
     @Option(
@@ -106,16 +114,23 @@ final class GitHubCommand extends LabCommand {
                     + " minute (default: as before, or yes).")
     private Boolean hasStudentWorkflow;
 
+    private Optional<CourseFile> original = Optional.empty();
+
+    @Override
+    public List<Path> coursePacks() {
+        return original.map(CourseFile::packs).orElse(List.of());
+    }
+
     @Override
     public Integer call() throws IOException {
         if (intervalMinutes != null && !GitHubRepositories.INTERVALS.contains(intervalMinutes)) {
             throw usage("--every must be one of " + GitHubRepositories.INTERVALS);
         }
-        if (overrides != null && labIds.size() != 1) {
-            throw usage("--overrides needs exactly one LAB, because overrides apply to one lab");
-        }
         try {
-            publish(program());
+            Optional<Path> source = Optional.ofNullable(courseFile)
+                    .map(path -> Files.isDirectory(path) ? path.resolve(CourseFile.NAME) : path);
+            original = source.isPresent() ? Optional.of(CourseJson.read(source.get())) : Optional.empty();
+            publish(program(), source);
             return ExitCode.HOLDS;
         } catch (UnusableDataException | CourseKey.Unfit | InvalidLab unfit) {
             throw usage(unfit.getMessage());
@@ -124,13 +139,13 @@ final class GitHubCommand extends LabCommand {
         }
     }
 
-    private void publish(Installation program) throws IOException, UnusableDataException, CourseKey.Unfit {
-        List<String> ids = LabNames.meant(program.labFolders(), labIds);
-        Optional<Path> source = Optional.ofNullable(courseFile)
-                .map(path -> Files.isDirectory(path) ? path.resolve(CourseFile.NAME) : path);
-        Optional<CourseFile> original =
-                source.isPresent() ? Optional.of(CourseJson.read(source.get())) : Optional.empty();
+    private void publish(Installation program, Optional<Path> source)
+            throws IOException, UnusableDataException, CourseKey.Unfit {
         GradingCourseFile settings = new GradingCourseFile(grading(), source);
+        List<String> ids = CourseSite.selected(settings.parsed(), program.labFolders(), labIds);
+        if (overrides != null && ids.size() != 1) {
+            throw usage("--overrides needs exactly one LAB, because overrides apply to one lab or assignment");
+        }
         Optional<Path> key = Optional.ofNullable(courseKey)
                 .or(() -> Optional.ofNullable(System.getenv("ASSAY_COURSE_KEY"))
                         .filter(name -> !name.isBlank())
@@ -145,52 +160,85 @@ final class GitHubCommand extends LabCommand {
             }
             settings.useKey();
         }
-        original.ifPresent(course -> course.labs()
-                .forEach((id, lab) -> lab.overrides()
-                        .ifPresent(file -> Overrides.read(
-                                file, program.labFolders().lab(id).manifest()))));
         if (source.isPresent()) {
             settings.keepPublishedLabs(ids)
                     .forEach(id ->
                             terminal.say("%s is still graded; to stop that, set its \"github\" to null".formatted(id)));
         }
         for (String id : ids) {
-            if (program.sources(id).isEmpty()) {
+            if (program.sources(settings.parsed().labOf(id)).isEmpty()) {
                 throw usage(
                         "the template needs the sources of %s; pass its pack's project folder to --labs".formatted(id));
             }
             settings.addLab(id, Optional.ofNullable(organization), Optional.ofNullable(dailyLimit));
             if (overrides != null) {
-                Overrides.read(overrides, program.labFolders().lab(id).manifest());
                 settings.setOverrides(id, overrides);
             }
-            writable(template(id), StudentPackage.HOME);
         }
         CourseFile course = settings.parsed();
-        List<Lab> labs =
-                course.labs().keySet().stream().map(program.labFolders()::lab).toList();
+        Map<String, Lab> assigned = settings.assignedLabs(program.labFolders());
+        List<Lab> labs = course.labs().keySet().stream()
+                .map(course::labOf)
+                .distinct()
+                .map(program.labFolders()::lab)
+                .toList();
+        // Checkpoints that share repositories have one template, which is the project of the earliest.
+        List<String> firsts = ids.stream()
+                .map(id -> course.sharingRepositories(id).getFirst())
+                .distinct()
+                .toList();
+        GitHubRepositories repositories = new GitHubRepositories(program);
+        Map<String, Bundle> projects = new TreeMap<>();
+        for (String id : Stream.concat(firsts.stream(), ids.stream()).distinct().toList()) {
+            Lab lab = announced(assigned.get(id));
+            OverridesOption.announce(id, lab, terminal);
+            projects.put(
+                    id,
+                    repositories.template(
+                            lab,
+                            CourseSite.assignment(course, id, lab),
+                            course.sharingRepositories(id),
+                            firsts.contains(id) && runsTests(template(course, id))));
+        }
+        Bundle courseFiles = settings.files();
 
         int minutes = intervalMinutes != null ? intervalMinutes : GitHubRepositories.intervalIn(grading());
-        GitHubRepositories repositories = new GitHubRepositories(program);
         writable(grading(), GitHubRepositories.PROGRAM).write(repositories.grading(labs, minutes));
-        settings.files().writeFolder(grading());
-        for (String id : ids) {
-            PublishedFolder folder = writable(template(id), StudentPackage.HOME);
-            boolean runsTests = hasStudentWorkflow != null
-                    ? hasStudentWorkflow
-                    : !folder.isPublished() || Files.exists(template(id).resolve(GitHubRepositories.STUDENT_WORKFLOW));
-            folder.clear(StudentPackage.HOME);
-            folder.write(repositories.template(announced(program.labFolders().lab(id)), runsTests));
+        courseFiles.writeFolder(grading());
+        for (String id : projects.keySet()) {
+            if (firsts.contains(id)) {
+                PublishedFolder folder = writable(template(course, id), StudentPackage.HOME);
+                folder.clear(StudentPackage.HOME);
+                folder.write(projects.get(id));
+            } else {
+                Path zip = out.resolve(id + ".zip");
+                OutputFolder.writeFile(zip, projects.get(id).zipped(id));
+                terminal.say("%s uses the repositories of %s; when it starts, give students %s for `./assay update`"
+                        .formatted(id, course.sharingRepositories(id).getFirst(), zip));
+            }
         }
-        printCommands(course, ids, key);
+        printCommands(course, firsts, key);
+    }
+
+    /** Also checks that the template's folder can be written. */
+    private boolean runsTests(Path template) throws IOException {
+        PublishedFolder folder = writable(template, StudentPackage.HOME);
+        return hasStudentWorkflow != null
+                ? hasStudentWorkflow
+                : !folder.isPublished() || Files.exists(template.resolve(GitHubRepositories.STUDENT_WORKFLOW));
     }
 
     private Path grading() {
         return out.resolve("grading");
     }
 
-    private Path template(String labId) {
-        return out.resolve(labId + "-template");
+    /** A lab's first template is named after the lab, and one for other repositories after its assignment. */
+    private Path template(CourseFile course, String name) {
+        String labId = course.labOf(name);
+        String owner = course.labs().containsKey(labId)
+                ? labId
+                : course.assignmentsOf(labId).getFirst();
+        return out.resolve((course.sharingRepositories(name).contains(owner) ? labId : name) + "-template");
     }
 
     private PublishedFolder writable(Path repository, String programFolder) throws IOException {
@@ -211,7 +259,7 @@ final class GitHubCommand extends LabCommand {
                 .formatted(out, named.isPresent() ? "" : ", with your organization's name for ORGANIZATION"));
         for (String id : ids) {
             String name = owner + LabRepositories.prefix(course, id) + "template";
-            if (printUpload(template(id), name)) {
+            if (printUpload(template(course, id), name)) {
                 terminal.out().println("gh repo edit %s --template".formatted(name));
             }
         }

@@ -5,12 +5,17 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.github.LabRepositories;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.GitHubSettings;
 import dev.assay.grader.course.read.CourseJson;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabFolders;
+import dev.assay.grader.lab.Overrides;
 import dev.assay.grader.lab.TextFile;
+import dev.assay.grader.publish.AssignedHandout;
 import dev.assay.grader.publish.Bundle;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +31,7 @@ final class GradingCourseFile {
     private final Path file;
     private final JsonObject json;
     private final Map<String, byte[]> copies = new TreeMap<>();
+    private final Map<String, Path> originalOverrides = new TreeMap<>();
 
     /** Starts from {@code source}, or else from the repository's own course file, which the instructor may have edited. */
     GradingCourseFile(Path repository, Optional<Path> source) throws IOException, UnusableDataException {
@@ -47,6 +53,8 @@ final class GradingCourseFile {
     /** Downloads stay behind, and so does the database's URL, which may hold a password. */
     private void relocate(CourseFile course) throws IOException {
         json.remove("store");
+        // The repository's program has the packs' labs built in.
+        json.remove("packs");
         course.courseKey().ifPresent(_ -> useKey());
         copy(json, "classList", "class-list", course.classLists());
         for (Map.Entry<String, CourseFile.LabSettings> entry : course.labs().entrySet()) {
@@ -56,9 +64,7 @@ final class GradingCourseFile {
             lab(id).remove("worksheet");
             copy(lab(id), "groups", id + "/groups", settings.groups());
             copy(lab(id), "rubric", id + "/rubric", settings.rubric());
-            if (settings.overrides().isPresent()) {
-                setOverrides(id, settings.overrides().get());
-            }
+            settings.overrides().ifPresent(path -> setOverrides(id, path));
         }
     }
 
@@ -116,10 +122,39 @@ final class GradingCourseFile {
         }
     }
 
-    void setOverrides(String labId, Path overrides) throws IOException {
-        String path = "files/%s/overrides.json".formatted(labId);
-        copies.put(path, Files.readAllBytes(overrides));
-        lab(labId).addProperty("overrides", path);
+    void setOverrides(String name, Path overrides) {
+        originalOverrides.put(name, overrides);
+        lab(name).addProperty("overrides", "files/%s/overrides.json".formatted(name));
+    }
+
+    /** Each assignment's lab with its overrides, by name. This validates the overrides, so call it before {@link #files}. */
+    Map<String, Lab> assignedLabs(LabFolders labs) throws UnusableDataException {
+        CourseFile course = parsed();
+        Map<String, Lab> assigned = new TreeMap<>();
+        course.labs().forEach((name, settings) -> {
+            Lab stated = labs.lab(course.labOf(name));
+            assigned.put(
+                    name,
+                    settings.overrides()
+                            .map(copy -> stated.with(
+                                    Overrides.read(originalOverrides.getOrDefault(name, copy), stated.manifest())))
+                            .orElse(stated));
+        });
+        return assigned;
+    }
+
+    private static void addOverrides(Bundle bundle, String folder, Path original) throws IOException {
+        JsonObject overrides =
+                JsonParser.parseString(TextFile.read(original).text()).getAsJsonObject();
+        if (overrides.get("notes") instanceof JsonPrimitive notes) {
+            // Grading needs no notes, but publishing again without --course does.
+            AssignedHandout.copyOfNotes(original.resolveSibling(notes.getAsString()), "notes.md")
+                    .forEach((path, bytes) -> bundle.add(folder + path, bytes));
+            overrides.addProperty("notes", "notes.md");
+            bundle.add(folder + "overrides.json", text(overrides));
+        } else {
+            bundle.add(folder + "overrides.json", Files.readAllBytes(original));
+        }
     }
 
     /** The workflow writes this file from a secret. The key itself is never copied. */
@@ -159,13 +194,19 @@ final class GradingCourseFile {
     Bundle files() throws IOException {
         Bundle bundle = new Bundle().add(CourseFile.SCHEMA_FILE, CourseJson.schema());
         copies.forEach(bundle::add);
-        String text = new GsonBuilder()
-                .setPrettyPrinting()
-                .serializeNulls()
-                .disableHtmlEscaping()
-                .create()
-                .toJson(json);
-        return bundle.add(CourseFile.NAME, text + "\n");
+        for (Map.Entry<String, Path> entry : originalOverrides.entrySet()) {
+            addOverrides(bundle, "files/%s/".formatted(entry.getKey()), entry.getValue());
+        }
+        return bundle.add(CourseFile.NAME, text(json));
+    }
+
+    private static String text(JsonObject json) {
+        return new GsonBuilder()
+                        .setPrettyPrinting()
+                        .serializeNulls()
+                        .disableHtmlEscaping()
+                        .create()
+                        .toJson(json) + "\n";
     }
 
     private JsonObject lab(String id) {

@@ -56,10 +56,15 @@ final class OverridesOption {
      * @throws InvalidLab if its notes cannot be published
      */
     static void announce(Lab lab, Terminal terminal) {
+        announce(lab.manifest().id(), lab, terminal);
+    }
+
+    /** The same for an assignment with its own name. */
+    static void announce(String name, Lab lab, Terminal terminal) {
         var _ = AssignedHandout.of(lab, "", "");
         lab.overrides()
                 .map(Overrides::neededSteps)
                 .orElse(List.of())
-                .forEach(sentence -> terminal.say(lab.manifest().id() + ": " + sentence));
+                .forEach(sentence -> terminal.say(name + ": " + sentence));
     }
 }

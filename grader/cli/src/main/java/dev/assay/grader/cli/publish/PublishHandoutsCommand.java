@@ -4,6 +4,7 @@ import dev.assay.grader.EarlierSolution;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.LabNames;
+import dev.assay.grader.cli.support.LabPacks;
 import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.model.CourseFile;
@@ -12,7 +13,6 @@ import dev.assay.grader.course.read.table.TimeText;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
-import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.publish.PublishedFolder;
@@ -53,8 +53,8 @@ import picocli.CommandLine.Parameters;
             "  assay publish handouts --course course.json --out public",
             "  assay publish handouts my-lab --labs my-labs   # only your own lab"
         })
-final class PublishHandoutsCommand extends LabCommand {
-    @Parameters(paramLabel = "LAB", arity = "0..*", description = "Ids of the labs to publish (default: all labs, or all labs of the course).")
+final class PublishHandoutsCommand extends LabCommand implements LabPacks.OfCourse {
+    @Parameters(paramLabel = "LAB", arity = "0..*", description = "The labs or assignments to publish (default: all labs, or all labs of the course).")
     private List<String> labIds = List.of();
 
     @Option(
@@ -79,6 +79,15 @@ final class PublishHandoutsCommand extends LabCommand {
             description = "With --course: build the site as of this time, such as 2026-10-01T09:00Z (default: the"
                     + " current time). The same sources and time give the same files.")
     private String now;
+
+    @Override
+    public List<Path> coursePacks() {
+        try {
+            return courseFile == null ? List.of() : CourseJson.read(courseFile).packs();
+        } catch (UnusableDataException e) {
+            throw usage(e.getMessage());
+        }
+    }
 
     @Override
     public Integer call() throws IOException {
@@ -134,11 +143,14 @@ final class PublishHandoutsCommand extends LabCommand {
             CourseSite source = new CourseSite(program, file, time);
             Course course = source.course(courseLabs(program, file), terminal::say);
             List<LabManifest> labs = course.released().stream().map(Course.Assignment::lab).toList();
-            List<Lab> released = labs.stream().map(lab -> announced(program.labFolders().lab(lab.id()))).toList();
+            course.labs().forEach(one -> OverridesOption.announce(one.name(), source.lab(one.name()), terminal));
+            course.released().forEach(one -> announced(source.lab(one.name())));
             HandoutSite site = HandoutSite.of(projects(program, labs), course, beneath(program, labs), progress::show);
-            for (int i = 0; i < released.size() && site.problems().isEmpty(); i++) {
-                progress.show("packing " + labs.get(i).id());
-                site.files().add(course.released().get(i).download(), source.project(released.get(i)));
+            if (site.problems().isEmpty()) {
+                for (Course.Assignment one : course.released()) {
+                    progress.show("packing " + one.name());
+                    site.files().add(one.download(), source.project(one));
+                }
             }
             return site;
         } catch (UnusableDataException | InvalidLab e) {
@@ -152,9 +164,11 @@ final class PublishHandoutsCommand extends LabCommand {
         if (file.labs().isEmpty()) {
             throw usage("%s lists no labs; add the course's labs to its field \"labs\"".formatted(courseFile));
         }
-        List<String> ids = labIds.isEmpty() ? List.copyOf(file.labs().keySet()) : labIds.stream().distinct().toList();
-        for (String id : LabNames.meant(program.labFolders(), ids)) {
-            if (!file.labs().containsKey(id)) {
+        List<String> ids =
+                CourseSite.selected(file, program.labFolders(), labIds.isEmpty() ? List.copyOf(file.labs().keySet()) : labIds);
+        for (String name : ids) {
+            String id = file.labOf(name);
+            if (!file.labs().containsKey(name)) {
                 throw usage("%s does not list %s; add it to the field \"labs\"".formatted(courseFile, id));
             }
             if (program.sources(id).filter(project -> Files.isDirectory(project.resolve("labs/" + id))).isEmpty()) {

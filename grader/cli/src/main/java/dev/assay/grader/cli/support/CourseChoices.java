@@ -73,11 +73,6 @@ public final class CourseChoices {
         return on(lab, keyFile(), Optional.ofNullable(overrides));
     }
 
-    /** The same, with the course file's key and overrides where no option names any. */
-    public Lab on(Lab lab, Optional<CourseFile> course) {
-        return on(lab, lab.manifest().id(), course);
-    }
-
     /**
      * The lab of an assignment, with the course file's key and overrides where no option names any.
      *

@@ -4,6 +4,8 @@ import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.ProgramFiles;
+import dev.assay.grader.publish.site.Course;
+import dev.assay.grader.publish.site.SubmissionText;
 import dev.assay.grader.publish.student.Launcher;
 import dev.assay.grader.publish.student.StudentPackage;
 import java.io.IOException;
@@ -42,11 +44,22 @@ public record GitHubRepositories(Installation installation) {
         return INTERVALS.contains(interval) ? interval : 60;
     }
 
-    /** The student project, whose README says how to submit. It has no hidden tests and uses no secret. */
-    public Bundle template(Lab lab, boolean hasWorkflow) throws IOException {
+    /**
+     * The student project, whose README says how to submit. It has no hidden tests and uses no secret.
+     *
+     * @param lab with the assignment's overrides
+     * @param checkpoints the names of all assignments that are graded from the same repository, earliest first
+     */
+    public Bundle template(Lab lab, Course.Assignment assignment, List<String> checkpoints, boolean hasWorkflow)
+            throws IOException {
         String id = lab.manifest().id();
+        String submitting = text("submitting.md.template").replace("@assignment@", assignment.name());
+        if (checkpoints.size() > 1) {
+            submitting += text("checkpoints.md.template").replace("@names@", String.join("`, `", checkpoints));
+        }
         Bundle bundle = new StudentPackage(installation, lab)
-                .withReadmeSection(text("submitting.md.template").replace("@lab.id@", id))
+                .withCourseDetails(SubmissionText.of(assignment))
+                .withReadmeSection(submitting)
                 .bundle();
         return hasWorkflow
                 ? bundle.add(STUDENT_WORKFLOW, text("public-tests.yml").replace("@lab.id@", id))

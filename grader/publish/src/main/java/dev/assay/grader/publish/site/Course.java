@@ -1,11 +1,14 @@
 package dev.assay.grader.publish.site;
 
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.publish.AssignedHandout;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Everything that a site knows about a course. It has no students and no key, so no page can show them.
@@ -20,26 +23,39 @@ public record Course(String title, LateRules rules, List<Assignment> labs, Insta
     }
 
     /**
-     * One lab of the course.
+     * One assignment of the course. Several may use the same lab.
      *
+     * @param name its name in the course file, and that of its page and its download
      * @param lab the lab as it is graded, with the course's overrides
-     * @param hasOverrides whether its points may differ from those in the handout's source
+     * @param handout turns the Markdown of the lab's handout, which may be empty, into this assignment's handout
      * @param testPoints what a full score is worth, in hundredths of a point
      * @param maxPoints what the lab is worth, in hundredths of a point
+     * @param sectionDue the deadlines of the sections that have their own
      * @param howToSubmit plain text
      */
     public record Assignment(
+            String name,
             LabManifest lab,
-            boolean hasOverrides,
+            Function<String, AssignedHandout> handout,
             int testPoints,
             int maxPoints,
             Optional<ZonedDateTime> release,
             Optional<ZonedDateTime> due,
+            Map<String, ZonedDateTime> sectionDue,
             Optional<String> howToSubmit) {
 
         /** The path of the student project in the site. */
         public String download() {
-            return "downloads/%s.zip".formatted(lab.id());
+            return "downloads/%s.zip".formatted(name);
+        }
+
+        /** The lab's title, followed by the assignment's name if it has its own. */
+        String title() {
+            return named(lab.title());
+        }
+
+        String named(String title) {
+            return name.equals(lab.id()) ? title : "%s (%s)".formatted(title, name);
         }
     }
 

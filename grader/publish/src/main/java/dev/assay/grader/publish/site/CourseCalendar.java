@@ -32,6 +32,9 @@ final class CourseCalendar {
             lab.release().ifPresent(time -> events.addAll(event(course, lab, "released", time)));
             if (course.isReleased(lab)) {
                 lab.due().ifPresent(time -> events.addAll(event(course, lab, "due", time)));
+                lab.sectionDue()
+                        .forEach((section, time) ->
+                                events.addAll(event(course, lab, "due in section " + section, time)));
             }
         }
         if (events.isEmpty()) {
@@ -49,7 +52,7 @@ final class CourseCalendar {
 
     private static List<String> event(Course course, Course.Assignment lab, String kind, ZonedDateTime time) {
         // The id leaves out the time, so that calendars move a postponed deadline instead of adding a second one.
-        String identity = String.join("\n", course.title(), lab.lab().id(), kind);
+        String identity = String.join("\n", course.title(), lab.name(), kind);
         return List.of(
                 "BEGIN:VEVENT",
                 "UID:" + UUID.nameUUIDFromBytes(identity.getBytes(UTF_8)),
@@ -58,7 +61,7 @@ final class CourseCalendar {
                 "SEQUENCE:" + Math.max(0, course.now().getEpochSecond() - SEQUENCE_START_SECONDS),
                 "DTSTART:" + UTC.format(time),
                 "DURATION:PT1M",
-                "SUMMARY:" + escaped("%s is %s (%s)".formatted(lab.lab().title(), kind, course.title())),
+                "SUMMARY:" + escaped("%s is %s (%s)".formatted(lab.title(), kind, course.title())),
                 "TRANSP:TRANSPARENT",
                 "END:VEVENT");
     }

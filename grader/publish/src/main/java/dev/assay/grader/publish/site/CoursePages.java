@@ -1,8 +1,8 @@
 package dev.assay.grader.publish.site;
 
 import dev.assay.grader.intake.Wording;
-import dev.assay.grader.lab.LabManifest;
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.function.BinaryOperator;
 import org.jsoup.nodes.Element;
 
 /** What a course adds to the site: its home page, and the dates, points and download above each handout. */
@@ -19,12 +19,12 @@ final class CoursePages {
     private CoursePages() {}
 
     /** The home page, with the schedule, the set-up and the late rules. */
-    static Page home(Course course, LabTable table, Layout layout, boolean hasCalendar) {
+    static Page home(Course course, LabTable table, Layout layout, boolean hasCalendar, List<Page> guides) {
         List<Map<String, Object>> labs = new ArrayList<>();
         for (Course.Assignment assignment : course.labs()) {
             Map<String, Object> values = new HashMap<>();
-            values.put("id", assignment.lab().id());
-            values.put("title", assignment.lab().title());
+            values.put("id", assignment.name());
+            values.put("title", assignment.title());
             if (course.isReleased(assignment)) {
                 values.putAll(facts(course, assignment));
                 values.put("builds", table.builds(assignment.lab().id()));
@@ -36,37 +36,26 @@ final class CoursePages {
             labs.add(values);
         }
         Element body = layout.fragment(
-                "course.mustache", Map.of("labs", labs, "hasCalendar", hasCalendar, "rules", rules(course.rules())));
+                "course.mustache",
+                Map.of("labs", labs, "guides", guides, "hasCalendar", hasCalendar, "rules", rules(course.rules())));
         return new Page(Layout.INDEX, "Labs", course.title(), body);
     }
 
-    /** Adds the course's details to a handout, and replaces the points in its table of parts. */
-    static void complete(Page handout, Course course, Course.Assignment assignment, Layout layout) {
+    /** Adds the course's details to a handout. */
+    static Page complete(Page handout, Course course, Course.Assignment assignment, Layout layout) {
         Map<String, Object> values = facts(course, assignment);
-        if (assignment.hasOverrides()) {
-            handout.body().select("table").forEach(table -> reweight(table, assignment.lab()));
-            handout.body()
-                    .select("li:has(> strong:matchesOwn(^Points:$))")
-                    .forEach(item -> reweightStep(item, assignment.lab()));
-            values.put(
-                    "weights",
-                    String.join(
-                            ", ",
-                            assignment.lab().parts().stream()
-                                    .filter(part -> part.points() > 0)
-                                    .map(part -> "%s (%s) %s".formatted(part.id(), part.title(), points(part.points())))
-                                    .toList()));
-        }
         values.put("hasHowToSubmit", assignment.howToSubmit().isPresent());
         Element details = layout.fragment("assignment.mustache", values);
         assignment.howToSubmit().ifPresent(text -> LinkedText.append(details.expectFirst(".as-typed"), text.strip()));
         handout.body().prependChild(details);
+        return new Page(
+                handout.file(), handout.kind(), assignment.named(handout.title()), handout.body(), handout.facts());
     }
 
     private static Map<String, Object> facts(Course course, Course.Assignment assignment) {
         Map<String, Object> values = new HashMap<>();
-        values.put("file", assignment.lab().id() + ".html");
-        values.put("id", assignment.lab().id());
+        values.put("file", assignment.name() + ".html");
+        values.put("id", assignment.name());
         values.put("download", assignment.download());
         values.put("points", points(assignment.maxPoints()));
         if (assignment.testPoints() != assignment.maxPoints()) {
@@ -74,34 +63,18 @@ final class CoursePages {
         }
         assignment.due().ifPresent(time -> {
             values.put("due", date(time));
-            values.put("dueInstant", time.toInstant());
-            values.put("isPastDue", course.now().isAfter(time.toInstant()));
+            Instant last = assignment.sectionDue().values().stream()
+                    .map(ZonedDateTime::toInstant)
+                    .reduce(time.toInstant(), BinaryOperator.maxBy(Instant::compareTo));
+            values.put("dueInstant", last);
+            values.put("isPastDue", course.now().isAfter(last));
         });
+        values.put(
+                "sections",
+                assignment.sectionDue().entrySet().stream()
+                        .map(section -> "Section %s: %s".formatted(section.getKey(), date(section.getValue())))
+                        .toList());
         return values;
-    }
-
-    /** A table of parts has a column headed "points", and a part's id at the start of each row. */
-    private static void reweight(Element table, LabManifest lab) {
-        Element heading = table.selectFirst("th:matches((?i)^points$)");
-        List<Element> rows = table.select("tbody > tr");
-        List<String> ids = lab.parts().stream().map(LabManifest.Part::id).toList();
-        if (heading == null
-                || !rows.stream().allMatch(row -> ids.contains(row.child(0).text()))) {
-            return;
-        }
-        for (Element row : rows) {
-            lab.parts().stream()
-                    .filter(part -> part.id().equals(row.child(0).text()))
-                    .forEach(part -> row.child(heading.elementSiblingIndex()).text(points(part.points())));
-        }
-    }
-
-    /** A step's generated list has an item such as "Points: 40 for part A". */
-    private static void reweightStep(Element item, LabManifest lab) {
-        for (LabManifest.Part part : lab.parts()) {
-            String pattern = "[\\d.]+(?= for part " + Pattern.quote(part.id()) + "(,|$))";
-            item.textNodes().forEach(text -> text.text(text.getWholeText().replaceAll(pattern, points(part.points()))));
-        }
     }
 
     private static List<String> rules(Course.LateRules rules) {
@@ -138,12 +111,12 @@ final class CoursePages {
         return sentences;
     }
 
-    private static String points(int hundredths) {
+    static String points(int hundredths) {
         return BigDecimal.valueOf(hundredths, 2).stripTrailingZeros().toPlainString();
     }
 
     /** For example {@code Fri 9 Oct 2026, 23:59 Europe/Berlin (UTC+02:00)}. */
-    private static String date(ZonedDateTime time) {
+    static String date(ZonedDateTime time) {
         String pattern = time.getSecond() == 0 ? "EEE d MMM uuuu, HH:mm " : "EEE d MMM uuuu, HH:mm:ss ";
         String offset = time.getOffset().equals(ZoneOffset.UTC) ? "UTC" : "UTC" + time.getOffset();
         return DateTimeFormatter.ofPattern(pattern, Locale.ENGLISH).format(time)

@@ -3,22 +3,24 @@ package dev.assay.grader.publish.site;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.RuleText;
+import dev.assay.grader.publish.AssignedHandout;
 import dev.assay.grader.publish.Bundle;
+import dev.assay.grader.publish.student.LabRows;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jsoup.nodes.Element;
 
 /**
- * The site that students read: all labs, a page a lab, two guides, and the API reference of the kit and of the labs'
+ * The site that students read: all labs, a page a lab, the guides, and the API reference of the kit and of the labs'
  * contracts. The same sources give the same bytes.
  *
  * @param files the site's files; not to be published while there are problems
@@ -29,6 +31,13 @@ import org.jsoup.nodes.Element;
 public record HandoutSite(Bundle files, List<String> problems, List<String> warnings, List<String> withoutHandout) {
     /** Guides beside the labs' handouts, in the order in which the site names them. */
     private static final List<String> GUIDES = List.of("docs/how-to/reading-a-failure.md", "docs/reference/what-you-may-use.md");
+
+    /** Guides to what only labs with a contract offer. */
+    private static final List<String> CONTRACT_GUIDES =
+            List.of("docs/how-to/writing-tests.md", "docs/how-to/explore.md", "docs/how-to/run.md");
+
+    /** A page with a handout: that of a lab, or of one of a course's assignments. */
+    private record Entry(String name, LabManifest lab, Function<String, AssignedHandout> handout) {}
 
     /** Copies the lists. */
     public HandoutSite {
@@ -49,7 +58,10 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> warn
     public static HandoutSite of(
             List<Path> projects, List<LabManifest> known, List<LabManifest> beneath, Consumer<String> progress)
             throws IOException {
-        return of(new SourceTree(projects), known, beneath, Optional.empty(), progress);
+        List<Entry> entries = known.stream()
+                .map(lab -> new Entry(lab.id(), lab, text -> new AssignedHandout(RuleText.addedTo(text, lab), Map.of())))
+                .toList();
+        return of(new SourceTree(projects), entries, beneath, Optional.empty(), progress);
     }
 
     /**
@@ -61,41 +73,53 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> warn
     public static HandoutSite of(
             List<Path> projects, Course course, List<LabManifest> beneath, Consumer<String> progress)
             throws IOException {
-        List<LabManifest> released = course.released().stream().map(Course.Assignment::lab).toList();
+        List<Entry> released = course.released().stream().map(one -> new Entry(one.name(), one.lab(), one.handout())).toList();
         return of(new SourceTree(projects), released, beneath, Optional.of(course), progress);
     }
 
     private static HandoutSite of(
-            SourceTree tree, List<LabManifest> known, List<LabManifest> beneath, Optional<Course> course,
+            SourceTree tree, List<Entry> known, List<LabManifest> beneath, Optional<Course> course,
             Consumer<String> progress) throws IOException {
         Path checkout = tree.projects().getLast();
-        List<LabManifest> labs = known.stream().filter(lab -> tree.find("labs/" + lab.id()).isPresent()).toList();
+        List<Entry> labs = known.stream().filter(one -> tree.find("labs/" + one.lab().id()).isPresent()).toList();
         List<String> problems = new ArrayList<>();
         progress.accept("reading handouts");
         LabTable table = LabTable.of(MarkdownDocument.read(new SourceTree(List.of(checkout)), LabTable.FILE));
         // In a course, a lab without a handout still needs a page for its deadline and its download.
-        List<LabManifest> shown = labs.stream()
-                .filter(lab -> course.isPresent() || tree.find(handout(lab)).isPresent())
-                .sorted(Comparator.comparingInt((LabManifest lab) -> table.place(lab.id()))
-                        .thenComparing(LabManifest::id))
+        List<Entry> entries = labs.stream()
+                .filter(one -> course.isPresent() || tree.find(handout(one.lab())).isPresent())
+                .sorted(Comparator.comparingInt((Entry one) -> table.place(one.lab().id()))
+                        .thenComparing(one -> one.lab().id()))
                 .toList();
-        Map<String, MarkdownDocument> handouts = new HashMap<>();
-        for (LabManifest lab : shown) {
-            if (tree.find(handout(lab)).isPresent()) {
-                handouts.put(lab.id(), MarkdownDocument.read(tree, handout(lab), text -> RuleText.addedTo(text, lab)));
-            }
+        Map<String, byte[]> images = new LinkedHashMap<>();
+        Map<String, LabManifest> shown = new LinkedHashMap<>();
+        Map<String, MarkdownDocument> handouts = new LinkedHashMap<>();
+        for (Entry one : entries) {
+            shown.putIfAbsent(one.lab().id(), one.lab());
+            Optional<Path> source = tree.find(handout(one.lab()));
+            AssignedHandout text = one.handout().apply(source.isPresent() ? Files.readString(source.get()) : "");
+            images.putAll(text.images());
+            handouts.put(one.name(), MarkdownDocument.of(handout(one.lab()), text.markdown()).as(one.name() + ".html"));
         }
         List<MarkdownDocument> guides = new ArrayList<>();
         for (String guide : GUIDES) {
             guides.add(MarkdownDocument.read(tree, guide));
         }
+        if (shown.values().stream().anyMatch(lab -> lab.has(Capability.CONTRACT))) {
+            for (String path : CONTRACT_GUIDES) {
+                MarkdownDocument guide = MarkdownDocument.read(tree, path, text -> LabRows.only(List.copyOf(shown.keySet()), text));
+                boolean isTaken = entries.stream().anyMatch(one -> guide.file().equals(one.name() + ".html"));
+                guides.add(isTaken ? guide.as("guide." + guide.file()) : guide);
+            }
+        }
 
         progress.accept("writing the API reference");
         ApiReference api = ApiReference.of(
-                tree, Stream.concat(shown.stream(), beneath.stream()).filter(lab -> lab.has(Capability.CONTRACT)).toList(), problems);
+                tree, Stream.concat(shown.values().stream(), beneath.stream()).filter(lab -> lab.has(Capability.CONTRACT)).toList(), problems);
 
         progress.accept("writing the pages");
         Bundle files = new Bundle();
+        images.forEach(files::add);
         List<MarkdownDocument> texts = new ArrayList<>(handouts.values());
         texts.addAll(guides);
         SiteMap map = new SiteMap(tree, texts, api, files);
@@ -103,39 +127,43 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> warn
         Map<String, Page> labPages = new LinkedHashMap<>();
         // A JUnit lab's handout was a README, in which badges, HTML and links to the project's files are normal.
         List<String> warnings = new ArrayList<>();
-        for (LabManifest lab : shown) {
-            Page page = handouts.containsKey(lab.id())
-                    ? handouts.get(lab.id()).page("Lab", map, lab.has(Capability.IMPORTED_MATERIALS) ? warnings : problems)
-                    : new Page(lab.id() + ".html", "Lab", lab.title(), new Element("div"));
-            labPages.put(lab.id(), lab.has(Capability.CONTRACT) ? page.with("contract", ApiReference.fileOf(lab.contract())) : page);
+        for (Entry one : entries) {
+            LabManifest lab = one.lab();
+            Page page = handouts.get(one.name()).page("Lab", map, lab.has(Capability.IMPORTED_MATERIALS) ? warnings : problems);
+            labPages.put(one.name(), lab.has(Capability.CONTRACT) ? page.with("contract", ApiReference.fileOf(lab.contract())) : page);
         }
+        course.ifPresent(all -> all.released()
+                .forEach(one -> labPages.put(one.name(), CoursePages.complete(labPages.get(one.name()), all, one, layout))));
         List<Page> pages = new ArrayList<>(labPages.values());
-        for (MarkdownDocument guide : guides) {
-            pages.add(guide.page("Guide", map, problems));
-        }
+        List<Page> guidePages = guides.stream().map(guide -> guide.page("Guide", map, problems)).toList();
+        pages.addAll(guidePages);
         pages.addAll(api.pages());
         if (course.isPresent()) {
-            course.get().released()
-                    .forEach(one -> CoursePages.complete(labPages.get(one.lab().id()), course.get(), one, layout));
             Optional<String> calendar = CourseCalendar.of(course.get());
             calendar.ifPresent(text -> files.add(CourseCalendar.FILE, text));
-            pages.add(CoursePages.home(course.get(), table, layout, calendar.isPresent()));
+            pages.add(CoursePages.home(course.get(), table, layout, calendar.isPresent(), guidePages));
         } else {
-            files.add(Layout.INDEX, layout.index(shown.stream()
+            files.add(Layout.INDEX, layout.index(shown.values().stream()
                     .map(lab -> Map.<String, Object>of(
                             "file", lab.id() + ".html",
                             "title", lab.title(),
                             "builds", table.builds(lab.id()),
                             "parts", lab.parts().stream().filter(part -> part.points() > 0).toList()))
-                    .toList()));
+                    .toList(), guidePages));
         }
         for (Page page : pages) {
             files.add(page.file(), layout.page(page));
         }
         layout.addAssets(files);
         files.add("assets/search-index.js", SearchIndex.script(pages));
-        List<String> missing = labs.stream().map(LabManifest::id).filter(id -> !handouts.containsKey(id)).toList();
+        List<String> missing = labs.stream().map(Entry::lab)
+                .filter(lab -> tree.find(handout(lab)).isEmpty()).map(LabManifest::id).distinct().toList();
         return new HandoutSite(files, problems, warnings, missing);
+    }
+
+    /** Whether the page of an assignment with this name would replace one of the site's own. */
+    public static boolean isReserved(String name) {
+        return Layout.isReserved(name + ".html");
     }
 
     private static String handout(LabManifest lab) {

@@ -52,6 +52,11 @@ final class Layout {
     /** A line of the list of what is on a page. */
     private record Entry(String id, String words, boolean isInner) {}
 
+    /** Whether every site has a page with this file name. */
+    static boolean isReserved(String file) {
+        return NAVIGATION.stream().anyMatch(stop -> stop.file().equals(file));
+    }
+
     /** A page with everything around it. */
     String page(Page page) {
         List<Entry> contents = page.body().select("h2, h3:not(.member h3)").stream()
@@ -67,12 +72,12 @@ final class Layout {
     }
 
     /** The page that lists the labs. */
-    String index(List<Map<String, Object>> labs) {
+    String index(List<Map<String, Object>> labs, List<Page> guides) {
         return frame(new TreeMap<>(Map.of(
                 "file", INDEX,
                 "title", "Labs",
                 "kind", "Assay",
-                "body", index.execute(Map.of("labs", labs)),
+                "body", index.execute(Map.of("labs", labs, "guides", guides)),
                 "contents", List.of())));
     }
 

@@ -41,9 +41,11 @@ final class MarkdownDocument {
     private static final Pattern LONG_NAME = Pattern.compile("\\S{24}");
 
     private final String path;
+    private final String file;
     private final Node document;
 
-    private MarkdownDocument(String path, Node document) {
+    private MarkdownDocument(String path, String file, Node document) {
+        this.file = file;
         this.path = path;
         this.document = document;
     }
@@ -60,7 +62,18 @@ final class MarkdownDocument {
     /** Reads a text and completes it. */
     static MarkdownDocument read(SourceTree tree, String path, UnaryOperator<String> complete) throws IOException {
         Path file = tree.find(path).orElseThrow(() -> new NoSuchFileException(path));
-        return new MarkdownDocument(path, PARSER.parse(complete.apply(Files.readString(file))));
+        return of(path, complete.apply(Files.readString(file)));
+    }
+
+    /** A text whose links are relative to this path. */
+    static MarkdownDocument of(String path, String markdown) {
+        String page = path.substring(path.lastIndexOf('/') + 1).replaceFirst("\\.md$", ".html");
+        return new MarkdownDocument(path, page, PARSER.parse(markdown));
+    }
+
+    /** The same text for a page with another file name. */
+    MarkdownDocument as(String page) {
+        return new MarkdownDocument(path, page, document);
     }
 
     /** Where it lies in the checkout. */
@@ -70,7 +83,7 @@ final class MarkdownDocument {
 
     /** What its page is called. */
     String file() {
-        return path.substring(path.lastIndexOf('/') + 1).replaceFirst("\\.md$", ".html");
+        return file;
     }
 
     /** The names of its headings, as links use them. The title is none: it becomes the page's own. */
@@ -151,7 +164,7 @@ final class MarkdownDocument {
         @Override
         public void visit(Link link) {
             visitChildren(link);
-            switch (map.follow(path, link.getDestination())) {
+            switch (map.follow(MarkdownDocument.this, link.getDestination())) {
                 case SiteMap.Way.To(String href) -> link.setDestination(href);
                 case SiteMap.Way.Unpublished() -> keepOnlyText(link);
                 case SiteMap.Way.Broken(String why) -> {

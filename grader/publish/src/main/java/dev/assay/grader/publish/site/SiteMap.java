@@ -39,12 +39,12 @@ final class SiteMap {
     }
 
     /**
-     * @param texts what is published of the repository's Markdown
+     * @param texts what is published of the repository's Markdown; links to a source with several pages lead to the first
      * @param files the site; pictures are added to it when a text shows them
      */
     SiteMap(SourceTree tree, List<MarkdownDocument> texts, ApiReference api, Bundle files) {
         this.tree = tree;
-        this.texts = texts.stream().collect(Collectors.toMap(MarkdownDocument::path, Function.identity()));
+        this.texts = texts.stream().collect(Collectors.toMap(MarkdownDocument::path, Function.identity(), (first, _) -> first));
         this.api = api;
         this.files = files;
     }
@@ -52,9 +52,10 @@ final class SiteMap {
     /**
      * Follows a link.
      *
-     * @param from the text that it stands in, by its path in the checkout
+     * @param source the text that contains it
      */
-    Way follow(String from, String destination) {
+    Way follow(MarkdownDocument source, String destination) {
+        String from = source.path();
         URI uri;
         try {
             uri = URI.create(destination);
@@ -71,7 +72,7 @@ final class SiteMap {
         if (!path.isEmpty() && tree.find(path).isEmpty()) {
             path = MovedPages.current(path);
         }
-        MarkdownDocument text = texts.get(path);
+        MarkdownDocument text = path.equals(from) ? source : texts.get(path);
         if (text != null) {
             String fragment = uri.getFragment();
             if (fragment != null && !text.anchors().contains(fragment)) {
@@ -94,14 +95,15 @@ final class SiteMap {
                     + "\"%s\" is not".formatted(destination));
         }
         String path = inCheckout(from, destination);
+        if (files.items().containsKey(path)) {
+            return new Way.To(path);
+        }
         Optional<Path> picture =
                 path.startsWith("..") ? Optional.empty() : tree.find(path).filter(Files::isRegularFile);
         if (picture.isEmpty()) {
             return new Way.Broken("there is no image %s in the repository".formatted(path));
         }
-        if (!files.items().containsKey(path)) {
-            files.add(path, bytes(picture.get()));
-        }
+        files.add(path, bytes(picture.get()));
         return new Way.To(path);
     }
 

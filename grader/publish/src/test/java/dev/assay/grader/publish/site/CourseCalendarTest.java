@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.publish.AssignedHandout;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -31,7 +33,15 @@ class CourseCalendarTest {
                 title,
                 new Course.LateRules(true, Duration.ZERO, 0, 0, 0, Optional.empty()),
                 List.of(new Course.Assignment(
-                        lab, false, 100, 100, Optional.empty(), due.map(ZonedDateTime::parse), Optional.empty())),
+                        "clocks",
+                        lab,
+                        text -> new AssignedHandout(text, Map.of()),
+                        100,
+                        100,
+                        Optional.empty(),
+                        due.map(ZonedDateTime::parse),
+                        Map.of(),
+                        Optional.empty())),
                 now));
     }
 

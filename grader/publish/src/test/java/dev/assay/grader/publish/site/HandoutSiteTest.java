@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.publish.AssignedHandout;
 import dev.assay.grader.publish.Bundle;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +16,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
@@ -48,6 +51,9 @@ class HandoutSiteTest {
                 """);
         write("docs/how-to/reading-a-failure.md", "# Reading a failure\n## Steps\nRead.\n");
         write("docs/reference/what-you-may-use.md", "# What you may use\n");
+        for (String guide : List.of("writing-tests", "explore", "run")) {
+            write("docs/how-to/" + guide + ".md", "# Guide\n\n| Lab | Has |\n|---|---|\n| `drums` | Unreleased |\n");
+        }
         write("labs/kit/src/main/java/dev/assay/kit/Node.java", """
                 package dev.assay.kit;
                 /** A server. See {@link #tick(long)}. */
@@ -257,10 +263,10 @@ class HandoutSiteTest {
         Course course = new Course(
                 "<b>Systems</b>",
                 new Course.LateRules(true, Duration.ofMinutes(1), 3, 2, 10, Optional.of(5)),
-                List.of(new Course.Assignment(CLOCKS, true, 15_50, 20_00, Optional.of(now),
-                                Optional.of(now.plusDays(30)), Optional.of("<script>{{title}}</script>")),
-                        new Course.Assignment(lab("drums", "Drums"), false, 1, 1, Optional.of(now.plusSeconds(1)),
-                                Optional.of(now.plusYears(5)), Optional.of("Unreleased"))),
+                List.of(new Course.Assignment("clocks", CLOCKS, text -> new AssignedHandout(text.replace("40", "100"), Map.of()), 15_50, 20_00, Optional.of(now),
+                                Optional.of(now.plusDays(30)), Map.of(), Optional.of("<script>{{title}}</script>")),
+                        new Course.Assignment("drums", lab("drums", "Drums"), text -> new AssignedHandout(text, Map.of()), 1, 1, Optional.of(now.plusSeconds(1)),
+                                Optional.of(now.plusYears(5)), Map.of(), Optional.of("Unreleased"))),
                 now.toInstant());
         HandoutSite site = HandoutSite.of(List.of(checkout), course, List.of(), step -> {});
 
@@ -297,7 +303,7 @@ class HandoutSiteTest {
         Course course = new Course(
                 "Systems",
                 new Course.LateRules(true, Duration.ZERO, 0, 0, 0, Optional.empty()),
-                List.of(new Course.Assignment(CLOCKS, false, 1, 1, Optional.empty(), Optional.of(due),
+                List.of(new Course.Assignment("clocks", CLOCKS, _ -> new AssignedHandout("# Clocks", Map.of()), 1, 1, Optional.empty(), Optional.of(due), Map.of(),
                         Optional.of("Upload it to https://example.edu/clocks."))),
                 due.plusSeconds(1).toInstant());
         HandoutSite site = HandoutSite.of(List.of(checkout), course, List.of(), step -> {});
@@ -306,6 +312,31 @@ class HandoutSiteTest {
             assertEquals("The deadline has passed.", visible(site, name).select(".past-due").text(), name);
         }
         assertEquals("https://example.edu/clocks", page(site, "clocks.html").select(".as-typed a").attr("href"));
+    }
+
+    @Test
+    @DisplayName("gives each checkpoint of a lab its own page, download and deadlines")
+    void checkpoints() throws IOException {
+        write("handouts/clocks.md", "# Clocks\n");
+        ZonedDateTime due = ZonedDateTime.parse("2026-10-01T09:00Z");
+        List<Course.Assignment> both = Stream.of("walk", "run")
+                .map(name -> new Course.Assignment(name, CLOCKS, text -> new AssignedHandout(text + "## %s\n[up](#%s)\n".formatted(name, name), Map.of()),
+                        1, 1, Optional.empty(), Optional.of(due), Map.of("<B>", due.plusDays(1)), Optional.of("Zip\n*it*")))
+                .toList();
+        Course course = new Course(
+                "Systems", new Course.LateRules(true, Duration.ZERO, 0, 0, 0, Optional.empty()), both, due.plusHours(1).toInstant());
+        HandoutSite site = HandoutSite.of(List.of(checkout), course, List.of(), step -> {});
+
+        assertEquals(List.of(), site.problems());
+        Document second = visible(site, "run.html");
+        assertEquals("Clocks (run)", second.select("h1").text());
+        assertEquals("downloads/run.zip", second.select("a[download]").attr("href"));
+        assertTrue(second.text().contains("Section <B>: Fri 2 Oct 2026"), second.text());
+        assertEquals("", second.select(".past-due").text());
+        assertEquals("guide.run.html", page(site, "index.html").select("#guides + ul a").last().attr("href"));
+        assertEquals(4, CourseCalendar.of(course).orElseThrow().lines().filter(line -> line.startsWith("UID")).distinct().count());
+        String project = SubmissionText.of(both.getLast());
+        assertTrue(project.contains("section \\<B\\>: Fri 2 Oct") && project.contains("```\nZip\n*it*\n```"), project);
     }
 
     /** What a reader without JavaScript sees. */
