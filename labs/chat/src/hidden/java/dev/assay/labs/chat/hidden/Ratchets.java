@@ -645,7 +645,8 @@ final class Ratchets {
             title = "Each genuine envelope opens once, however late, among forgeries, replays and restarts",
             points = 4,
             schedules = 0)
-    @AlsoRuns(stress = "RatchetStress#conversation", schedules = 8)
+    @AlsoRuns(stress = "RatchetStress#conversation", schedules = 7)
+    @AlsoRuns(stress = "RatchetStress#backlog", schedules = 1)
     void longSessions() {}
 
     @Test

@@ -115,13 +115,21 @@ final class RatchetDriver {
 
     /** Lets many chains pass. Late envelopes must then open once, and the keys of opened ones must be gone. */
     void audit(RandomStream random) {
-        boolean hasManyGaps = random.chance(300);
+        audit(random, 22, false);
+    }
+
+    /** The same with one long chain. Use new sessions, because each decrypt may copy all the skipped keys. */
+    void auditLongChain(RandomStream random) {
+        audit(random, 3, true);
+    }
+
+    private void audit(RandomStream random, int turns, boolean startsLong) {
         int longChain = Draw.oneOf(random, 135, 135, 265);
-        for (int turn = 0; turn < 22; turn++) {
+        for (int turn = 0; turn < turns; turn++) {
             Side receiver = turn % 2 == 0 ? bob : alice;
             boolean isBurst = turn == 3;
-            boolean isLong = turn == 6;
-            int extra = isLong ? longChain : hasManyGaps && turn % 2 == 1 && turn > 12 ? 90 : random.nextInt(3);
+            boolean isLong = startsLong && turn == 0;
+            int extra = isLong ? longChain : random.nextInt(3);
             for (int i = isBurst ? Session.MAX_SKIP + 1 : extra; i >= 0; i--) {
                 send(turn % 2 == 0 ? alice : bob, random);
             }
@@ -156,6 +164,23 @@ final class RatchetDriver {
             Sealed old = side.opened.getLast();
             requireRefused(side, restored(side), old.envelope(), old.ad(), "a replay of " + old);
         }
+    }
+
+    /** Delays over 2,100 envelopes to one side, fewer than MAX_SKIP in each chain, then delivers some of each chain. */
+    void backlog(RandomStream random) {
+        List<Sealed> late = new ArrayList<>();
+        while (bob.incoming.size() <= 2_100) {
+            int first = bob.incoming.size();
+            for (int i = Session.MAX_SKIP - random.nextInt(5); i > 0; i--) {
+                send(alice, random);
+            }
+            deliver(bob, bob.incoming.getLast());
+            late.add(random.chance(500) ? bob.incoming.get(first) : bob.incoming.getLast());
+            send(bob, random);
+            deliver(alice, alice.incoming.getLast());
+        }
+        bob.session = restored(bob);
+        late.forEach(one -> deliver(bob, one));
     }
 
     /** The format of a saved session is free, so this finds only keys that are stored as bytes, hex or Base64. */

@@ -32,8 +32,16 @@ final class RatchetStress {
             }
             if (schedule.includes("audit")) {
                 driver.audit(schedule.stream("audit"));
+                new RatchetDriver(solution, schedule.stream("new keys")).auditLongChain(schedule.stream("long chain"));
             }
         });
+    }
+
+    @Test
+    @Check(id = "X10", title = "Late envelopes open although thousands are missing from many chains")
+    void backlog(ChatSolution solution, Schedules schedules) {
+        schedules.forEach(
+                schedule -> new RatchetDriver(solution, schedule.stream("keys")).backlog(schedule.stream("backlog")));
     }
 
     @Test
