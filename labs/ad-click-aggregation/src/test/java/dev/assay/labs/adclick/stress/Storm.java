@@ -9,7 +9,9 @@ import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.PortCall;
 import dev.assay.simulator.service.Request;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -19,12 +21,15 @@ final class Storm implements Faults {
     private static final int STREAK = 70;
     private static final long MAX_DELAY_MILLIS = 5_000;
 
+    private record Stall(String verb, Fault fault) {}
+
     private final Schedule schedule;
     private final ToIntFunction<PortCall> permille;
     private final List<Fault> kinds = new ArrayList<>();
     private final String streakVerb;
     private final Fault streakFault;
     private final Faults streak;
+    private final Deque<Stall> stalls = new ArrayDeque<>();
     private int streakLength;
     private int faultsLeft = 30;
 
@@ -60,10 +65,26 @@ final class Storm implements Faults {
         kinds.add(new Fault.PauseFor(rival, random.nextLong(500, MAX_DELAY_MILLIS)));
     }
 
+    /**
+     * Begins with three owners at once. Two stall in a save, and the third stalls in its first read until one of those
+     * saves, which may be behind the committed offset, has taken effect.
+     */
+    void beginWithStalledSaves(Supplier<Request<?>> rival) {
+        boolean isInOrder = schedule.stream("stalls").chance(500);
+        stalls.add(new Stall("save", new Fault.PauseFor(rival, isInOrder ? 2_000 : MAX_DELAY_MILLIS)));
+        stalls.add(new Stall("save", new Fault.PauseFor(rival, isInOrder ? MAX_DELAY_MILLIS : 2_000)));
+        stalls.add(new Stall("read", new Fault.Pause(2_200)));
+    }
+
     @Override
     public Fault at(PortCall call) {
         if (faultsLeft == 0) {
             return NONE;
+        }
+        if (!stalls.isEmpty()) {
+            return stalls.getFirst().verb().equals(verb(call))
+                    ? stalls.removeFirst().fault()
+                    : NONE;
         }
         if (streak.at(call).equals(streakFault)) {
             streakLength++;

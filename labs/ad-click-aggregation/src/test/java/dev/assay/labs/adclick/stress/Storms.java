@@ -119,6 +119,9 @@ final class Storms {
                     .onCommit(commit ->
                             Situation.LARGE_COMMIT.reachedIf(commit.values().size() > 1_000));
             storm.addRival(this::takeOver);
+            if (schedule.choose(4, "stalled saves") == 3) {
+                storm.beginWithStalledSaves(this::takeOver);
+            }
             takeOver();
             // A worker that saves less often gets more records, so that it meets as many faults at its checkpoints.
             RandomStream random = schedule.stream("arrivals");
@@ -131,6 +134,7 @@ final class Storms {
                     .requireProgress(this::requireCheckpoint)
                     .requireProgress(() -> {
                         site.owners().getLast().instance().crash();
+                        lastVerbs.clear();
                         consume(50);
                         site.requireFencedEnd(
                                 site.owners().stream().anyMatch(one -> one.isFenced() && isRunning(one)) ? 20_000 : 0);
@@ -176,7 +180,11 @@ final class Storms {
 
         private void observe(PortCall call, CallOutcome outcome) {
             String verb = Storm.verb(call);
-            String last = lastVerbs.put(call.instance(), verb);
+            String last = lastVerbs.put(call.instance(), outcome == CallOutcome.CRASH ? "crash" : verb);
+            boolean startsOver = "read".equals(last) && (verb.equals("open") || verb.equals("load"));
+            Situation.TRIMMED_BEHIND_COMMIT.reachedIf(startsOver
+                    && call.instance().equals(site.owners().getLast().instance().name())
+                    && retention.begin() < site.results().position(site.resultTopic(), PARTITION));
             if (verb.equals("read")) {
                 long from = Long.parseLong(
                         call.operation().substring(call.operation().lastIndexOf(' ') + 1));

@@ -33,6 +33,8 @@ public enum Situation implements DangerousSituation {
     RELOAD,
     @When("A worker reads records that the log has dropped")
     TRIMMED_READ,
+    @When("The newest owner reads dropped records while the newest checkpoint is behind the committed offset")
+    TRIMMED_BEHIND_COMMIT,
     @When("One commit has more than 1,000 results")
     LARGE_COMMIT,
     @When("One kind of call by a worker fails 64 times in a row")
