@@ -79,7 +79,7 @@ public record VerifyReport(
         SKELETON("skeleton"),
         /** The skeleton with stubs that return default values. It earns no more than the skeleton may. */
         DEFAULTS("defaults"),
-        /** What a student has written after a step. It passes the tests of the steps so far. */
+        /** What a student has written after a step. It passes that step's tests and earlier public ones. */
         STEPS("steps"),
         /** Scores everything, in another way. */
         UNUSUAL("unusual"),

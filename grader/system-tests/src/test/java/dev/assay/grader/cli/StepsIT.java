@@ -69,12 +69,14 @@ class StepsIT {
         assertFalse(withException.contains("passes every public test"), withException);
 
         Files.delete(pack.file(SteppedPack.EDIT));
+        pack.replace(SteppedPack.MANIFEST, "\"Double\",", "\"Double\", \"needs\": [],");
         pack.replace(SteppedPack.COUNTER, "total += number;", "total = doubled() / 2 + number;");
         pack.replace(SteppedPack.BUG, "total += number;", "total = doubled() / 2 + number;");
         expect(
                 1,
                 "verify tally --only steps",
                 "the solution of step 1 must pass the tests of the steps so far",
+                "step 3 without the steps that its \"needs\" leave out (1, 2) fails the tests below",
                 "A1 (schedule 0)");
 
         pack.replace(SteppedPack.COUNTER, "total = doubled() / 2 + number;", "total += number;");
