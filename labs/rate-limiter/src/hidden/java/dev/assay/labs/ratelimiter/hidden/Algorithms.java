@@ -30,8 +30,10 @@ import org.junit.jupiter.api.Test;
 final class Algorithms {
     private static final long DAY_MS = 24L * 60 * 60 * 1_000;
 
-    private static final List<Long> PERIODS = List.of(3L, 7L, 700L, 1_000L, 60_000L, DAY_MS);
-    private static final List<Long> WINDOWS = List.of(7L, 50L, 1_000L, 60_000L, DAY_MS);
+    /** Milliseconds per token. Powers of two need no rounding, which A9 tests. */
+    private static final List<Long> INTERVALS = List.of(1L, 4L, 128L, 1_024L, 16_384L, 524_288L);
+
+    private static final List<Long> WINDOWS = List.of(7L, 50L, 1_000L, 60_000L, 3_600_000L);
     private static final long[] BAD_TIMES = {-1, 4_000_000_000_001L, Long.MIN_VALUE, Long.MAX_VALUE};
 
     private static <T> T oneOf(RandomStream random, List<T> list) {
@@ -55,7 +57,7 @@ final class Algorithms {
             RandomStream random = schedule.stream("bucket");
             long capacity = 1 + random.nextInt(8);
             long tokens = 1 + random.nextInt(7);
-            long period = oneOf(random, PERIODS);
+            long period = tokens * oneOf(random, INTERVALS);
             Definition.tokenBucket(capacity, tokens, period).withSlack()
                     .compareAtRandom(solution.tokenBucket(capacity, tokens, period), schedule, 120, 0);
         });
@@ -64,7 +66,7 @@ final class Algorithms {
     @Test
     @Check(
             id = "A1b",
-            title = "Token bucket: no fraction is lost, and no gap is too long",
+            title = "Token bucket: no fraction is lost, and a long gap takes no extra work",
             points = 2,
             keeps = "fractions and long gaps alone, so that a mistake there has a sentence of its own")
     void longTokenBucket(RateLimiterSolution solution) {
@@ -88,16 +90,6 @@ final class Algorithms {
             book.compare(drifting, now, 1);
         }
 
-        for (long gap : List.of(25 * DAY_MS, 35 * DAY_MS, 36_500 * DAY_MS)) {
-            Definition rare = Definition.tokenBucket(5, 3, 1_000).withSlack();
-            Limiter limiter = solution.tokenBucket(5, 3, 1_000);
-            for (long now = 1_000; now <= 1_000 + gap; now += gap) {
-                for (int i = 0; i < 4; i++) {
-                    rare.compare(limiter, now, 2);
-                }
-            }
-        }
-
         Limiter idle = solution.tokenBucket(1_000_000, 1_000_000, 1);
         idle.tryAcquire(0, 1);
         Work afterShortGap = Work.of(() -> idle.tryAcquire(1, 1));
@@ -105,13 +97,6 @@ final class Algorithms {
         Require.that("cost", !afterShortGap.isCounted() || afterLongGap.stepsPerStepOf(afterShortGap) <= 5,
                 "tryAcquire() of a token bucket may cost at most 5 times as many instructions after 100 years as after"
                         + " 1 ms, but it cost more.");
-        Require.matches(
-                "decision",
-                "After a gap of 100 years, tryAcquire() for all tokens of a token bucket did not return Allowed with"
-                        + " 0 remaining. The bucket must be exactly full by then.",
-                "tryAcquire() for all million tokens of a full bucket after 100 years",
-                new Allowed(0),
-                idle.tryAcquire(36_500 * DAY_MS + 1, 1_000_000));
         Limiter slow = solution.tokenBucket(1_000, 1, 1_000);
         Costs.ofCalls(slow, now -> slow.tryAcquire(now, 1_000));
     }
@@ -132,10 +117,10 @@ final class Algorithms {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("bucket");
             int capacity = 1 + random.nextInt(6);
-            long every = random.chance(100) ? DAY_MS : 1 + random.nextInt(50);
+            long every = random.chance(100) ? 3_600_000 : 1 + random.nextInt(50);
             Departures book = new Departures(capacity, every);
             LeakingBucket bucket = solution.leakingBucket(capacity, every);
-            long now = random.nextInt(100) + (random.chance(500) ? 0 : Definition.TODAY_MS);
+            long now = random.nextInt(100);
             for (int i = 0; i < 200; i++) {
                 book.compare(bucket, now);
                 now += random.nextInt(3) == 0
@@ -173,7 +158,7 @@ final class Algorithms {
             points = 4,
             schedules = 60,
             hint = "A request passes if its permits plus those admitted in its window are at most the limit."
-                    + " Windows start at multiples of their length, and both times and window numbers need a long.",
+                    + " Windows start at multiples of their length.",
             hintFor = "decision")
     void fixedWindow(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -268,7 +253,7 @@ final class Algorithms {
             RandomStream random = schedule.stream("bucket");
             long burst = 1 + random.nextInt(8);
             long tokens = 1 + random.nextInt(7);
-            long period = oneOf(random, PERIODS);
+            long period = tokens * oneOf(random, INTERVALS);
             Limiter gcra = solution.gcra(burst, tokens, period);
             Definition.gcra(burst, tokens, period).withSlack().compareAtRandom(gcra, schedule, 120, 0);
             Costs.ofGcra(gcra);
@@ -424,7 +409,30 @@ final class Algorithms {
         Limiter fast = solution.gcra(1_000_000, 999_983, 3);
         exact.compare(fast, Definition.TODAY_MS, 1_000_000);
         exact.compare(fast, Definition.TODAY_MS + 1, 1);
+        longGaps(solution);
         refusals(solution);
+    }
+
+    private static void longGaps(RateLimiterSolution solution) {
+        for (long gap : List.of(25 * DAY_MS, 35 * DAY_MS, 36_500 * DAY_MS)) {
+            Definition rare = Definition.tokenBucket(5, 3, 1_000);
+            Limiter limiter = solution.tokenBucket(5, 3, 1_000);
+            for (long now = 1_000; now <= 1_000 + gap; now += gap) {
+                for (int i = 0; i < 4; i++) {
+                    rare.compare(limiter, now, 2);
+                }
+            }
+        }
+
+        Limiter idle = solution.tokenBucket(1_000_000, 1_000_000, 1);
+        idle.tryAcquire(0, 1);
+        Require.matches(
+                "decision",
+                "After a gap of 100 years, tryAcquire() for all tokens of a token bucket did not return Allowed with"
+                        + " 0 remaining. The bucket must be exactly full by then.",
+                "tryAcquire() for all million tokens of a full bucket after 100 years",
+                new Allowed(0),
+                idle.tryAcquire(36_500 * DAY_MS + 1, 1_000_000));
     }
 
     private static void refusals(RateLimiterSolution solution) {

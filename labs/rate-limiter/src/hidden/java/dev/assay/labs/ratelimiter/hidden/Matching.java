@@ -34,7 +34,7 @@ final class Matching {
     @Check(
             id = "B1",
             title = "The most specific rule wins",
-            points = 3,
+            points = 2,
             schedules = 60,
             keeps = "matching without any change of the rules")
     void mostSpecific(RateLimiterSolution solution, Schedules schedules) {
@@ -105,7 +105,7 @@ final class Matching {
     @Check(
             id = "B2",
             title = "Different callers never share a counter, and a caller always gets the same one",
-            points = 2,
+            points = 1,
             schedules = 3,
             keeps = "two values that contain each common separator")
     void counterKeys(RateLimiterSolution solution, Schedules schedules) {
@@ -391,7 +391,7 @@ final class Matching {
     @Check(
             id = "B6",
             title = "Similar callers and rules get different counters",
-            points = 2,
+            points = 4,
             schedules = 0)
     @AlsoRuns(stress = "RuleStress#counterKeys", schedules = 40)
     @AlsoRuns(stress = "SimilarRules#counterKeys", schedules = 1)

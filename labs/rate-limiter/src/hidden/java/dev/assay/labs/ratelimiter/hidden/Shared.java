@@ -121,7 +121,7 @@ final class Shared {
             id = "D2",
             title = "Costs, rules and callers do not interfere with each other",
             points = 2,
-            schedules = 30,
+            schedules = 20,
             keeps = "exact verdicts of a fixed window without faults")
     void costsAndCallers(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -161,7 +161,8 @@ final class Shared {
             SharedRules.requireLimit(strict, ofStrict);
             SharedRules.requireLimit(elsewhere, ofElsewhere);
             ofRule.forEach(asked -> SharedRules.requireHonest(rule, asked));
-            SharedRules.compareOneByOne(solution, rules(), schedule, Algorithm.FIXED_WINDOW);
+            SharedRules.compareOneByOne(
+                    solution, rules(), schedule, Algorithm.FIXED_WINDOW, schedule.includes("small times"));
             Asked tooMuch = new Asked("z", 100, fleet.check(0, List.of(rule), rule, of("z", 100)));
             world.runFor(1_000);
             SharedRules.requireAnswered(tooMuch);
@@ -204,7 +205,8 @@ final class Shared {
             world.runFor(4_000);
             all.forEach(SharedRules::requireAnswered);
             SharedRules.requireLimit(rule, all);
-            SharedRules.compareOneByOne(solution, rules(), schedule, Algorithm.SLIDING_LOG);
+            SharedRules.compareOneByOne(
+                    solution, rules(), schedule, Algorithm.SLIDING_LOG, schedule.includes("small times"));
         });
         restart(solution);
     }
@@ -386,11 +388,10 @@ final class Shared {
     @Test
     @Check(
             id = "D8",
-            title = "Random requests, in turn and racing, while calls are lost and machines crash",
-            points = 3,
+            title = "Random requests race while calls are lost and machines crash",
+            points = 2,
             schedules = 0,
             keeps = "the only test in which racing checks take effect after their timeout")
-    @AlsoRuns(stress = "FleetStress#oneByOne", schedules = 6, submitted = "distributed")
     @AlsoRuns(stress = "FleetStress#races", schedules = 50, submitted = "distributed")
     void randomRequests() {}
 
@@ -400,6 +401,11 @@ final class Shared {
             title = "Similar callers share a store through timeouts, restarts and rerun scripts",
             points = 4,
             schedules = 0)
-    @AlsoRuns(stress = "FleetStress#histories", schedules = 80, submitted = "distributed")
+    @AlsoRuns(stress = "FleetStress#histories", schedules = 70, submitted = "distributed")
     void histories() {}
+
+    @Test
+    @Check(id = "D10", title = "Shared verdicts are exact for large times and windows", points = 1, schedules = 0)
+    @AlsoRuns(stress = "FleetStress#oneByOne", schedules = 40, submitted = "distributed")
+    void wholeRange() {}
 }

@@ -183,11 +183,11 @@ final class FleetStress {
     void histories(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("history");
-            long window = Draw.oneOf(random, 300L, 1_500L, 60_000L, 172_800_000L);
+            long window = Draw.oneOf(random, 300L, 1_500L, 60_000L, 7_200_000L);
             // A log may store one entry per permit, so only fixed windows get the largest limits.
             boolean isQuota = schedule.stream("quota").chance(100);
             Algorithm[] algorithms = isQuota ? new Algorithm[] {Algorithm.FIXED_WINDOW} : Algorithm.values();
-            long smallLimit = random.chance(50) ? 1_100 : Draw.oneOf(random, 2, 3, 5, 14, 30, 130);
+            long smallLimit = random.chance(20) ? 1_100 : Draw.oneOf(random, 2, 3, 5, 14, 30, 130);
             long limit = isQuota ? Definition.MAX_AMOUNT - 1 : smallLimit;
             Rule rule = new Rule(
                     "api", List.of(new Descriptor("user", null)), Draw.oneOf(random, algorithms), limit, window);
@@ -205,7 +205,7 @@ final class FleetStress {
             SharedHistory history =
                     new SharedHistory(solution, schedule, Draw.oneOf(random, 0L, window / 3, 3 * window));
             World world = history.fleet().world();
-            world.runFor(Definition.TODAY_MS);
+            world.runFor(10 * window);
             IntPredicate isDown = random.chance(250) ? Draw.streak(random, 20, 24) : _ -> false;
             int faultPermille = Draw.oneOf(random, 0, 100, 300);
             for (int step = 0; step < 70; step++) {
@@ -235,6 +235,10 @@ final class FleetStress {
                     .readBack(
                             callers, caller -> history.check(0, List.of(caller.rule()), caller, 1, Faults.NONE, false))
                     .runAfter(0, window - 1);
+            if (schedule.includes("bursts")) {
+                Rule largeLog = new Rule("api", rule.descriptors(), Algorithm.SLIDING_LOG, 1_100, window);
+                sendBursts(history, schedule.stream("bursts").chance(100) ? largeLog : rule);
+            }
             if (random.chance(500)) {
                 history.check(
                         1, List.of(rule), new SharedHistory.Caller(rule, "greedy"), limit + 1, Faults.NONE, false);
@@ -242,6 +246,19 @@ final class FleetStress {
             world.runFor(2 * window);
             SharedRules.requireNothingLeft(history.fleet());
         });
+    }
+
+    /** Takes nearly the whole limit at once, and again when that expires, with small requests 1 ms from both. */
+    private static void sendBursts(SharedHistory history, Rule rule) {
+        SharedHistory.Caller caller = new SharedHistory.Caller(rule, "bursty");
+        long small = Math.ceilDiv(rule.limit(), 40);
+        long large = Math.max(1, rule.limit() - 2 * small);
+        long[] gaps = {0, 1, rule.windowMs() - 2, 1, 0};
+        long[] costs = {large, small, small, large, 1};
+        for (int i = 0; i < gaps.length; i++) {
+            history.fleet().world().runFor(gaps[i]);
+            history.check(0, List.of(rule), caller, costs[i], Faults.NONE, false);
+        }
     }
 
     /** Mostly no wait or a short one; otherwise up to the edge of a window, one window, or several. */

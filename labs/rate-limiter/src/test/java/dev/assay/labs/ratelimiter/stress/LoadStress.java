@@ -31,31 +31,35 @@ import org.junit.jupiter.api.Test;
 @Part(id = Part.STRESS, title = "Stress")
 final class LoadStress {
     private static final long IDLE_MS = 60_000;
+    private static final long START_MS = 100_000_000;
 
     @Test
     @Check(id = "X14", title = "Large limits under traffic that rises and falls", schedules = 2)
     void waves(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("waves");
-            long window = Draw.oneOf(random, 100L, 1_000L, 60_000L, 3_600_000L);
+            long window = Draw.oneOf(random, 100L, 1_000L, 60_000L, 600_000L);
             for (LimiterKind kind : LimiterKind.values()) {
                 int limit = Draw.oneOf(random, 12, 40, 130, kind == LimiterKind.SLIDING_LOG ? 1_100 : 20);
-                int costlyPermille = Draw.oneOf(random, 0, 5, 200);
+                // Only single permits fill the largest log with entries.
+                int costlyPermille = limit > 1_000 ? 0 : Draw.oneOf(random, 0, 5, 200);
+                // A token takes a power of two of milliseconds, so that no rounding is needed.
+                long period = kind == LimiterKind.TOKEN_BUCKET || kind == LimiterKind.GCRA
+                        ? (limit - 1) * Long.highestOneBit(Math.ceilDiv(window, limit))
+                        : window;
                 Definition definition =
-                        kind.definition(limit, limit - 1, window).withSlack();
-                Limiter limiter = kind.of(solution, limit, limit - 1, window);
+                        kind.definition(limit, limit - 1, period).withSlack();
+                Limiter limiter = kind.of(solution, limit, limit - 1, period);
                 Limiter observed = (now, permits) -> {
                     Decision decision = limiter.tryAcquire(now, permits);
-                    Situation.LARGE_LIMIT_REACHED.reachedIf(limit > 100
-                            && permits == 1
-                            && decision instanceof Rejected
-                            && now > Definition.TODAY_MS + 2 * window);
+                    Situation.LARGE_LIMIT_REACHED.reachedIf(
+                            limit > 100 && permits == 1 && decision instanceof Rejected && now > START_MS + 2 * period);
                     return decision;
                 };
                 sendWaves(
                         random,
                         limit,
-                        window,
+                        period,
                         now -> definition.compare(
                                 observed, now, random.chance(costlyPermille) ? Draw.scaled(random, 1, limit + 1) : 1));
             }
@@ -68,11 +72,11 @@ final class LoadStress {
 
     /** The first waves get denser, so that a buffer has wrapped around by the time it must grow. */
     private static void sendWaves(RandomStream random, int limit, long window, LongConsumer request) {
-        double now = Definition.TODAY_MS;
+        double now = START_MS;
         for (double load : new double[] {0.1, 0.4, 1.5, Draw.oneOf(random, 0.01, 0.3), Draw.oneOf(random, 1.0, 50.0)}) {
             for (int i = (int) (limit * Math.min(2, 2 * load)) + random.nextInt(8); i >= 0; i--) {
                 now += window / load / limit * random.nextInt(5) / 2;
-                long back = random.chance(20) ? Draw.scaled(random, 1, Definition.TODAY_MS) : 0;
+                long back = random.chance(20) ? Draw.scaled(random, 1, START_MS) : 0;
                 Situation.FAR_STEP_BACK.reachedIf(back > 2 * window);
                 request.accept((long) now - back);
             }

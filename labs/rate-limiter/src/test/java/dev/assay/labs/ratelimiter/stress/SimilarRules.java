@@ -165,6 +165,11 @@ final class SimilarRules {
                 perCaller("api", "user", "jQ", 1, 11))) {
             requireOwnKey(matcher, callers, rule, "c", "c");
         }
+        for (String value : List.of("null", "*", "")) {
+            List<Descriptor> exact = List.of(new Descriptor("user", value), new Descriptor("ip", null));
+            requireOwnKey(matcher, callers, plain, value, "c");
+            requireOwnKey(matcher, callers, new Rule("api", exact, Algorithm.FIXED_WINDOW, 1, 11), value, "c");
+        }
         // Another machine has seen other rules and callers, and must still use the same key.
         Rule last = perCaller("web", "user", "ip", 5, 1_000);
         Request request = new Request("web", Map.of("user", "u", "ip", "i"), 1);

@@ -80,7 +80,7 @@ public abstract class Definition implements Limiter {
     public void compareAtRandom(Limiter limiter, Schedule schedule, int requests, int backPermille) {
         boolean costs = schedule.stream("costs").chance(500);
         Traffic traffic = new Traffic(schedule, window, costs ? Math.min(limit + 2, MAX_AMOUNT) : 1, backPermille);
-        long begin = Draw.oneOf(schedule.stream("begin"), 0L, 0L, TODAY_MS, MAX_TIME_MS - 20 * window);
+        long begin = slack > 0 ? 0 : Draw.oneOf(schedule.stream("begin"), 0L, 0L, TODAY_MS, MAX_TIME_MS - 20 * window);
         for (int i = 0; i < requests; i++) {
             compare(
                     limiter,
@@ -117,7 +117,10 @@ public abstract class Definition implements Limiter {
 
     private record Call(long time, long permits, Decision decision, int earlierPasses) {}
 
-    /** Accepts remaining permits and retry times that are off by one, for tests that are not about rounding. */
+    /**
+     * For tests that are not about rounding or overflow: accepts remaining permits and retry times that are off by one,
+     * and starts random traffic near time 0.
+     */
     public Definition withSlack() {
         slack = 1;
         return this;

@@ -187,9 +187,19 @@ public final class SharedRules {
      */
     public static void compareOneByOne(
             RateLimiterSolution solution, RuleMatcher matcher, Schedule schedule, Algorithm algorithm) {
+        compareOneByOne(solution, matcher, schedule, algorithm, false);
+    }
+
+    /** The same, optionally with only such times and windows as fit an int. */
+    public static void compareOneByOne(
+            RateLimiterSolution solution,
+            RuleMatcher matcher,
+            Schedule schedule,
+            Algorithm algorithm,
+            boolean hasSmallTimes) {
         RandomStream random = schedule.stream("one by one");
         long limit = 1L + random.nextInt(6);
-        long millis = Draw.oneOf(random, 50L, 1_000L, 60_000L, Definition.MAX_WINDOW_MS);
+        long millis = Draw.oneOf(random, 50L, 1_000L, 60_000L, hasSmallTimes ? 7_200_000L : Definition.MAX_WINDOW_MS);
         boolean isFixed = algorithm == Algorithm.FIXED_WINDOW;
         Rule rule = new Rule("api", List.of(new Descriptor("user", null)), algorithm, limit, millis);
         Definition book =
@@ -224,7 +234,7 @@ public final class SharedRules {
             return verdict.allowed() ? new Allowed(verdict.remaining()) : new Rejected(verdict.retryAfterMs());
         };
         Traffic traffic = new Traffic(schedule, millis, limit + 2, 0);
-        long begin = random.chance(500) ? 0 : Definition.TODAY_MS / millis * millis;
+        long begin = random.chance(500) || hasSmallTimes ? 0 : Definition.TODAY_MS / millis * millis;
         for (int i = 0; i < 40; i++) {
             book.compare(together, begin + traffic.nextTime(), traffic.nextPermits());
         }
