@@ -20,6 +20,7 @@ public final class SimulatedLog implements Log {
     private final World world;
     private final Service service;
     private final long timeoutMillis;
+    private long maxReadWaitMillis;
     private final Map<String, Stored<?>> topics = new HashMap<>();
 
     /** Somebody who waits for an entry of a partition. */
@@ -110,6 +111,11 @@ public final class SimulatedLog implements Log {
                 () -> add(topic, partition, null, copy, world.nowMillis()));
     }
 
+    /** The largest {@code waitMillis} of any read so far. A fault in a read can surface that much later. */
+    public long maxReadWaitMillis() {
+        return maxReadWaitMillis;
+    }
+
     @Override
     public <V> List<LogEntry<V>> read(Topic<V> topic, int partition, long from, int max, long waitMillis) {
         Partition<V> read = partition(topic, partition);
@@ -117,6 +123,7 @@ public final class SimulatedLog implements Log {
             throw new IllegalArgumentException(
                     "invalid read: offset " + from + ", at most " + max + " entries, wait " + waitMillis + " ms");
         }
+        maxReadWaitMillis = Math.max(maxReadWaitMillis, waitMillis);
         return world.call(
                 service, "read " + topic.name() + "/" + partition + " from " + from, timeoutMillis + waitMillis, () -> {
                     long end = world.nowMillis() + world.limitedMillis(waitMillis);

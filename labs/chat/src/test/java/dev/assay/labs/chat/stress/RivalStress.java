@@ -150,7 +150,10 @@ final class RivalStress {
             Fault drawn = once.at(call);
             if (call.port().equals("push") && FAILURES.contains(drawn) && !(drawn instanceof Fault.CrashAfter)) {
                 rivals.excuse(call);
-                return new Fault.Refused();
+                drawn = new Fault.Refused();
+            }
+            if (!(drawn instanceof Fault.None)) {
+                rivals.noteFanOutFault(call, drawn);
             }
             return drawn;
         };
@@ -162,6 +165,9 @@ final class RivalStress {
                         : Faults.NONE;
         rivals.backlog(draw(random, STORING, messages), () -> {
             world.runFor(outageMillis);
+            if (outageMillis > 0) {
+                rivals.noteOutageEnd();
+            }
             faults = single;
             world.runFor(1_000 + 40L * messages);
             faults = Faults.none();

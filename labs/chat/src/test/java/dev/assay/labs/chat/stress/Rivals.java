@@ -17,6 +17,7 @@ import dev.assay.simulator.FinalAudit;
 import dev.assay.simulator.LastQuery;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
+import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.PortCall;
 import dev.assay.simulator.service.Request;
@@ -68,6 +69,7 @@ final class Rivals implements ServiceDriver.Caller {
     private final String sign;
     private final List<ServiceModel.Change> sends = new ArrayList<>();
     private final Set<String> refusedPushes = new HashSet<>();
+    private final List<String> fanOutFaults = new ArrayList<>();
     private final LastQuery lastQuery = new LastQuery();
     private RandomStream random;
     private String user;
@@ -308,9 +310,29 @@ final class Rivals implements ServiceDriver.Caller {
         Situation.BACKLOG.reachedIf(world.injectedFaults().size() > faults
                 && driver.model().messages().size() > stored + 50);
         recover.run();
-        requirePushes(stored, link -> !refusedPushes.contains("send " + link.name()));
+        try {
+            requirePushes(stored, link -> !refusedPushes.contains("send " + link.name()));
+        } catch (Violation violation) {
+            throw fanOutFaults.isEmpty()
+                    ? violation
+                    : violation.during("after a fault in fanout", String.join("; ", fanOutFaults));
+        }
+        fanOutFaults.clear();
         world.runFor(9_000); // every partition has recovered, even one that owed no push
         refusedPushes.clear();
+    }
+
+    /** Records a fault of fanout for the failure message, and allows for the timeout of a long poll. */
+    void noteFanOutFault(PortCall call, Fault fault) {
+        fanOutFaults.add("at " + world.nowMillis() + " ms, " + fault.inWords(call));
+        if (call.port().equals("log") && !(fault instanceof Fault.Refused || fault instanceof Fault.Pause)) {
+            driver.allowForFailedRead();
+        }
+    }
+
+    /** Records, for the failure message, that an outage of the store ends now. */
+    void noteOutageEnd() {
+        fanOutFaults.add("the store refused the calls of fanout until " + world.nowMillis() + " ms");
     }
 
     /** Frames may be lost, so fanout need not repeat a push that fails. It must still serve the other connections. */

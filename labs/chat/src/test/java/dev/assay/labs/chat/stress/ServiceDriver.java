@@ -22,6 +22,7 @@ import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.PlainData;
 import dev.assay.simulator.service.Request;
+import dev.assay.simulator.service.SimulatedLog;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -59,6 +60,8 @@ final class ServiceDriver {
 
     /** Whether a request has met a fault. From then on its push may be missing, or arrive late. */
     private boolean hasFailed;
+
+    private long fanOutRecoveredAt;
 
     /** Null if this driver chooses the servers and the faults itself. */
     private Caller caller;
@@ -660,6 +663,12 @@ final class ServiceDriver {
         }
     }
 
+    /** A read of the log meets a fault now. It may wait for an entry and then time out; fanout has 6 s after that. */
+    void allowForFailedRead() {
+        long waitMillis = Math.min(messenger.maxReadWaitMillis(), 86_400_000);
+        fanOutRecoveredAt = now() + 2 * waitMillis + SimulatedLog.TIMEOUT_MILLIS + 6_000;
+    }
+
     private void awaitPush(Frame frame, Predicate<Connections.Link> isRecipient) {
         awaitPush(frame, isRecipient, PUSH_MILLIS);
     }
@@ -669,12 +678,32 @@ final class ServiceDriver {
                 connections.fresh().stream().filter(isRecipient).toList()) {
             BooleanSupplier hasArrived = () -> connections.arrivals().stream()
                     .anyMatch(arrival -> arrival.link().equals(link) && frame.equals(timeless(arrival.frame())));
+            long deadline = now() + maxMillis;
             boolean isRight = messenger.world().runUntil(hasArrived, maxMillis);
+            if (!isRight && frame instanceof Frame.Deliver && deadline < fanOutRecoveredAt) {
+                deadline = fanOutRecoveredAt;
+                // During a long wait, the server may come to consider the connection dead.
+                isRight = messenger
+                        .world()
+                        .runUntil(
+                                () -> hasArrived.getAsBoolean()
+                                        || !connections.fresh().contains(link),
+                                deadline - now());
+            }
             if (!isRight) {
+                String what = frame instanceof Frame.Deliver(Message message)
+                        ? "Message " + message.seq() + " of " + message.conversation() + " (" + message.kind() + ")"
+                        : frame.toString();
                 throw Violation.of(
-                        "fan-out",
-                        "A frame was not pushed to an open connection that had to get it.",
-                        frame + " was not pushed to the open connection " + link + ".");
+                                "fan-out",
+                                "A frame was not pushed to an open connection that had to get it.",
+                                what + " was not pushed to the open connection " + link + " by the deadline at "
+                                        + deadline + " ms.")
+                        .withHint(
+                                frame instanceof Frame.Deliver
+                                        ? "Push each stored message to every open connection that may see it. After a failed"
+                                                + " call or a restart, fanout must resume within 6 s and skip no message."
+                                        : "Push a new read position to the open connections of the user's other devices.");
             }
         }
     }

@@ -168,6 +168,11 @@ public final class Messenger {
         return world;
     }
 
+    /** The longest wait that a server has requested in a read of the log, in milliseconds. */
+    public long maxReadWaitMillis() {
+        return log.maxReadWaitMillis();
+    }
+
     /** What everybody has seen. */
     public Audit audit() {
         return audit;
