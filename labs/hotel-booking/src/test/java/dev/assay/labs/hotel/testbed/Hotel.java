@@ -58,6 +58,7 @@ public final class Hotel {
     private final HotelSolution solution;
     private final Stays stays;
     private final World world;
+    private final Schedule schedule;
     private final HotelConfig config;
     private final SimulatedStore store;
     private final SimulatedPsp psp;
@@ -76,6 +77,7 @@ public final class Hotel {
         this.solution = solution;
         this.stays = stays;
         this.world = world;
+        this.schedule = schedule;
         this.config = config;
         this.store = new SimulatedStore(world, "store");
         this.psp = new SimulatedPsp(world, recording(bank));
@@ -271,16 +273,33 @@ public final class Hotel {
 
     /**
      * Waits until everything is at rest, for at most two minutes, and a little longer; then holds it against what must
-     * be true.
+     * be true. If a request that was still running changes a reservation meanwhile, its payment gets two minutes too.
      */
     public void settle() {
+        awaitRest();
+        if (unrest() == null) {
+            List<ReservationRow> atRest = reservations();
+            runFor(AFTERMATH_MILLIS);
+            if (unrest() != null && hasNewWork(atRest) && schedule.includes("wait for deferred work")) {
+                reservations().forEach(this::requireSwept);
+                awaitRest();
+                if (unrest() == null) {
+                    runFor(AFTERMATH_MILLIS);
+                }
+            }
+        }
+        requireRest();
+    }
+
+    private void awaitRest() {
         for (int waited = 0; waited < SETTLE_MILLIS && unrest() != null; waited += LOOK_MILLIS) {
             runFor(LOOK_MILLIS);
         }
-        if (unrest() == null) {
-            runFor(AFTERMATH_MILLIS);
-        }
-        requireRest();
+    }
+
+    /** Whether a reservation has changed in a way that can leave work for tick. */
+    private boolean hasNewWork(List<ReservationRow> before) {
+        return reservations().stream().anyMatch(row -> row.status() != Status.EXPIRED && !before.contains(row));
     }
 
     /** Holds everything against what must be true when all is at rest. */
