@@ -65,7 +65,7 @@ final class HandoutText {
             String line = lines.get(at++);
             made.add(line);
             Matcher condition = StepLists.WITH_STEPS.matcher(line);
-            if (condition.matches()) {
+            if (condition.find()) {
                 requireSteps(at, List.of(condition.group(1).split(" ")));
             } else if (line.startsWith(COMMENT)) {
                 Matcher step = StepLists.STEP.matcher(line);

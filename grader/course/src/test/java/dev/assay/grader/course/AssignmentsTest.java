@@ -69,6 +69,19 @@ class AssignmentsTest {
     }
 
     @Test
+    void aSectionWithTheLabsDeadlineCountsButALectureDoesNot() throws Exception {
+        String monday = "'lab': 'kv', 'sectionDue': {'Mon': '2020-10-08 12:00'}";
+        for (String lecture : List.of("", "Lecture and ")) {
+            course.write("class.csv", "student,Section\nada,%sMon\nbo,%<sMon and Thu\ncy,%<sThu\n".formatted(lecture));
+            update(monday, "");
+            expect("{ada=70, bo=80, cy=80}", "bo");
+        }
+        course.write("class.csv", "student,Section\nada,Lecture and Mon\nbo,Lecture and Mon\ncy,Lecture\n");
+        course.update();
+        expect("{ada=70, bo=70, cy=80}");
+    }
+
+    @Test
     void anExtensionUnderTheLabsIdIsNotSilentlyLost() throws Exception {
         update("'lab': 'kv'", "'bo': {'extraDays': {'kv': 2}}");
         expect("{ada=80, bo=80, cy=80}", "bo");

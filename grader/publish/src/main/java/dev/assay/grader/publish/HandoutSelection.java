@@ -15,10 +15,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.commonmark.ext.gfm.tables.TableBlock;
+import org.commonmark.ext.gfm.tables.TableRow;
 import org.commonmark.node.BulletList;
 import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Heading;
+import org.commonmark.node.HtmlInline;
 import org.commonmark.node.LinkReferenceDefinition;
+import org.commonmark.node.ListItem;
 import org.commonmark.node.Node;
 
 /** Gives a handout's source the steps, points and tests of a lab with overrides. */
@@ -40,18 +43,18 @@ final class HandoutSelection {
         HandoutSelection selection = new HandoutSelection(lab, handout);
         selection.source.blocks().forEach(selection::select);
         selection.source.all(TableBlock.class).forEach(selection::fillTable);
+        selection.source.all(HtmlInline.class).stream()
+                .filter(selection::isUnmet)
+                .forEach(selection::removeItem);
         return selection.source.edited();
     }
 
     private void select(Node block) {
         Node next = block.getNext();
-        Matcher condition = StepLists.WITH_STEPS.matcher(source.text(block));
         Optional<String> step = listedStep(block);
         if (block instanceof Heading heading && isOmitted(heading)) {
             remove(heading);
-        } else if (condition.matches()
-                && next != null
-                && Stream.of(condition.group(1).split(" ", -1)).anyMatch(omitted::contains)) {
+        } else if (next != null && isUnmet(block)) {
             remove(block);
             remove(next);
         } else if (step.isPresent() && next instanceof BulletList) {
@@ -66,6 +69,19 @@ final class HandoutSelection {
                     Stream.of(output.getLiteral().strip().split("\n\n", -1))
                             .filter(paragraph -> paragraph.startsWith("✗") || paragraph.startsWith("    "))
                             .collect(Collectors.joining("\n\n", "```console\n$ ./assay check\n…\n", "\n```")));
+        }
+    }
+
+    private boolean isUnmet(Node marker) {
+        Matcher condition = StepLists.WITH_STEPS.matcher(source.text(marker));
+        return condition.matches()
+                && Stream.of(condition.group(1).split(" ", -1)).anyMatch(omitted::contains);
+    }
+
+    private void removeItem(Node marker) {
+        Node item = marker.getParent().getParent();
+        if (item instanceof ListItem || item instanceof TableRow) {
+            source.removeRow(item);
         }
     }
 

@@ -11,6 +11,7 @@ import dev.assay.grader.publish.platform.PackageSelfTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -51,10 +52,11 @@ final class Classroom50Command extends LabCommand {
     @Override
     public Integer call() throws IOException {
         Installation program = program();
-        List<Lab> labs = overrides.labs(program.labFolders(), labIds, terminal);
+        Map<String, Lab> labs = overrides.labs(program.labFolders(), labIds, terminal);
         OutputFolder.asked(spec, out);
-        for (Lab lab : labs) {
-            Path folder = out.resolve(announced(lab).manifest().id());
+        for (String name : labs.keySet()) {
+            Lab lab = announced(labs.get(name));
+            Path folder = out.resolve(name);
             Bundle bundle = new Classroom50Bundle(program).of(lab);
             selfTest.run(new PackageSelfTest(program, bundle).withPublicTestsOnly(), List.of(lab), terminal);
             Classroom50Bundle.write(bundle, folder);

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -101,12 +102,13 @@ final class GradescopeCommand extends LabCommand {
             gradeOptions.addAll(List.of("--daily-limit", dailyLimit.toString()));
         }
         Installation program = program();
-        List<Lab> labs;
+        Map<String, Lab> labs;
         try {
             labs = overrides.labs(program.labFolders(), labIds, terminal);
         } catch (InvalidLab invalid) {
             throw usage(invalid.getMessage());
         }
+        Optional<byte[]> key = overrides.key(terminal);
         OutputFolder.asked(spec, out);
         JavaRuntime java;
         try {
@@ -119,13 +121,18 @@ final class GradescopeCommand extends LabCommand {
                     java.processor(), "if the autograder does not start, publish it from `docker run --platform"
                             + " linux/amd64`"));
         }
-        for (Lab lab : labs) {
-            Path zip = out.resolve("gradescope-%s.zip".formatted(announced(lab).manifest().id()));
+        for (String name : labs.keySet()) {
+            Lab lab = announced(labs.get(name));
+            Path zip = out.resolve("gradescope-%s.zip".formatted(name));
             try {
                 Bundle bundle = new GradescopePackage(program, java, isSingleUseContainer)
-                        .of(lab, gradeOptions, overrides.file());
+                        .of(lab, gradeOptions, overrides.file(name));
                 selfTest.run(new PackageSelfTest(program, bundle).with(java), List.of(lab), terminal);
+                key.ifPresent(bytes -> bundle.add("assay/course.key", bytes));
                 bundle.writeZip(zip, "");
+                if (key.isPresent()) {
+                    OverridesOption.makePrivate(zip);
+                }
             } catch (InvalidLab invalid) {
                 throw usage(invalid.getMessage());
             }

@@ -1,22 +1,33 @@
 package dev.assay.grader.cli.publish;
 
+import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.LabNames;
+import dev.assay.grader.cli.support.LabPacks;
 import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.read.CourseJson;
+import dev.assay.grader.lab.CourseKey;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.lab.Overrides;
 import dev.assay.grader.publish.AssignedHandout;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The option {@code --overrides} of the commands that publish one package for each lab. */
-final class OverridesOption {
+/** The options {@code --overrides} and {@code --course} of the commands that publish one package for each lab. */
+final class OverridesOption implements LabPacks.OfCourse {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
@@ -27,27 +38,122 @@ final class OverridesOption {
                     "JSON file that assigns steps, adds notes, changes the weights of parts or turns tests off. It needs exactly one LAB.")
     private Path file;
 
-    Optional<Path> file() {
-        return Optional.ofNullable(file);
+    @Option(
+            names = "--course",
+            paramLabel = "FILE",
+            description =
+                    "Course file whose overrides and packs apply. LAB can then be an assignment's name, and all labs"
+                            + " means the course's. Student projects get the deadline, and packages for grading get the course key.")
+    private Path courseFile;
+
+    Optional<CourseFile> course() {
+        try {
+            return courseFile == null
+                    ? Optional.empty()
+                    : Optional.of(CourseJson.read(
+                            Files.isDirectory(courseFile) ? courseFile.resolve(CourseFile.NAME) : courseFile));
+        } catch (UnusableDataException unusable) {
+            throw usage(unusable.getMessage());
+        }
     }
 
-    /** The named labs with the overrides. Call it before anything is written, because it rejects unusable files. */
-    List<Lab> labs(LabFolders folders, List<String> ids, Terminal terminal) {
-        List<Lab> labs = LabNames.meant(folders, ids).stream().map(folders::lab).toList();
-        if (file == null) {
-            return labs;
+    @Override
+    public List<Path> coursePacks() {
+        return course().map(CourseFile::packs).orElse(List.of());
+    }
+
+    /** An assignment's overrides. The option replaces those of the course. */
+    Optional<Path> file(String name) {
+        return Optional.ofNullable(file)
+                .or(() -> course().flatMap(one -> one.lab(name)).flatMap(CourseFile.LabSettings::overrides));
+    }
+
+    /** The labs with their overrides, by assignment. Call it before anything is written, because it rejects unusable files. */
+    Map<String, Lab> labs(LabFolders folders, List<String> ids, Terminal terminal) {
+        Optional<CourseFile> course = course();
+        List<String> names = course.isPresent() ? namesIn(course.get(), folders, ids) : labIds(folders, ids, terminal);
+        if (file != null && (ids.size() != 1 || names.size() != 1)) {
+            throw usage("--overrides needs exactly one LAB, because overrides apply to one lab or assignment");
         }
-        if (ids.size() != 1) {
-            throw new ParameterException(
-                    spec.commandLine(), "--overrides needs exactly one LAB, because overrides apply to one lab");
+        Map<String, Lab> labs = new LinkedHashMap<>();
+        for (String name : names) {
+            Lab stock = folders.lab(course.map(one -> one.labOf(name)).orElse(name));
+            try {
+                labs.put(
+                        name,
+                        file(name)
+                                .map(path -> stock.with(Overrides.read(path, stock.manifest())))
+                                .orElse(stock));
+                announce(name, labs.get(name), terminal);
+            } catch (InvalidLab invalid) {
+                throw usage(invalid.getMessage());
+            }
+        }
+        return labs;
+    }
+
+    private List<String> namesIn(CourseFile course, LabFolders folders, List<String> ids) {
+        List<String> all = List.copyOf(course.labs().keySet());
+        for (String id : ids) {
+            if (!all.contains(id) && course.assignmentsOf(id).isEmpty()) {
+                throw usage("%s is not in %s; add it there, or choose from %s".formatted(id, course.file(), all));
+            }
         }
         try {
-            Lab lab = labs.getFirst().with(Overrides.read(file, labs.getFirst().manifest()));
-            announce(lab, terminal);
-            return List.of(lab);
+            return CourseSite.selected(course, folders, ids.isEmpty() ? all : ids);
         } catch (InvalidLab invalid) {
-            throw new ParameterException(spec.commandLine(), invalid.getMessage());
+            throw usage(invalid.getMessage());
         }
+    }
+
+    /** A course file in the current folder only causes messages, so that scripts keep their results. */
+    private List<String> labIds(LabFolders folders, List<String> ids, Terminal terminal) {
+        if (Files.isRegularFile(Path.of(CourseFile.NAME))) {
+            try {
+                CourseFile nearby = CourseJson.read(Path.of(CourseFile.NAME));
+                nearby.labs().forEach((name, entry) -> {
+                    if (ids.contains(name) && !folders.ids().contains(name)) {
+                        throw usage("%s is an assignment in course.json; add --course course.json".formatted(name));
+                    }
+                    if (file == null
+                            && entry.overrides().isPresent()
+                            && (ids.isEmpty() || ids.contains(nearby.labOf(name)))) {
+                        terminal.say(
+                                "warning: the overrides of %s are not used; add --course course.json".formatted(name));
+                    }
+                });
+            } catch (UnusableDataException unusable) {
+                terminal.say("course.json was not checked for overrides: " + unusable.getMessage());
+            }
+        }
+        return LabNames.meant(folders, ids);
+    }
+
+    /** The key with which the class commands grade; empty without {@code --course}. */
+    Optional<byte[]> key(Terminal terminal) throws IOException {
+        Optional<Path> key = course().flatMap(
+                        one -> CourseChoices.withoutOptions(spec).keyFile().or(one::courseKey));
+        if (key.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            CourseKey.read(key.get());
+        } catch (CourseKey.Unfit unfit) {
+            throw usage(unfit.getMessage());
+        }
+        terminal.say("the package includes the course key %s, so keep it private".formatted(key.get()));
+        return Optional.of(Files.readAllBytes(key.get()));
+    }
+
+    /** Keeps a file that contains the key from the machine's other users. */
+    static void makePrivate(Path file) throws IOException {
+        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        }
+    }
+
+    private ParameterException usage(String message) {
+        return new ParameterException(spec.commandLine(), message);
     }
 
     /**
@@ -55,11 +161,6 @@ final class OverridesOption {
      *
      * @throws InvalidLab if its notes cannot be published
      */
-    static void announce(Lab lab, Terminal terminal) {
-        announce(lab.manifest().id(), lab, terminal);
-    }
-
-    /** The same for an assignment with its own name. */
     static void announce(String name, Lab lab, Terminal terminal) {
         var _ = AssignedHandout.of(lab, "", "");
         lab.overrides()

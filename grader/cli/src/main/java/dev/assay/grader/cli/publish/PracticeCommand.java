@@ -10,6 +10,7 @@ import dev.assay.grader.publish.PublishedFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -53,7 +54,13 @@ final class PracticeCommand extends LabCommand {
         }
         LabFolders labs = program().labFolders();
         Bundle program = new Bundle();
-        for (Lab lab : overrides.labs(labs, labIds.stream().distinct().toList(), terminal)) {
+        Map<String, Lab> assigned =
+                overrides.labs(labs, labIds.stream().distinct().toList(), terminal);
+        if (assigned.values().stream().map(Lab::folder).distinct().count() < assigned.size()) {
+            throw usage(
+                    "a pack holds each lab once; publish %s with a separate --out each".formatted(assigned.keySet()));
+        }
+        for (Lab lab : assigned.values()) {
             String id = announced(lab).manifest().id();
             if (lab.withPublicTests().manifest().entries().isEmpty()) {
                 throw usage("%s has no public tests to practice with; make at least one test public".formatted(id));

@@ -11,8 +11,11 @@ import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.platform.PackageSelfTest;
 import dev.assay.grader.publish.platform.PrairieLearnCourse;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -58,13 +61,18 @@ final class PrairieLearnCommand extends LabCommand {
     public Integer call() throws IOException {
         Installation program = program();
         LabFolders labFolders = program.labFolders();
-        List<Lab> labs = overrides.labs(labFolders, labIds, terminal).stream().map(this::announced).toList();
+        Map<String, Lab> assigned = overrides.labs(labFolders, labIds, terminal);
+        List<Lab> labs = PrairieLearnCourse.distinctLabs(assigned).stream().map(this::announced).toList();
+        Optional<byte[]> key = overrides.key(terminal);
         OutputFolder.asked(spec, out);
-        Bundle bundle = new PrairieLearnCourse(program).of(labs, feedback.gradeOptions(), overrides.file());
+        Bundle bundle = new PrairieLearnCourse(program).of(assigned, feedback.gradeOptions(), overrides::file);
         selfTest.run(new PackageSelfTest(program, bundle, PrairieLearnCourse.SHARED), labs, terminal);
         PrairieLearnCourse.write(bundle, out);
+        if (key.isPresent()) {
+            OverridesOption.makePrivate(Files.write(out.resolve(PrairieLearnCourse.SHARED + "course.key"), key.get()));
+        }
         terminal.out().println(out.resolve("serverFilesCourse").resolve("assay"));
-        labs.forEach(lab -> terminal.out().println(out.resolve("questions").resolve("assay-" + lab.manifest().id())));
+        assigned.keySet().forEach(name -> terminal.out().println(out.resolve("questions").resolve("assay-" + name)));
         return ExitCode.HOLDS;
     }
 }

@@ -3,7 +3,8 @@ package dev.assay.grader.cli.publish;
 import dev.assay.grader.EarlierSolution;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
-import dev.assay.grader.cli.support.LabNames;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Publication;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
@@ -11,6 +12,7 @@ import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.ProgramFiles;
 import dev.assay.grader.publish.PublishedFolder;
+import dev.assay.grader.publish.site.SubmissionText;
 import dev.assay.grader.publish.student.StudentPackage;
 import dev.assay.grader.update.Edition;
 import java.io.IOException;
@@ -84,26 +86,31 @@ final class StudentsCommand extends LabCommand {
     public Integer call() throws IOException {
         Installation program = program();
         LabFolders labFolders = program.labFolders();
-        List<String> meant = LabNames.meant(labFolders, labIds);
+        Map<String, Lab> labs = overrides.labs(labFolders, labIds, terminal);
+        Optional<CourseFile> course = overrides.course();
         Map<String, Lab> earlier = new HashMap<>();
-        for (String id : meant) {
+        for (String id : labs.keySet()) {
             refuseToHarm(id);
-            if (allowsOwn) {
-                EarlierSolution.labBeneath(labFolders.lab(id), labFolders).ifPresent(lab -> earlier.put(id, lab));
+            if (allowsOwn || course.filter(file -> file.publications().get(id).allowsOwn()).isPresent()) {
+                EarlierSolution.labBeneath(labs.get(id), labFolders).ifPresent(lab -> earlier.put(id, lab));
             }
         }
         if (allowsOwn && earlier.isEmpty()) {
             throw usage("--allow-own: none of these labs builds on an earlier lab; remove the option");
         }
-        for (Lab lab : overrides.labs(labFolders, labIds, terminal)) {
-            String id = lab.manifest().id();
-            StudentPackage.Contents contents = new StudentPackage.Contents(openTests, !noStress);
+        for (String id : labs.keySet()) {
+            Lab lab = labs.get(id);
+            Optional<Publication> settings = course.map(file -> file.publications().get(id));
+            StudentPackage.Contents contents = new StudentPackage.Contents(
+                    openTests || settings.map(Publication::hasOpenTests).orElse(false),
+                    !noStress && settings.map(Publication::hasStressTests).orElse(true));
             Bundle earlierLab = new Bundle();
             if (earlier.containsKey(id)) {
                 new ProgramFiles(earlierLab, StudentPackage.HOME + "/").addPublic(earlier.get(id));
             }
             Path folder = out.resolve(id);
             Bundle project = new StudentPackage(program, announced(lab), contents)
+                    .withCourseDetails(course.map(file -> SubmissionText.of(CourseSite.assignment(file, id, lab))).orElse(""))
                     .bundle(earlierLab, Edition.in(folder));
             PublishedFolder published = published(id);
             published.clear(StudentPackage.HOME);
@@ -112,7 +119,7 @@ final class StudentsCommand extends LabCommand {
             project.writeZip(zip, id);
             terminal.out().println("%s (%.1f MB) and %s".formatted(zip, Files.size(zip) / MEGABYTE, folder));
         }
-        if (openTests && meant.stream().anyMatch(id -> labFolders.lab(id).manifest().has(Capability.SEEDED_SCHEDULES))) {
+        if (openTests && labs.values().stream().anyMatch(lab -> lab.manifest().has(Capability.SEEDED_SCHEDULES))) {
             terminal.say("students now have the graded tests; grade with --course-key, or grading will use the same"
                     + " schedules that they practice on");
         }

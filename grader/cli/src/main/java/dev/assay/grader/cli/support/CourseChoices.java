@@ -57,7 +57,8 @@ public final class CourseChoices {
         return overrides != null;
     }
 
-    private Optional<Path> keyFile() {
+    /** The key that the option or the environment names. */
+    public Optional<Path> keyFile() {
         return Optional.ofNullable(courseKey)
                 .or(() -> Optional.of(System.getenv().getOrDefault(VARIABLE, ""))
                         .filter(name -> !name.isBlank())

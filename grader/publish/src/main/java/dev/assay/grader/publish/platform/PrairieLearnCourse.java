@@ -8,9 +8,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 
 /**
  * Questions for a PrairieLearn course, one a lab, and the grader that they share: files to be laid over the course's
@@ -41,31 +44,43 @@ public final class PrairieLearnCourse {
         bundle.writeFolder(course);
     }
 
+    /** Each lab once and without overrides, as the shared grader has it. */
+    public static List<Lab> distinctLabs(Map<String, Lab> assigned) {
+        Map<Path, Lab> labs = new LinkedHashMap<>();
+        assigned.values().forEach(lab -> labs.put(lab.folder(), new Lab(lab.stated(), lab.folder())));
+        return List.copyOf(labs.values());
+    }
+
     /**
      * The questions and their grader. Hidden tests are among the files; students never see these folders.
      *
      * @param gradeOptions further options for {@code assay grade}: plain words, which the shell takes as they are
-     * @param overrides the checked overrides file of the only lab
+     * @param overrides the checked overrides file of an assignment, by its name
      */
-    public Bundle of(List<Lab> labs, List<String> gradeOptions, Optional<Path> overrides) throws IOException {
+    public Bundle of(Map<String, Lab> assigned, List<String> gradeOptions, Function<String, Optional<Path>> overrides)
+            throws IOException {
+        List<Lab> labs = distinctLabs(assigned);
         Bundle bundle = new Bundle();
         ProgramFiles program = new BuiltProgram(installation).addTo(bundle, SHARED, labs);
         bundle.add(SHARED + "unfinished.json", PackageTemplate.text("prairielearn-unfinished.json"));
         bundle.addProgram(
                 SHARED + "grade.sh", PackageTemplate.script(PackageTemplate.text("prairielearn-grade.sh"), gradeOptions));
         for (Lab lab : labs) {
-            String id = lab.manifest().id();
+            program.addWhole(lab);
+        }
+        for (String id : assigned.keySet()) {
+            Lab lab = assigned.get(id);
             String question = "questions/assay-%s/".formatted(id);
             // PrairieLearn knows a question by this number, so it must stay when the question is published again.
             UUID uuid = UUID.nameUUIDFromBytes(("assay/" + id).getBytes(StandardCharsets.UTF_8));
             String info = PackageTemplate.text("prairielearn-info.json", lab.manifest());
             bundle.add(question + "info.json", info.replace("@uuid@", uuid.toString()));
             bundle.add(question + "question.html", PackageTemplate.text("prairielearn-question.html", lab.manifest()));
-            bundle.add(question + "tests/lab", id + "\n");
-            if (overrides.isPresent()) {
-                bundle.add(question + "tests/" + OVERRIDES, Files.readAllBytes(overrides.get()));
+            bundle.add(question + "tests/lab", lab.manifest().id() + "\n");
+            Optional<Path> file = overrides.apply(id);
+            if (file.isPresent()) {
+                bundle.add(question + "tests/" + OVERRIDES, Files.readAllBytes(file.get()));
             }
-            program.addWhole(lab);
         }
         return bundle;
     }

@@ -59,6 +59,16 @@ class AssignmentTest {
         return Files.readString(ROOT.resolve(path));
     }
 
+    @Test
+    void remarksOnOtherStepsAreLeftOut() throws IOException {
+        String text = read("handouts/key-value-server.md") + "\n| a |\n|---|\n| OnceOnly <!-- with steps: D --> |\n";
+        String handout =
+                AssignedHandout.of(lab(STORE, "'steps': ['A', 'B']"), text, "").markdown();
+        assertEquals(
+                List.of("Reads need"),
+                found("(Reads need|OnceOnly|your lock|fencing|lock expire|Exactly-once)", handout));
+    }
+
     private static List<String> found(String pattern, String text) {
         return Pattern.compile(pattern)
                 .matcher(text)
