@@ -533,6 +533,28 @@ final class PaymentTest {
         });
     }
 
+    @Test
+    @Check(
+            id = "P23",
+            title = "One instance pays out from a wallet while another credits it",
+            hint = "A wallet can change between your read and your write. Lock it before you read its balance.",
+            hintFor = "I2")
+    void sharedWallet(PaymentSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            Shop.Plan plan = plan(solution, schedule).instances(2);
+            once(plan, "ledger", "tx put wallet", new Fault.Pause(1_500));
+            Shop shop = plan.open();
+            shop.fund("s0", TEN);
+            shop.payAt(0, checkout("c1", Cards.GOOD, 1));
+            shop.world().runFor(500);
+            shop.tick(0);
+            shop.world().runFor(500);
+            shop.payoutAt(1, "p1", "s0", "bank", new Money(700, "USD"));
+            shop.runFor(3_000);
+            shop.settle(300_000);
+        });
+    }
+
     /** The gateway crashes while it waits for the provider's response, and restarts 25 hours later. */
     private static void crashForADay(Shop shop) {
         shop.world().runFor(3_000);
