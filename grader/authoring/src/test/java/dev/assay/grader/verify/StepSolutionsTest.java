@@ -23,7 +23,7 @@ class StepSolutionsTest {
               "steps": [
                 { "id": "1", "title": "Start", "methods": ["Work.a"], "tests": [] },
                 { "id": "2", "title": "Extend", "needs": [], "methods": ["Work.a"], "tests": [] },
-                { "id": "3", "title": "Use", %s "methods": ["Work.b"], "tests": [], "parts": ["A"] } ],
+                { "id": "3", "title": "Use", NEEDS "methods": ["Work.b"], "tests": [], "parts": ["A"] } ],
               "parts": [{ "id": "A", "title": "All", "points": 100 }],
               "tests": [{ "id": "A1", "part": "A", "title": "Works", "visibility": "hidden", "points": 100,
                 "schedules": 1, "hint": "", "feedback": "trace", "needs": [], "method": "course.tiny.hidden.All#a1" }] }
@@ -45,7 +45,7 @@ class StepSolutionsTest {
     }
 
     private String lastStepWith(String needs) throws Exception {
-        LabManifest lab = read(MANIFEST.formatted(needs));
+        LabManifest lab = read(MANIFEST.replace("NEEDS", needs));
         assertEquals(lab.guidance(), read(lab.json()).guidance());
         Files.writeString(
                 Files.createDirectories(folder.resolve("solutions/tiny/steps")).resolve("1.edit"),

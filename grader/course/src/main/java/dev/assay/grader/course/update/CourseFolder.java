@@ -91,7 +91,9 @@ public final class CourseFolder {
     /** Only the files of one lab are stored from a submission, so regrading them as another lab would give zeros. */
     private void recordLabIds() throws UnusableDataException {
         for (String name : course.labs().keySet()) {
-            String recorded = book.history().setting(name, Setting.LAB_ID).orElse(name);
+            String recorded = book.history()
+                    .setting(/* labId= */ name, /* name= */ Setting.LAB_ID)
+                    .orElse(name);
             if (recorded.equals(course.labOf(name))) {
                 continue;
             }
@@ -102,7 +104,7 @@ public final class CourseFolder {
                                         + " or give the new assignment another name")
                                 .formatted(name, recorded, course.labOf(name), recorded));
             }
-            book.history().record(name, Setting.LAB_ID, course.labOf(name));
+            book.history().record(/* labId= */ name, /* name= */ Setting.LAB_ID, course.labOf(name));
         }
     }
 

@@ -263,10 +263,12 @@ final class Storms {
                                     Draw.oneOf(own, "ad", "ad", similarAd),
                                     own.chance(150) ? 0 : 20,
                                     own.chance(150) ? 1 : 0);
-                    Tier tier = own.chance(400) ? Draw.oneOf(own, Tier.values()) : Tier.values()[(step - 1) / 2];
+                    Tier tier = own.chance(400)
+                            ? Draw.oneOf(own, Tier.values())
+                            : List.of(Tier.values()).get((step - 1) / 2);
                     if (hasRowPerCommit && !isBacklog) {
                         key = new RowKey("ad", CONFIG.windowMs() * step, 0);
-                        tier = Tier.values()[Math.max(0, 3 - i)];
+                        tier = List.of(Tier.values()).get(Math.max(0, 3 - i));
                     }
                     // A key and a tier always have the same count, which a later tier may lower or repeat.
                     long count =

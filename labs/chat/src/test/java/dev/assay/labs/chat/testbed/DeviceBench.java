@@ -229,7 +229,8 @@ public final class DeviceBench {
     }
 
     private void called(Request request, Consumer<Reply> back) {
-        if (request instanceof Request.Ack(String name, long upTo) && chats.get(name) instanceof Chat chat) {
+        if (request instanceof Request.Ack(String name, long upTo) && chats.containsKey(name)) {
+            Chat chat = chats.get(name);
             long shown = shown(chat);
             if (upTo > shown && chat.visible.stream().anyMatch(one -> shown < one.seq() && one.seq() <= upTo)) {
                 throw Violation.of(
@@ -237,13 +238,14 @@ public final class DeviceBench {
                         "A device acknowledged a message that it had not shown yet.",
                         "The device sent " + request + ", but had shown only up to seq " + shown + ".");
             }
-        } else if (request instanceof Request.Read(String name, long upTo)
-                && chats.get(name) instanceof Chat chat
-                && upTo > Math.max(chat.maxRead, chat.serverRead)) {
-            throw Violation.of(
-                    "read",
-                    "A device reported a message as read that its user had not read.",
-                    "The device sent " + request + ", but its user had read only up to seq " + chat.maxRead + ".");
+        } else if (request instanceof Request.Read(String name, long upTo) && chats.containsKey(name)) {
+            Chat chat = chats.get(name);
+            if (upTo > Math.max(chat.maxRead, chat.serverRead)) {
+                throw Violation.of(
+                        "read",
+                        "A device reported a message as read that its user had not read.",
+                        "The device sent " + request + ", but its user had read only up to seq " + chat.maxRead + ".");
+            }
         }
         network.accept(new Call(phone.connection(), request, null, back));
     }

@@ -252,9 +252,12 @@ final class ServiceHistory {
         if (isNew && !hasFailed && result instanceof Committed committed) {
             driver.requirePublished(request, committed);
         }
-        Situation.SAME_SIZE_INCOMPLETE.reachedIf(result instanceof CommitResult.MissingChunks
-                && driver.verdicts.entry(request.ns(), request.path()).manifest() instanceof Manifest current
-                && current.size() == request.manifest().size());
+        if (result instanceof CommitResult.MissingChunks) {
+            Manifest current =
+                    driver.verdicts.entry(request.ns(), request.path()).manifest();
+            Situation.SAME_SIZE_INCOMPLETE.reachedIf(
+                    current != null && current.size() == request.manifest().size());
+        }
         Situation.ACCESS_LOST.reachedIf(couldWrite && result instanceof CommitResult.Denied);
         Situation.UPLOAD_ABORTED.reachedIf(wasOpen
                 && result instanceof CommitResult.UploadExpired

@@ -169,7 +169,7 @@ public final class Ledger {
 
     /** The id of an assignment's lab, even if the course file no longer lists the assignment. */
     public String labOf(String name) {
-        return setting(name, Setting.LAB_ID).orElse(name);
+        return setting(/* labId= */ name, /* name= */ Setting.LAB_ID).orElse(name);
     }
 
     /** For a lab's id or a former name that the course file does not list, the listed assignments of the same lab. */
