@@ -9,8 +9,10 @@ import dev.assay.grader.Parallel;
 import dev.assay.grader.course.calculate.Problem;
 import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Entry;
+import dev.assay.grader.course.model.GradeKey;
 import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.read.CourseJson;
@@ -20,6 +22,7 @@ import dev.assay.grader.course.store.StoreCopy;
 import dev.assay.grader.course.update.CourseFolder;
 import dev.assay.grader.course.update.GradingSettings;
 import dev.assay.grader.course.write.FilledWorksheet;
+import dev.assay.grader.score.GradeInputs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,6 +30,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -188,6 +192,38 @@ class UpdateTest {
         assertExported("- -", ProblemType.UNUSED_CORRECTION);
         update("", "'ada': {'grade': {'kv': {'points': 0, 'reason': 'Copied.'}}}");
         assertExported("0 -");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {6_00, 40_00})
+    void aCorrectionOfAFailedTestBlocksWhenItsWeightChanges(int max) throws Exception {
+        update("", "");
+        failTestWorth(12_00);
+        correctTest(6_00);
+        assertExported("100 66");
+        failTestWorth(max);
+        assertExported("100 -", ProblemType.OUTDATED_CORRECTION);
+        correctTest(3_00);
+        assertExported("100 63");
+    }
+
+    private void correctTest(int points) {
+        Attempt attempt = course.book.ledger().counted("kv", "bo").getLast();
+        course.book.correct("kv", attempt, Optional.of("A1"), Optional.of(points), "Half is right.");
+    }
+
+    private void failTestWorth(int max) {
+        byte[] json = new String(FakeCourse.score(60), StandardCharsets.UTF_8)
+                .replaceFirst("\"tests\": \\[", """
+                        $0{"id": "A1", "part": "A", "title": "", "visibility": "hidden",
+                           "status": "failed", "score": 0, "max": %d, "schedules": 1, "schedule": null,
+                           "line": null, "message": null, "needs": [], "rule": null}
+                        """.formatted(max))
+                .getBytes(StandardCharsets.UTF_8);
+        Attempt attempt = course.book.ledger().counted("kv", "bo").getLast();
+        GradeKey key = new GradeKey(attempt.digest(), new GradeInputs("lab", "0.1.0+" + max, "25"));
+        course.store.keep(key, json, attempt.grade().cost(), Map.of());
+        course.store.note("kv", attempt.stored(), key, json);
     }
 
     @Test

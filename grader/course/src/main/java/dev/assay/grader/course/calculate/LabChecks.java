@@ -349,8 +349,24 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                                 mark,
                                 "action %d, computed %s then and %s now".formatted(one.number(), then, now),
                                 Released.RECOMPUTED.of(one.number(), then, now));
+                    } else if (!computed.equals(one.points())) {
+                        checkTestMax(mark, one);
                     }
                 });
+    }
+
+    /** A failed test scores 0 under any weights, so only its maximum shows that a correction is on another scale. */
+    private void checkTestMax(Mark mark, Correction one) {
+        Optional<Integer> max = mark.attempt().flatMap(attempt -> Correction.testMaxIn(attempt.score(), one.testId()));
+        if (max.isPresent() && one.testMax().isPresent() && !max.equals(one.testMax())) {
+            int then = one.testMax().get();
+            add(
+                    ProblemType.OUTDATED_CORRECTION,
+                    mark,
+                    "action %d, the test was worth %s then and %s now"
+                            .formatted(one.number(), StoredScore.points(then), StoredScore.points(max.get())),
+                    Evidence.of(one.number(), then, max.get()));
+        }
     }
 
     private void add(ProblemType type, Mark mark) {

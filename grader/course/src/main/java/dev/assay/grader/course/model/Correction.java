@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param points hundredths of a point, at least 0; empty if the computed points count again
  * @param reason a sentence, for the student too
  * @param computed the points that were corrected; empty if they were not recorded
+ * @param testMax the test's maximum at that time; empty for the total, or if it was not recorded
  * @param number its number in the history
  */
 public record Correction(
@@ -23,7 +24,13 @@ public record Correction(
         Optional<Integer> points,
         String reason,
         Optional<Integer> computed,
+        Optional<Integer> testMax,
         long number) {
+
+    /** A test's maximum in hundredths of a point; empty for the total, or if a score has no such test. */
+    public static Optional<Integer> testMaxIn(StoredScore score, Optional<String> testId) {
+        return testId.flatMap(score::test).map(StoredScore.Test::max);
+    }
 
     /** The computed points of a test, or of all tests; empty if a score has no such test. */
     public static Optional<Integer> computedIn(StoredScore score, Optional<String> testId) {

@@ -39,10 +39,23 @@ public sealed interface Decision {
      * @param testId empty for the total
      * @param points empty if the computed points count again
      * @param computed the points that were corrected; empty if they were not recorded
+     * @param testMax the test's maximum at that time; empty for the total, or if it was not recorded
      */
     record Correct(
-            SubmissionRef submission, Optional<String> testId, Optional<Integer> points, Optional<Integer> computed)
-            implements AboutSubmission {}
+            SubmissionRef submission,
+            Optional<String> testId,
+            Optional<Integer> points,
+            Optional<Integer> computed,
+            Optional<Integer> testMax)
+            implements AboutSubmission {
+        public Correct(
+                SubmissionRef submission,
+                Optional<String> testId,
+                Optional<Integer> points,
+                Optional<Integer> computed) {
+            this(submission, testId, points, computed, Optional.empty());
+        }
+    }
 
     /** Nothing that a run has read counts any longer. */
     record WithdrawRun(long run) implements Decision {}

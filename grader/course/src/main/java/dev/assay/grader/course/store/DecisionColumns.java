@@ -32,7 +32,8 @@ record DecisionColumns(String kind, String lab, String account, String subject, 
                 about(
                         "CORRECT",
                         one.submission(),
-                        one.points().orElse(NONE) + ":" + one.computed().orElse(NONE) + ":"
+                        one.points().orElse(NONE) + ":" + one.computed().orElse(NONE)
+                                + one.testMax().map(max -> "/" + max).orElse("") + ":"
                                 + one.testId().orElse(""));
             case Decision.WithdrawRun one -> plain("WITHDRAW_RUN", "", one.run());
             case Decision.Link one -> plain("MERGE", one.from(), one.to());
@@ -61,11 +62,13 @@ record DecisionColumns(String kind, String lab, String account, String subject, 
             case "RETIME" -> new Decision.Retime(submission, Instant.parse(value));
             case "CORRECT" -> {
                 String[] parts = value.split(":", 3);
+                String[] computed = parts[1].split("/", 2);
                 yield new Decision.Correct(
                         submission,
                         Optional.of(parts[2]).filter(test -> !test.isEmpty()),
                         points(parts[0]),
-                        points(parts[1]));
+                        points(computed[0]),
+                        computed.length > 1 ? points(computed[1]) : Optional.empty());
             }
             case "WITHDRAW_RUN" -> new Decision.WithdrawRun(Long.parseLong(value));
             case "MERGE" -> new Decision.Link(account, value);

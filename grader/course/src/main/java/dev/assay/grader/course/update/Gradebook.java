@@ -74,7 +74,8 @@ public final class Gradebook implements AutoCloseable {
                                 new Decision.SubmissionRef(labId, account, attempt.digest(), Optional.empty()),
                                 testId,
                                 points,
-                                Correction.computedIn(attempt.score(), testId)),
+                                Correction.computedIn(attempt.score(), testId),
+                                Correction.testMaxIn(attempt.score(), testId)),
                         reason);
     }
 

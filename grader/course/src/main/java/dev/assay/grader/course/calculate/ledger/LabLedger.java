@@ -218,6 +218,7 @@ final class LabLedger {
                         one.points(),
                         entry.reason(),
                         one.computed(),
+                        one.testMax(),
                         entry.number()));
             }
         }
