@@ -1,5 +1,6 @@
 package dev.assay.grader.lab;
 
+import dev.assay.grader.UserFacingException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -167,12 +168,13 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
     /**
      * Where the sources of a lab are.
      *
-     * @throws IllegalStateException if it has come without them
+     * @throws UserFacingException if it has come without them
      */
     public Path checkout(String labId) {
-        return sources(labId).orElseThrow(() -> new IllegalStateException(
-                "this command needs the project that %s was built from, with its solutions/ and labs/ folders"
-                        .formatted(labId)));
+        return sources(labId).orElseThrow(() -> new UserFacingException(
+                ("this command needs the project that %s was built from, with its solutions/ and labs/ folders;"
+                        + " name that project with --labs, or in the course file's packs").formatted(labId),
+                null));
     }
 
     /** Whether there is a lab to grade with; in a student's installation there is none. */
