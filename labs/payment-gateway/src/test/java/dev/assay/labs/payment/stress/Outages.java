@@ -42,6 +42,12 @@ final class Outages {
             Cards.DAYS,
             Cards.DAYS,
             Cards.PAGE_FOR_DAYS);
+
+    /** A backlog gets no events, so the provider must not decide a pending payment while it runs. */
+    private static final List<String> BACKLOG_CARDS = CARDS.stream()
+            .map(card -> card.equals(Cards.WRONG_CURRENCY) ? Cards.TOO_LITTLE : card)
+            .toList();
+
     private static final List<String> ACCOUNTS =
             List.of("bank", "bank", Cards.NO_ACCOUNT, Cards.DAYS_ACCOUNT, Cards.DAYS_NO_ACCOUNT);
 
@@ -147,7 +153,7 @@ final class Outages {
                                     0,
                                     Inputs.sale(
                                             "cart" + i,
-                                            i == 20 ? Draw.from(random, CARDS) : Cards.GOOD,
+                                            i == 20 ? Draw.from(random, BACKLOG_CARDS) : Cards.GOOD,
                                             ids.subList(i, i + 10)));
                         }
                     }));
