@@ -41,6 +41,7 @@ class LentThingsTest {
 
     private static final String FUNCTION = "a function of its arguments";
     private static final String PART = "a part of what is tested, made for one object of a student's";
+    private static final String STAND_IN = "replaces an unwritten class of the student's, and has no access to a port";
     private static final String REAL = "used only by assay run, where it ends with its process and nothing is graded";
 
     /** Classes whose objects can be kept for ever, and why that gives nobody anything. */
@@ -53,6 +54,11 @@ class LentThingsTest {
             Map.entry("TableHasher", FUNCTION),
             Map.entry("MemoryTable", PART),
             Map.entry("SortedList", PART),
+            Map.entry("CircleRing", STAND_IN),
+            Map.entry("ListParts", STAND_IN),
+            Map.entry("NumberedCounters", STAND_IN),
+            Map.entry("RunningTotals", STAND_IN),
+            Map.entry("RunningTotal", STAND_IN),
             Map.entry("RealDisk", REAL),
             Map.entry("RealServer", REAL),
             Map.entry("RemoteServer", REAL),

@@ -43,31 +43,41 @@ public final class RunningTotals implements Aggregators {
         if (!(snapshot instanceof State start)) {
             throw new IllegalArgumentException("restored() needs a record that snapshot() has returned");
         }
-        return new ClickAggregator() {
-            private State state = start;
+        return new RunningTotal(config, partition, start);
+    }
 
-            @Override
-            public Effect accept(LogEntry<LogEvent> entry) {
-                if (entry == null || entry.partition() != partition || entry.offset() <= state.lastOffset()) {
-                    throw new IllegalArgumentException("expected a record of partition %d after offset %d, but got %s"
-                            .formatted(partition, state.lastOffset(), entry));
-                }
-                state = new State(entry.offset(), state.records() + 1);
-                RowKey key = new RowKey("total", entry.offset() * config.windowMs(), 0);
-                return entry.value() instanceof Click
-                        ? new Effect(Verdict.COUNTED, List.of(new Row(partition, key, Tier.FAST, state.records())))
-                        : new Effect(Verdict.HEARTBEAT, List.of());
-            }
+    private static final class RunningTotal implements ClickAggregator {
+        private final AdConfig config;
+        private final int partition;
+        private State state;
 
-            @Override
-            public Record snapshot() {
-                return state;
-            }
+        RunningTotal(AdConfig config, int partition, State start) {
+            this.config = config;
+            this.partition = partition;
+            state = start;
+        }
 
-            @Override
-            public long watermarkMs() {
-                return Long.MIN_VALUE;
+        @Override
+        public Effect accept(LogEntry<LogEvent> entry) {
+            if (entry == null || entry.partition() != partition || entry.offset() <= state.lastOffset()) {
+                throw new IllegalArgumentException("expected a record of partition %d after offset %d, but got %s"
+                        .formatted(partition, state.lastOffset(), entry));
             }
-        };
+            state = new State(entry.offset(), state.records() + 1);
+            RowKey key = new RowKey("total", entry.offset() * config.windowMs(), 0);
+            return entry.value() instanceof Click
+                    ? new Effect(Verdict.COUNTED, List.of(new Row(partition, key, Tier.FAST, state.records())))
+                    : new Effect(Verdict.HEARTBEAT, List.of());
+        }
+
+        @Override
+        public Record snapshot() {
+            return state;
+        }
+
+        @Override
+        public long watermarkMs() {
+            return Long.MIN_VALUE;
+        }
     }
 }
