@@ -274,7 +274,8 @@ class PipelineIT {
         Run last = null;
         for (Map<String, Object> step : steps) {
             if (step.containsKey("uses")) {
-                assertTrue(evaluate(at(step, "with", "path"), context).matches(".*/assay-\\w{16}/cache"));
+                assertTrue(evaluate(at(step, "with", "path"), context)
+                        .matches("(.*/assay-\\w{16}/cache)/\\*\n!\\1/drafts\n"));
                 continue;
             }
             Path output = Files.createTempFile(folder, "output", "");
