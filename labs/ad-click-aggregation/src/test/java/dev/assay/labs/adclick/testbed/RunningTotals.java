@@ -16,7 +16,7 @@ import dev.assay.labs.adclick.Verdict;
 import java.util.List;
 
 /**
- * Stands in for an unwritten aggregator in the tests of a worker. It has no windows and finds no duplicates. Each click
+ * Replaces an unwritten aggregator in the tests of a worker. It has no windows and finds no duplicates. Each click
  * produces a row with the number of records so far, so a record that a worker skips or repeats changes the results.
  */
 public final class RunningTotals implements Aggregators {

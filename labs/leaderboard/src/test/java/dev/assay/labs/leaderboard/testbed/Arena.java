@@ -62,7 +62,7 @@ public final class Arena {
     /**
      * An arena without instances.
      *
-     * @param parts what instances are built of; a {@link SortedList} stands in for an unwritten ranked set
+     * @param parts what instances are built of; a {@link SortedList} replaces an unwritten ranked set
      * @param clock what all clocks show at the world's time 0
      */
     public Arena(LeaderboardSolution solution, Parts parts, World world, Schedule schedule, LeaderboardConfig config,

@@ -5,7 +5,7 @@ import dev.assay.labs.leaderboard.Parts;
 import dev.assay.labs.leaderboard.RankedSet;
 import dev.assay.labs.leaderboard.ScoreCodec;
 
-/** A solution's parts, with a {@link SortedList} standing in for its unwritten ranked set. */
+/** A solution's parts, with a {@link SortedList} in place of its unwritten ranked set. */
 record ListParts(Parts own) implements Parts {
     /** The given parts, unless their ranked set is unwritten. */
     static Parts unlessWritten(Parts parts) {

@@ -7,7 +7,7 @@ import dev.assay.labs.payment.MoneyCodec;
 import java.math.BigDecimal;
 import java.util.List;
 
-/** Stands in for an unwritten codec. It is enough for a service, but does not enforce the contract's syntax or ranges. */
+/** Replaces an unwritten codec. It is enough for a service, but does not enforce the contract's syntax or ranges. */
 record LenientMoney(MoneyCodec own) implements MoneyCodec {
     /** The given codec, unless its {@code parse} is unwritten. */
     static MoneyCodec unlessWritten(MoneyCodec money) {

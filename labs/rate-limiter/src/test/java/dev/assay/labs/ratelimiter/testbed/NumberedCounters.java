@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Stands in for an unwritten {@code counterKey}. It numbers counters in a table, which real machines could not share. */
+/** Replaces an unwritten {@code counterKey}. It numbers counters in a table, which real machines could not share. */
 final class NumberedCounters implements RuleMatcher {
     private record Counter(Rule rule, List<String> values) {}
 
