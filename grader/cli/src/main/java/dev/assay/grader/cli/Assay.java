@@ -9,6 +9,7 @@ import dev.assay.grader.examine.DiscoveryFailed;
 import dev.assay.grader.intake.DiskFailure;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.MissingSources;
 import dev.assay.grader.lab.UnknownLab;
 import dev.assay.grader.score.GradeInputs;
 import dev.assay.grader.update.Edition;
@@ -199,7 +200,7 @@ public final class Assay {
                 err.println("assay: cannot list the lab's tests: " + failed.getMessage());
                 return ExitCode.TROUBLE;
             }
-            case UserFacingException _, DiskFailure _ -> {
+            case UserFacingException _, DiskFailure _, MissingSources _ -> {
                 err.println("assay: " + trouble.getMessage());
                 return ExitCode.TROUBLE;
             }

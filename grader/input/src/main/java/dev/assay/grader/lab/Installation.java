@@ -1,6 +1,5 @@
 package dev.assay.grader.lab;
 
-import dev.assay.grader.UserFacingException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -168,13 +167,10 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
     /**
      * Where the sources of a lab are.
      *
-     * @throws UserFacingException if it has come without them
+     * @throws MissingSources if it has come without them
      */
     public Path checkout(String labId) {
-        return sources(labId).orElseThrow(() -> new UserFacingException(
-                ("this command needs the project that %s was built from, with its solutions/ and labs/ folders;"
-                        + " name that project with --labs, or in the course file's packs").formatted(labId),
-                null));
+        return sources(labId).orElseThrow(() -> new MissingSources(labId));
     }
 
     /** Whether there is a lab to grade with; in a student's installation there is none. */

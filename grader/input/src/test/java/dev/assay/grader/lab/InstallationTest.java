@@ -3,7 +3,6 @@ package dev.assay.grader.lab;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.assay.grader.UserFacingException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,8 +17,8 @@ class InstallationTest {
         Files.createFile(Files.createDirectory(folder.resolve("kv")).resolve(Lab.MANIFEST));
         Installation program =
                 new Installation(folder, Optional.of(folder)).with(List.of(new LabPack(folder, Optional.empty())));
-        String message = assertThrows(UserFacingException.class, () -> program.checkout("kv"))
-                .getMessage();
+        String message =
+                assertThrows(MissingSources.class, () -> program.checkout("kv")).getMessage();
         assertTrue(message.contains("--labs"), message);
     }
 }
