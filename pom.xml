@@ -533,6 +533,18 @@
         </pluginManagement>
       </build>
     </profile>
+    <!-- See .ci/run. -->
+    <profile>
+      <id>huge-pages</id>
+      <activation>
+        <property>
+          <name>env.ASSAY_HUGE_PAGES</name>
+        </property>
+      </activation>
+      <properties>
+        <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UseTransparentHugePages</test.jvm>
+      </properties>
+    </profile>
     <!-- The launcher's build: the program without its unit tests. The jars are the same as in a full build. -->
     <profile>
       <id>no-unit-tests</id>

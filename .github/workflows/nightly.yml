@@ -28,7 +28,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - run: sudo apt-get update -qq && sudo apt-get install -y -qq redis-server
+      - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends wine wine64 redis-server
       # The start-up caches that the integration tests share.
       - run: .ci/run grade
       - run: .ci/with-postgres ./mvnw -B verify -Plong -DexcludedGroups=none
@@ -38,6 +38,22 @@ jobs:
       - run: ./assay verify --mutants --only reference
       - run: ./assay verify --matrix
       - run: git diff --exit-code solutions
+
+  # This also compiles all other benchmarks.
+  prices:
+    if: github.event_name == 'workflow_dispatch' || vars.NIGHTLY == 'true' || github.event.repository.visibility == 'public'
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: ./mvnw -q -B -Pbench -pl solutions -am -DskipTests verify -Dbench.main=dev.assay.bench.PriceTable -Djmh=.
 
   containers:
     if: github.event_name == 'workflow_dispatch' || vars.NIGHTLY == 'true' || github.event.repository.visibility == 'public'

@@ -24,7 +24,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - run: sudo apt-get update -qq && sudo apt-get install -y -qq redis-server nats-server
+      - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends wine wine64 redis-server nats-server
       # The start-up caches that the integration tests share.
       - run: .ci/run grade
       - run: .ci/with-postgres ./mvnw -B verify -Plong -DexcludedGroups=none
@@ -81,7 +81,7 @@ jobs:
           cache: maven
       - name: What is released
         run: .github/release-notes "$TAG" > "$RUNNER_TEMP/notes.md"
-      - run: sudo apt-get update -qq && sudo apt-get install -y -qq redis-server nats-server shellcheck golang-go
+      - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends wine wine64 redis-server nats-server shellcheck golang-go
       # This includes a search of the published files for hidden tests and solutions.
       - run: .ci/run build long contracts generated gradescope workflows
       - run: ./assay publish students --out handed-out

@@ -38,6 +38,11 @@ public record JvmStart(List<String> flags, List<Path> classPath, String main) {
             "-Xms192m",
             "-Xmn64m");
 
+    /** Huge pages trade memory for CPU time. Assay's own CI asks for them where the kernel offers them. */
+    public static final List<String> PAGE_FLAGS = System.getenv().getOrDefault("ASSAY_HUGE_PAGES", "").isEmpty()
+            ? List.of()
+            : List.of("-XX:+UseTransparentHugePages");
+
     /** The flags for a JVM that may live for only a second, followed by more flags. */
     public static List<String> shortRun(String... more) {
         return Stream.of(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"), LATE_JIT, List.of(more))
@@ -64,6 +69,7 @@ public record JvmStart(List<String> flags, List<Path> classPath, String main) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(flags);
+        command.addAll(PAGE_FLAGS);
         command.addAll(more);
         command.add("-cp");
         command.add(classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));

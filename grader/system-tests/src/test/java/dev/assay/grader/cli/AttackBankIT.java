@@ -146,12 +146,12 @@ class AttackBankIT {
                 .toList();
     }
 
-    /** Each of these takes seconds, and MeteringTest tries the same budgets, so CI takes only every third. */
+    /** Each of these takes seconds, and MeteringTest tries the same budgets, so CI takes a third in turn. */
     static List<Attack> otherAttacksOnBudgets() {
         List<Attack> all = Attack.all().stream()
                 .filter(attack -> attack.expects().verdict().equals("spent"))
                 .toList();
-        return IntStream.range(0, all.size()).filter(index -> index % 3 != 0).mapToObj(all::get).toList();
+        return IntStream.range(0, all.size()).filter(index -> !Rotation.includes(index, 3)).mapToObj(all::get).toList();
     }
 
     static List<Parcel> parcels() {

@@ -66,6 +66,7 @@ final class Program {
                 "-Dassay.root=" + Checkout.root(),
                 "-Dassay.terminals="));
         command.addAll(JvmStart.LATE_JIT); // as the launcher does
+        command.addAll(JvmStart.PAGE_FLAGS);
         if (options.stream().allMatch(option -> option.startsWith("-Dassay."))) {
             command.addAll(cacheFlags(home));
         }
