@@ -2,13 +2,15 @@ package dev.assay.grader.cli;
 
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.ArgSpec;
@@ -30,6 +32,9 @@ final class ReferenceCommand extends AssayCommand {
 
     private final CommandGroups groups;
     private final StringBuilder page = new StringBuilder();
+
+    /** For each row of an option, the link to the first command that has it. */
+    private final Map<String, String> describedUnder = new HashMap<>();
 
     ReferenceCommand(CommandGroups groups) {
         this.groups = groups;
@@ -67,20 +72,9 @@ final class ReferenceCommand extends AssayCommand {
             page.append("\n`%s %s` is the same command.\n"
                     .formatted(command.parent().qualifiedName(), alias));
         }
-        List<CommandSpec> subcommands = command.subcommands().values().stream()
-                .map(CommandLine::getCommandSpec)
-                .distinct()
-                .toList();
+        List<CommandSpec> subcommands = subcommands(command);
         index(subcommands);
-        List<OptionSpec> options = command.options().stream()
-                .filter(option -> !option.usageHelp())
-                .sorted(Comparator.comparingInt(OptionSpec::order))
-                .toList();
-        table(
-                "Argument or option | Description",
-                Stream.<ArgSpec>concat(command.positionalParameters().stream(), options.stream())
-                        .map(argument -> row(label(argument), description(argument)))
-                        .toList());
+        arguments(command);
         if (subcommands.isEmpty()) {
             exitCodes(command);
         }
@@ -92,13 +86,45 @@ final class ReferenceCommand extends AssayCommand {
         subcommands.forEach(this::section);
     }
 
+    private static List<CommandSpec> subcommands(CommandSpec command) {
+        return command.subcommands().values().stream()
+                .map(CommandLine::getCommandSpec)
+                .distinct()
+                .toList();
+    }
+
+    /** An option that an earlier command describes in the same words becomes a link to that command. */
+    private void arguments(CommandSpec command) {
+        List<String> rows = new ArrayList<>();
+        command.positionalParameters().forEach(argument -> rows.add(row(label(argument), description(argument))));
+        List<OptionSpec> options = command.options().stream()
+                .filter(option -> !option.usageHelp())
+                .sorted(Comparator.comparingInt(OptionSpec::order))
+                .toList();
+        Map<String, List<String>> repeated = new LinkedHashMap<>();
+        for (OptionSpec option : options) {
+            String row = row(label(option), description(option));
+            String earlier = describedUnder.putIfAbsent(row, link(command));
+            if (earlier == null) {
+                rows.add(row);
+            } else {
+                repeated.computeIfAbsent(earlier, _ -> new ArrayList<>()).add(label(option));
+            }
+        }
+        repeated.forEach((earlier, labels) -> rows.add(row(String.join(", ", labels), "See " + earlier + ".")));
+        table("Argument or option | Description", rows);
+    }
+
+    private static String link(CommandSpec command) {
+        return "[`%s`](#%s)".formatted(command.qualifiedName(), command.qualifiedName("-"));
+    }
+
     private void index(List<CommandSpec> commands) {
         table(
                 "Command | Purpose",
                 commands.stream()
                         .map(command -> row(
-                                "[`%s`](#%s)".formatted(command.qualifiedName(), command.qualifiedName("-")),
-                                markdown(command.usageMessage().description()[0])))
+                                link(command), markdown(command.usageMessage().description()[0])))
                         .toList());
     }
 
