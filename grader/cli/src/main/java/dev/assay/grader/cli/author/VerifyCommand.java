@@ -16,15 +16,14 @@ import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.generated.GeneratedFiles;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
-import dev.assay.grader.lab.KillMatrix;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.MatrixFile;
 import dev.assay.grader.pack.PackBuild;
 import dev.assay.grader.verify.Verifier;
 import dev.assay.grader.verify.VerifyOptions;
 import dev.assay.grader.verify.VerifyReport;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -153,7 +152,7 @@ public final class VerifyCommand extends LabCommand {
 
     @Option(
             names = "--check",
-            description = "Regenerate nothing, and fail if lab.json, the skeleton or the handout is out of date. Use"
+            description = "Regenerate nothing, and fail if lab.json, the skeleton, the handout or the kill matrix is out of date. Use"
                     + " this in a pack's CI.")
     private boolean check;
 
@@ -274,13 +273,16 @@ public final class VerifyCommand extends LabCommand {
                 line.show(id);
                 try {
                     VerifyReport report = verify(id);
+                    writeMatrix(report);
+                    if (!report.results().isEmpty()) {
+                        report = withMatrixState(report);
+                    }
                     // With --strict, advice is a problem, and the last line has to say so.
                     boolean failsOnAdvice = strict && report.holds() && !report.advice().isEmpty();
                     print((failsOnAdvice ? report.with(List.of("--strict allows no advice"), List.of()) : report).text());
                     if (verbose) {
                         print(report.situations().table());
                     }
-                    writeMatrix(report);
                     reports.add(report);
                 } catch (InvalidLab | DiscoveryFailed e) {
                     line.clear();
@@ -327,9 +329,25 @@ public final class VerifyCommand extends LabCommand {
             boolean isStandard = only.isEmpty() && rootSeeds.isEmpty() && !course.hasKey() && !course.hasOverrides();
             // With troubles there are gaps in it.
             if (!check && isStandard && report.matrix().isPresent() && report.troubles().isEmpty()) {
-                Path file = KillMatrix.file(program.checkout(report.labId()), report.labId());
-                Files.writeString(file, report.matrix().get().text());
+                matrixFile(report.labId()).write(report.matrix().get());
             }
+        }
+
+        private MatrixFile matrixFile(String id) {
+            return new MatrixFile(program.checkout(id), program.labFolders().lab(id).manifest());
+        }
+
+        /** Only --check fails on a stale matrix, because recomputing it after each edit would take too long. */
+        private VerifyReport withMatrixState(VerifyReport report) throws IOException {
+            String id = report.labId();
+            String file = "solutions/" + id + "/matrix.txt";
+            String remedy = "; run `assay verify " + id + " --matrix`";
+            String stale = file + " is out of date, because the lab or its solutions have changed" + remedy;
+            return switch (matrixFile(id).state()) {
+                case ABSENT, CURRENT -> report;
+                case UNKNOWN -> report.withWarning(file + " does not record its sources, so it may be out of date" + remedy);
+                case STALE -> check ? report.with(List.of(stale), List.of()) : report.withWarning(stale);
+            };
         }
 
         private void print(String text) {
