@@ -123,7 +123,7 @@ public final class GeneratedFiles {
 
     private List<Handout> handouts() {
         Path project = program.checkout(labId);
-        return Handout.all(project, labId, HandoutRuns.by(grader, program)).stream()
+        return Handout.all(program, labId, HandoutRuns.by(grader, program)).stream()
                 .filter(handout -> Files.exists(project.resolve(handout.place())))
                 .toList();
     }

@@ -1,5 +1,6 @@
 package dev.assay.grader.handout;
 
+import dev.assay.grader.lab.Installation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,13 +21,15 @@ public final class Handout {
     private static final Map<String, String> GUIDES = Map.of("raft-election", "docs/how-to/reading-a-failure.md");
 
     private final Path checkout;
+    private final Path assayCheckout;
     private final Path folder;
     private final String place;
     private final String labId;
     private final HandoutRuns trials;
 
-    private Handout(Path checkout, String place, String labId, HandoutRuns trials) {
+    private Handout(Path checkout, Path assayCheckout, String place, String labId, HandoutRuns trials) {
         this.checkout = checkout;
+        this.assayCheckout = assayCheckout;
         this.folder = checkout.resolve(place).getParent();
         this.place = place;
         this.labId = labId;
@@ -35,15 +38,19 @@ public final class Handout {
 
     /** The handout of a lab in a checkout. */
     public Handout(Path checkout, String labId, HandoutRuns trials) {
-        this(checkout, "handouts/%s.md".formatted(labId), labId, trials);
+        this(checkout, checkout, "handouts/%s.md".formatted(labId), labId, trials);
     }
 
     /** All pages that show what happens in a lab: its handout, and the guide that may be about it. */
-    public static List<Handout> all(Path checkout, String labId, HandoutRuns trials) {
-        List<Handout> all = new ArrayList<>(List.of(new Handout(checkout, labId, trials)));
+    public static List<Handout> all(Installation program, String labId, HandoutRuns trials) {
+        Path checkout = program.checkout(labId);
+        // A pack has no sources of the kit.
+        Path assayCheckout = program.root().orElse(checkout);
+        List<Handout> all = new ArrayList<>(
+                List.of(new Handout(checkout, assayCheckout, "handouts/%s.md".formatted(labId), labId, trials)));
         Optional.ofNullable(GUIDES.get(labId))
                 .filter(guide -> Files.exists(checkout.resolve(guide)))
-                .ifPresent(guide -> all.add(new Handout(checkout, guide, labId, trials)));
+                .ifPresent(guide -> all.add(new Handout(checkout, assayCheckout, guide, labId, trials)));
         return all;
     }
 
@@ -92,7 +99,8 @@ public final class Handout {
                 differences.add("%s is missing".formatted(inCheckout(image)));
             }
         }
-        figures().stream().filter(figure -> !page.images().contains(figure)).forEach(
+        // A Graphviz source is in use if its picture is.
+        figures().stream().filter(figure -> !page.images().contains(figure.replaceFirst("\\.dot$", ".svg"))).forEach(
                 figure -> differences.add("%s: no handout uses this figure; delete it".formatted(inCheckout(figure))));
         if (!differences.isEmpty()) {
             differences.add("run `assay handouts %s` to regenerate the transcripts and figures".formatted(labId));
@@ -105,7 +113,7 @@ public final class Handout {
         if (!Files.exists(file)) {
             throw new MalformedHandout(place, 1, "the file does not exist; create it");
         }
-        return new HandoutText(checkout, labId, place, read(file), trials);
+        return new HandoutText(checkout, assayCheckout, labId, place, read(file), trials);
     }
 
     private String name() {

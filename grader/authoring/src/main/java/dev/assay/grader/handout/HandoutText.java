@@ -23,7 +23,8 @@ import java.util.regex.Pattern;
  *   <li>{@code <!-- figure: flawed/NAME TEST -->}: an image follows, {@code ![what it shows](figures/LAB/name.svg)},
  *       whose file is the drawing of that failure
  *   <li>{@code <!-- history: flawed/NAME TEST -->}: the same for the operations of clients that contradict each other
- *   <li>{@code <!-- step: ID, TYPE... -->}: a list follows, with what {@link StepLists} says of that step
+ *   <li>{@code <!-- step: ID, TYPE...[; hours: MIN-MAX] -->}: a list follows, with what {@link StepLists} says of that step
+ *   <li>{@code <!-- hours[: model] -->}: a line follows, with the sum of the steps' {@link Hours}
  *   <li>{@code <!-- with steps: ID... -->}: the next block or section is published only with all these steps
  * </ul>
  *
@@ -39,6 +40,7 @@ final class HandoutText {
     private static final String CLOSE = "```";
 
     private final Path checkout;
+    private final Path assayCheckout;
     private final String labId;
     private final String place;
     private final List<String> lines;
@@ -53,9 +55,10 @@ final class HandoutText {
      * @param place the handout's path from the checkout, for messages
      * @param text the handout as it stands
      */
-    HandoutText(Path checkout, String labId, String place, String text, HandoutRuns trials)
+    HandoutText(Path checkout, Path assayCheckout, String labId, String place, String text, HandoutRuns trials)
             throws IOException, MalformedHandout {
         this.checkout = checkout;
+        this.assayCheckout = assayCheckout;
         this.labId = labId;
         this.place = place;
         this.lines = text.lines().toList();
@@ -65,11 +68,14 @@ final class HandoutText {
             String line = lines.get(at++);
             made.add(line);
             Matcher condition = StepLists.WITH_STEPS.matcher(line);
+            Matcher total = Hours.TOTAL.matcher(line);
             if (condition.find()) {
                 requireSteps(at, List.of(condition.group(1).split(" ")));
+            } else if (total.matches()) {
+                at = totalHours(at, total);
             } else if (line.startsWith(COMMENT)) {
                 Matcher step = StepLists.STEP.matcher(line);
-                at = step.matches() ? stepList(at, step.group(1), List.of(step.group(2).split(" "))) : obey(line, at);
+                at = step.matches() ? stepList(at, step) : obey(line, at);
             }
         }
         if (stepLists != null && !listedSteps.equals(stepLists.stepIds())) {
@@ -113,8 +119,8 @@ final class HandoutText {
         Matcher instruction = INSTRUCTION.matcher(comment);
         if (!instruction.matches()) {
             throw malformed(at, "unknown instruction in this comment; use `run: check flawed/NAME [TEST...]`, `run:"
-                    + " steps flawed/NAME TEST`, `figure: flawed/NAME TEST[, N to M]`, `history: flawed/NAME TEST` or"
-                    + " `step: ID, TYPE...`");
+                    + " steps flawed/NAME TEST`, `figure: flawed/NAME TEST[, N to M]`, `history: flawed/NAME TEST`,"
+                    + " `step: ID, TYPE...[; hours: MIN-MAX]` or `hours`");
         }
         HandoutRun trial;
         try {
@@ -148,16 +154,33 @@ final class HandoutText {
         };
     }
 
+    private int totalHours(int at, Matcher comment) throws MalformedHandout {
+        Hours sum = Hours.sum(String.join("\n", lines), List.of()).orElseThrow(() -> malformed(
+                at, "a total needs the hours of every step; write them as in <!-- step: A, Ledger; hours: 2-3.5 -->"));
+        int end = at < lines.size() && lines.get(at).startsWith(Hours.LABEL) ? at + 1 : at;
+        compare(at, lines.subList(at, end), List.of(sum.totalLine(comment)));
+        made.add(sum.totalLine(comment));
+        return end;
+    }
+
     /** Replaces the list below the comment, which ends at the next empty line. */
-    private int stepList(int at, String stepId, List<String> types) throws IOException, MalformedHandout {
+    private int stepList(int at, Matcher comment) throws IOException, MalformedHandout {
+        String stepId = comment.group(1);
+        List<String> types = List.of(comment.group(2).split(" "));
+        Optional<Hours> hours = Hours.of(comment);
+        if (hours.isPresent() && hours.get().min().compareTo(hours.get().max()) > 0) {
+            throw malformed(at, "invalid range of hours; write the smaller number first");
+        }
         int end = at + (int) lines.stream().skip(at).takeWhile(line -> line.stripLeading().startsWith("- ")).count();
         if (end < lines.size() && !lines.get(end).isBlank()) {
             throw malformed(end + 1, "a step's list is generated here; put an empty line before this text");
         }
         try {
-            stepLists = stepLists == null ? new StepLists(checkout, labId) : stepLists;
-            List<String> list = stepLists.of(stepId, types);
-            compare(at, lines.subList(at, end), list);
+            stepLists = stepLists == null ? new StepLists(checkout, assayCheckout, labId) : stepLists;
+            List<String> list = stepLists.of(stepId, types, hours);
+            if (hours.isPresent() || !lines.subList(at, end).equals(stepLists.inEarlierFormat(stepId, types))) {
+                compare(at, lines.subList(at, end), list);
+            }
             made.addAll(list);
         } catch (StepLists.Invalid invalid) {
             throw malformed(at, invalid.getMessage());

@@ -9,27 +9,29 @@ import dev.assay.grader.lab.Step;
 import dev.assay.grader.score.Points;
 import dev.assay.grader.verify.SourceMethod;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Generates a handout's list of the files, methods, specification, points, tests and commands of a step. */
 public final class StepLists {
-    /** The comment before a step's list, with the step's id and its types. */
-    public static final Pattern STEP = Pattern.compile("<!-- step: ([\\w.-]+), (\\w+(?: \\w+)*) -->");
+    /** The comment before a step's list, with the step's id, its types, and optionally its minimum and maximum hours. */
+    public static final Pattern STEP = Pattern.compile(
+            "<!-- step: ([\\w.-]+), (\\w+(?: \\w+)*)" + "(?:; hours: (\\d+(?:\\.\\d+)?)-(\\d+(?:\\.\\d+)?))? -->");
 
     /** The comment before a block or a section that is published only with all these steps. */
     public static final Pattern WITH_STEPS = Pattern.compile("<!-- with steps: ([\\w.-]+(?: [\\w.-]+)*) -->");
 
-    private final Path checkout;
     private final LabManifest lab;
     private final List<SourceMethod> methods;
+    private final StepTypes stepTypes;
 
     /** A step cannot be listed. The message says why. */
     static final class Invalid extends Exception {
@@ -40,8 +42,8 @@ public final class StepLists {
         }
     }
 
-    StepLists(Path checkout, String labId) throws Invalid {
-        this.checkout = checkout;
+    StepLists(Path checkout, Path assayCheckout, String labId) throws IOException, Invalid {
+        this.stepTypes = new StepTypes(checkout, assayCheckout, labId);
         this.lab = LabManifest.read(checkout.resolve("labs").resolve(labId).resolve(Lab.MANIFEST));
         try {
             this.methods = SourceMethod.in(new Intake()
@@ -58,28 +60,72 @@ public final class StepLists {
     }
 
     /** @param types simple names of the types whose Javadoc specifies the step */
-    List<String> of(String stepId, List<String> types) throws IOException, Invalid {
-        if (!stepIds().contains(stepId)) {
-            throw new Invalid("lab.json has no step %s; its steps are %s".formatted(stepId, stepIds()));
-        }
-        Step step = lab.guidance().steps().get(stepIds().indexOf(stepId));
-        List<String> links = new ArrayList<>();
-        for (String type : types) {
-            links.add(lab.has(Capability.CONTRACT) ? "[`%s`](../%s)".formatted(type, source(type)) : inSkeleton(type));
-        }
-        Stream<String> files = step.methods().stream()
-                .flatMap(name -> methods.stream().filter(method -> method.name().equals(name)))
-                .map(method -> "src/main/java/" + method.file().path());
+    List<String> of(String stepId, List<String> types, Optional<Hours> hours) throws Invalid {
+        Step step = step(stepId);
         List<String> lines = new ArrayList<>();
-        lines.add("- **Files:** " + code(files.distinct()));
-        lines.add("- **Methods:** " + code(step.methods().stream()));
-        lines.add("- **Specification:** the Javadoc of " + String.join(", ", links));
+        Map<String, List<String>> folders = new LinkedHashMap<>();
+        files(step)
+                .forEach(file -> folders.computeIfAbsent(
+                                file.substring(0, file.lastIndexOf('/')), _ -> new ArrayList<>())
+                        .add(file.substring(file.lastIndexOf('/') + 1)));
+        lines.add("- **Files:** "
+                + folders.entrySet().stream()
+                        .map(folder -> "%s in `%s`".formatted(code(folder.getValue().stream()), folder.getKey()))
+                        .collect(Collectors.joining("; ")));
+        lines.addAll(methodsAndSpecification(step, types));
+        List<String> related =
+                stepTypes.of(step, types).stream().map(this::link).toList();
+        if (lab.has(Capability.CONTRACT) && !related.isEmpty()) {
+            lines.add("- **Related types:** " + String.join(", ", related));
+        }
+        hours.ifPresent(time -> lines.add("- **Estimated time:** " + time.words()));
         lines.addAll(pointsAndTests(lab, step));
         return lines;
     }
 
+    /** The list as releases up to 0.4.0 wrote it. A pack that still has it is not out of date. */
+    List<String> inEarlierFormat(String stepId, List<String> types) throws Invalid {
+        Step step = step(stepId);
+        List<String> lines = new ArrayList<>(List.of("- **Files:** " + code(files(step))));
+        lines.addAll(methodsAndSpecification(step, types));
+        pointsAndTests(
+                        lab,
+                        step,
+                        ids -> ids.stream().map(id -> "\n" + item(lab, id)).collect(Collectors.joining()))
+                .forEach(item -> item.lines().forEach(lines::add));
+        return lines;
+    }
+
+    private Step step(String id) throws Invalid {
+        if (!stepIds().contains(id)) {
+            throw new Invalid("lab.json has no step %s; its steps are %s".formatted(id, stepIds()));
+        }
+        return lab.guidance().steps().get(stepIds().indexOf(id));
+    }
+
+    private Stream<String> files(Step step) {
+        return step.methods().stream()
+                .flatMap(name -> methods.stream().filter(method -> method.name().equals(name)))
+                .map(method -> "src/main/java/" + method.file().path())
+                .distinct();
+    }
+
+    private List<String> methodsAndSpecification(Step step, List<String> types) throws Invalid {
+        List<String> links = new ArrayList<>();
+        for (String type : types) {
+            links.add(lab.has(Capability.CONTRACT) ? link(inContract(type)) : inSkeleton(type));
+        }
+        return List.of(
+                "- **Methods:** " + code(step.methods().stream()),
+                "- **Specification:** the Javadoc of " + String.join(", ", links));
+    }
+
     /** The lines at the end of a step's list, which overrides can change. */
     public static List<String> pointsAndTests(LabManifest lab, Step step) {
+        return pointsAndTests(lab, step, ids -> ids.isEmpty() ? "" : " (%s)".formatted(String.join(", ", ids)));
+    }
+
+    private static List<String> pointsAndTests(LabManifest lab, Step step, Function<List<String>, String> tests) {
         List<String> lines = new ArrayList<>();
         if (!step.parts().isEmpty()) {
             lines.add("- **Points:** "
@@ -89,14 +135,18 @@ public final class StepLists {
                             .collect(Collectors.joining(", ")));
         }
         if (!step.tests().isEmpty()) {
-            lines.add("- **Public tests:** `./assay check --part %s`".formatted(step.id()));
+            lines.add(
+                    "- **Public tests:** `./assay check --part %s`%s".formatted(step.id(), tests.apply(step.tests())));
         }
-        step.tests().forEach(id -> lines.add(item(lab, id)));
         if (lab.withStressTests().tests().stream().anyMatch(step::has)) {
-            lines.add("- **Stress tests:** `./assay stress --part %s`".formatted(step.id()));
-            step.stress().forEach(id -> lines.add(item(lab, id)));
+            lines.add("- **Stress tests:** `./assay stress --part %s`%s"
+                    .formatted(step.id(), tests.apply(step.stress())));
         }
         return lines;
+    }
+
+    private String link(JavaSources.Type type) {
+        return "[`%s`](../%s)".formatted(type.simpleName(), stepTypes.path(type));
     }
 
     private static String item(LabManifest lab, String testId) {
@@ -112,31 +162,11 @@ public final class StepLists {
         return "`" + type + "`";
     }
 
-    /** The path of a type's source in the lab's contract, or else in the kit. */
-    private String source(String type) throws IOException, Invalid {
-        for (String module : List.of(lab.id(), "kit")) {
-            Path root = checkout.resolve("labs").resolve(module).resolve("src/main/java");
-            if (Files.isDirectory(root)) {
-                try (Stream<Path> files = Files.walk(root)) {
-                    Optional<Path> file = files.filter(path -> path.endsWith(type + ".java"))
-                            .sorted()
-                            .findFirst();
-                    if (file.isPresent()) {
-                        return checkout.relativize(file.get()).toString().replace('\\', '/');
-                    }
-                }
-            }
-        }
-        // A pack has no sources of the kit, so a copy of a built-in lab keeps its links. Publishing checks them.
-        Path handout = checkout.resolve("handouts/%s.md".formatted(lab.id()));
-        if (Files.notExists(checkout.resolve("labs/kit")) && Files.exists(handout)) {
-            Matcher link =
-                    Pattern.compile("labs/kit/[\\w/]+/" + type + "\\.java").matcher(Files.readString(handout));
-            if (link.find()) {
-                return link.group();
-            }
-        }
-        throw new Invalid("the contract has no file %s.java; name a top-level type".formatted(type));
+    private JavaSources.Type inContract(String type) throws Invalid {
+        return stepTypes
+                .named(type)
+                .orElseThrow(
+                        () -> new Invalid("the contract has no file %s.java; name a top-level type".formatted(type)));
     }
 
     private static String code(Stream<String> names) {

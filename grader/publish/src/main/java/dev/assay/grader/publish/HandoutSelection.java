@@ -1,5 +1,6 @@
 package dev.assay.grader.publish;
 
+import dev.assay.grader.handout.Hours;
 import dev.assay.grader.handout.StepLists;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
@@ -24,7 +25,7 @@ import org.commonmark.node.LinkReferenceDefinition;
 import org.commonmark.node.ListItem;
 import org.commonmark.node.Node;
 
-/** Gives a handout's source the steps, points and tests of a lab with overrides. */
+/** Gives a handout's source the steps, hours, points and tests of a lab with overrides. */
 final class HandoutSelection {
     private static final Pattern STEP_HEADING = Pattern.compile("Step (\\w+(?:[-.]\\w+)*)");
     private static final Pattern FROM_MANIFEST = Pattern.compile("- \\*\\*(Points|Public tests|Stress tests):");
@@ -32,11 +33,13 @@ final class HandoutSelection {
     private final Lab lab;
     private final List<String> omitted;
     private final MarkdownSource source;
+    private final Optional<Hours> hours;
 
     private HandoutSelection(Lab lab, String handout) {
         this.lab = lab;
         this.omitted = lab.manifest().guidance().omitted();
         this.source = new MarkdownSource(handout);
+        this.hours = Hours.sum(handout, omitted);
     }
 
     static String apply(Lab lab, String handout) {
@@ -52,6 +55,7 @@ final class HandoutSelection {
     private void select(Node block) {
         Node next = block.getNext();
         Optional<String> step = listedStep(block);
+        Matcher total = Hours.TOTAL.matcher(source.text(block));
         if (block instanceof Heading heading && isOmitted(heading)) {
             remove(heading);
         } else if (next != null && isUnmet(block)) {
@@ -60,6 +64,9 @@ final class HandoutSelection {
         } else if (step.isPresent() && next instanceof BulletList) {
             Optional<Step> kept = lab.manifest().guidance().step(step.get());
             kept.ifPresentOrElse(one -> fillList(next, one), () -> remove(next));
+        } else if (total.matches() && next != null && source.text(next).startsWith(Hours.LABEL)) {
+            String line = hours.map(sum -> sum.totalLine(total)).orElse("");
+            source.replace(next, source.text(next).replaceFirst(".*", line));
         } else if (!omitted.isEmpty()
                 && source.text(block).startsWith("<!-- run: check")
                 && next instanceof FencedCodeBlock output) {

@@ -54,13 +54,11 @@ class StepsIT {
                 "LargeTotal.edit: loses 100 points, but passes every public test");
         assertTrue(Files.readString(pack.file("handouts/tally.md")).contains("""
                 <!-- step: 1, Tally -->
-                - **Files:** `src/main/java/tally/Counter.java`
+                - **Files:** `Counter.java` in `src/main/java/tally`
                 - **Methods:** `Counter.add`
                 - **Specification:** the Javadoc of [`Tally`](../labs/tally/src/main/java/course/tally/Tally.java)
-                - **Public tests:** `./assay check --part 1`
-                  - P1: Adds
-                - **Stress tests:** `./assay stress --part 1`
-                  - X2: Adds any number
+                - **Public tests:** `./assay check --part 1` (P1)
+                - **Stress tests:** `./assay stress --part 1` (X2)
 
                 """));
 

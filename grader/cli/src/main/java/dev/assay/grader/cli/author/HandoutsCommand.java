@@ -58,7 +58,7 @@ public final class HandoutsCommand extends LabCommand {
             HandoutRuns trials = HandoutRuns.by(grader, program);
             for (String id : meant) {
                 line.show(id);
-                for (Handout page : Handout.all(program.checkout(id), id, trials)) {
+                for (Handout page : Handout.all(program, id, trials)) {
                     holds &= isRight(page, line);
                 }
             }
