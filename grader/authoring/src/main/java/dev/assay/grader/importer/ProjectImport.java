@@ -3,6 +3,33 @@ package dev.assay.grader.importer;
 import dev.assay.exam.protocol.PlainOrder;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.Examiner;
+import dev.assay.grader.importer.assemble.AssertingClasses;
+import dev.assay.grader.importer.assemble.CompilableSources;
+import dev.assay.grader.importer.assemble.LabWriter;
+import dev.assay.grader.importer.assemble.NamedFiles;
+import dev.assay.grader.importer.assemble.ProjectLibraries;
+import dev.assay.grader.importer.assemble.SourceRoles;
+import dev.assay.grader.importer.assemble.TestList;
+import dev.assay.grader.importer.assemble.UnselectedTests;
+import dev.assay.grader.importer.assemble.UsedFiles;
+import dev.assay.grader.importer.cases.CaseFiles;
+import dev.assay.grader.importer.cases.CaseTests;
+import dev.assay.grader.importer.description.Field;
+import dev.assay.grader.importer.description.ProjectDescription;
+import dev.assay.grader.importer.description.Surefire;
+import dev.assay.grader.importer.files.EarlierImport;
+import dev.assay.grader.importer.files.JavaFile;
+import dev.assay.grader.importer.files.Notes;
+import dev.assay.grader.importer.files.ProjectFiles;
+import dev.assay.grader.importer.review.FailedTests;
+import dev.assay.grader.importer.review.ImportReview;
+import dev.assay.grader.importer.review.KnownLimits;
+import dev.assay.grader.importer.trial.Candidate;
+import dev.assay.grader.importer.trial.Comparison;
+import dev.assay.grader.importer.trial.PlainResults;
+import dev.assay.grader.importer.trial.ProjectCopy;
+import dev.assay.grader.importer.trial.ReferenceRun;
+import dev.assay.grader.importer.trial.RuntimeChoice;
 import dev.assay.grader.intake.IntakeLimits;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.io.Folders;
@@ -19,8 +46,6 @@ import dev.assay.grader.lab.LabManifest.Test;
 import dev.assay.grader.pack.JUnitBuild;
 import dev.assay.grader.pack.JUnitSources;
 import dev.assay.grader.pack.JUnitSources.Source;
-import dev.assay.grader.pack.LabReplacement;
-import dev.assay.grader.scaffold.NewPack;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,7 +55,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -41,7 +65,7 @@ public final class ProjectImport {
     private final Installation program;
     private final Compiler compiler;
     private final Examiner examiner;
-    private final ImportOptions options;
+    private final ProjectDescription description;
     private final Consumer<String> progress;
     private final List<String> notes = new ArrayList<>();
 
@@ -64,13 +88,13 @@ public final class ProjectImport {
             Installation program,
             Compiler compiler,
             Examiner examiner,
-            ImportOptions options,
+            ProjectDescription description,
             Consumer<String> progress) {
         this.progress = progress;
         this.program = program;
         this.compiler = compiler;
         this.examiner = examiner;
-        this.options = options;
+        this.description = description;
     }
 
     /** The manifest of a lab that has no tests yet. */
@@ -110,44 +134,49 @@ public final class ProjectImport {
     }
 
     private Result into(Path pack, LabManifest start, Path scratch) throws IOException {
-        ProjectFiles project = new ProjectFiles(options.project());
+        ProjectFiles project = new ProjectFiles(description);
         Optional<CaseFiles> caseFiles = caseFiles(project, start);
-        BuildFiles buildFiles = project.build();
-        Surefire surefire = options.tests().isEmpty() ? buildFiles.surefire : buildFiles.surefire.inAllClasses();
+        int release = description
+                .one(Field.RELEASE)
+                .filter(stated -> stated < JUnitSetup.MAX_RELEASE)
+                .map(stated -> Math.max(stated, JUnitSetup.MIN_RELEASE))
+                .orElse(0);
+        Surefire declared = description.one(Field.SELECTION).orElse(Surefire.ALL);
+        Surefire surefire = description.all(Field.TESTS).isEmpty() ? declared : declared.inAllClasses();
         EarlierImport earlier = EarlierImport.in(pack, start);
         JUnitSources found;
         int earlierNotes = notes.size();
         try {
-            found = new SourceRoles(options, project, surefire, earlier, notes).sources();
+            found = new SourceRoles(description, project, surefire, earlier, notes).sources();
         } catch (SourceRoles.NoneSelected e) {
             // Such a course runs its tests in another way, such as from an IDE.
             notes.subList(earlierNotes, notes.size()).clear();
             notes.add("Maven's Surefire would run none of the tests, so its selection was not applied.");
             surefire = Surefire.ALL;
-            found = new SourceRoles(options, project, surefire, earlier, notes).sources();
+            found = new SourceRoles(description, project, surefire, earlier, notes).sources();
         }
         Optional<CaseTests> cases = Optional.empty();
         if (caseFiles.isPresent()) {
-            cases = Optional.of(new CaseTests(caseFiles.get(), options, earlier, found.reference()));
+            cases = Optional.of(new CaseTests(caseFiles.get(), description, earlier, found.reference()));
             found = cases.get().addTo(found);
             notes.addFirst(cases.get().summary());
         }
-        if (buildFiles.usesCheckstyle && start.checkstyle().isEmpty()) {
+        if (description.is(Field.CHECKSTYLE) && start.checkstyle().isEmpty()) {
             notes.add(
                     "The build runs Checkstyle, but this lab does not. To add it, copy the configuration to labs/%s and add a code rule of the kind \"checkstyle\" to lab.json (docs/reference/checkstyle.md)."
                             .formatted(start.id()));
         }
-        ProjectLibraries libraries = new ProjectLibraries(program, buildFiles, options.dependencies());
+        ProjectLibraries libraries = new ProjectLibraries(program, description);
         progress.accept("resolving the project's libraries");
         JUnitSources all = libraries.addTo(found, scratch, causes);
-        List<String> ofCompiler = KnownLimits.ofCompiler(project);
-        limits.addAll(KnownLimits.annotationProcessors(found, buildFiles));
+        List<String> ofCompiler = KnownLimits.ofCompiler(description, project);
+        limits.addAll(KnownLimits.annotationProcessors(found, description));
         limits.addAll(ofCompiler);
         progress.accept("compiling the project");
         JUnitSources sources =
-                new CompilableSources(program, compiler, causes).of(all, buildFiles.release(), options.skipsFailing());
+                new CompilableSources(program, compiler, causes).of(all, release, description.is(Field.SKIP_FAILING));
         requireSubmittable(sources.reference());
-        JUnitBuild build = build(sources, buildFiles.release());
+        JUnitBuild build = build(sources, release);
         limits.removeAll(ofCompiler);
         causes.addAll(ofCompiler);
         sources = usable(
@@ -161,7 +190,7 @@ public final class ProjectImport {
         boolean hasOnlyCases = cases.isPresent()
                 && sources.publicTests().sources().isEmpty()
                 && sources.hiddenTests().sources().isEmpty();
-        build = cases.isPresent() ? build(sources, buildFiles.release()) : build;
+        build = cases.isPresent() ? build(sources, release) : build;
         if (hasOnlyCases) {
             files = new UsedFiles(Map.of(), List.of());
         } else if (examiner.confinesStandardRuntime()) {
@@ -169,7 +198,7 @@ public final class ProjectImport {
                     examiner,
                     new ProjectCopy(project, sources, build),
                     surefire,
-                    options.skipsFailing(),
+                    description.is(Field.SKIP_FAILING),
                     progress,
                     causes);
             plain = Optional.of(comparison.run());
@@ -182,12 +211,14 @@ public final class ProjectImport {
             files = NamedFiles.in(sources, project);
         }
         List<String> leftOut = new ArrayList<>();
-        sources = files.addTo(selected(sources, build, surefire, plain, leftOut), project, options, earlier, causes);
+        sources =
+                files.addTo(selected(sources, build, surefire, plain, leftOut), project, description, earlier, causes);
         RuntimeChoice choice = new RuntimeChoice(program, compiler, examiner, progress, causes);
         // Neither option may take a lab's guarantees away unless the instructor asks for it.
-        boolean keepsRuntime = options.skipsFailing() || !start.tests().isEmpty();
-        List<JUnitRuntime> runtimes = options.runtime().isPresent() || keepsRuntime
-                ? List.of(options.runtime().orElse(start.setup().runtime()))
+        boolean keepsRuntime =
+                description.is(Field.SKIP_FAILING) || !start.tests().isEmpty();
+        List<JUnitRuntime> runtimes = description.one(Field.RUNTIME).isPresent() || keepsRuntime
+                ? List.of(description.one(Field.RUNTIME).orElse(start.setup().runtime()))
                 : choice.worthTrying(sources, build, plain.isPresent());
         if (cases.isPresent()) {
             sources = cases.get().addTo(sources);
@@ -212,7 +243,7 @@ public final class ProjectImport {
         LabManifest weighted = lab.tests.updated(start.with(measured), measured.classes(), run.cases());
         List<String> skipped = Stream.concat(
                         measured.skipped().stream(),
-                        new FailedTests(tried, run).skipped(options.skipsFailing(), notes).stream())
+                        new FailedTests(tried, run).skipped(description.is(Field.SKIP_FAILING), notes).stream())
                 .toList();
         LabManifest manifest = lab.tests.updated(weighted.with(measured.skipping(skipped)), measured.classes());
         if (lab.sources.isAllSupplied() && manifest.goals().isEmpty()) {
@@ -221,7 +252,7 @@ public final class ProjectImport {
         requireHiddenTestsKept(start, manifest);
         notes.addAll(limits);
         notes.addAll(causes);
-        List<String> written = write(pack, manifest, lab.sources, lab.tests, project);
+        List<String> written = new LabWriter(pack, notes).write(manifest, lab.sources, lab.tests, project);
         String handout = "handouts/%s.md".formatted(manifest.id());
         new ImportReview(tried, notes).write(Map.of(handout, JUnitSources.text(pack.resolve(handout), handout)));
         return new Result(written, notes);
@@ -248,9 +279,9 @@ public final class ProjectImport {
     }
 
     private Optional<CaseFiles> caseFiles(ProjectFiles project, LabManifest start) throws IOException {
-        if (options.cases().isPresent()) {
-            CaseFiles files = new CaseFiles(options.cases().get().folder());
-            project.leaveOut(files);
+        if (description.one(Field.CASES).isPresent()) {
+            CaseFiles files = new CaseFiles(description.one(Field.CASES).get().folder());
+            files.removeFrom(project);
             return Optional.of(files);
         }
         if (start.setup().project().allowsExit()
@@ -398,8 +429,8 @@ public final class ProjectImport {
                 .toList();
         if (exposed.isEmpty()
                 || old.tests().stream().noneMatch(Test::isHidden)
-                || !options.hidden().isEmpty()
-                || !options.published().isEmpty()) {
+                || !description.all(Field.HIDDEN).isEmpty()
+                || !description.all(Field.PUBLIC).isEmpty()) {
             return;
         }
         throw new InvalidLab(List.of(
@@ -420,74 +451,6 @@ public final class ProjectImport {
 
     private InvalidLab tooLarge(String what) {
         return new InvalidLab(List.of("%s has %s. Import a part of it, for example with --tests 'sorting/**'"
-                .formatted(options.project(), what)));
-    }
-
-    /** Copies the files that were edited in the pack to a place where the import does not overwrite them. */
-    private void saveEdits(Path pack, String id, List<Path> edits) throws IOException {
-        if (edits.isEmpty()) {
-            return;
-        }
-        Path saved = Stream.iterate(1, number -> number + 1)
-                .map(number -> pack.resolve("replaced").resolve(id + "-" + number))
-                .filter(Files::notExists)
-                .findFirst()
-                .orElseThrow();
-        for (Path edit : edits) {
-            Files.createDirectories(saved.resolve(edit).getParent());
-            Files.copy(pack.resolve(edit), saved.resolve(edit));
-        }
-        notes.add("Warning: the update overwrote these edits in the pack. Their copies are in %s:\n%s"
-                .formatted(saved, edits.stream().map(Path::toString).collect(Collectors.joining("\n"))));
-    }
-
-    private List<String> write(
-            Path pack, LabManifest manifest, JUnitSources sources, TestList tests, ProjectFiles project)
-            throws IOException {
-        String id = manifest.id();
-        List<String> written = new ArrayList<>();
-        NewPack.create(pack);
-        SortedMap<Path, byte[]> files = sources.files(id);
-        saveEdits(pack, id, LabReplacement.edits(pack, id, files));
-        LabReplacement.write(pack, manifest, files);
-        long hidden = manifest.tests().stream().filter(Test::isHidden).count();
-        written.add("labs/%s: %s and %s in %s; edit their points in lab.json"
-                .formatted(
-                        id,
-                        Wording.count(manifest.tests().size() - hidden, "public test"),
-                        Wording.count(hidden, "hidden test"),
-                        Wording.count(manifest.parts().size(), "part")));
-        written.add("solutions/%s: the reference solution, from %s"
-                .formatted(
-                        id,
-                        Notes.list(
-                                sources.reference().stream().map(Source::place).toList())));
-        written.add("skeletons/%s: the starter project for students, generated from %s"
-                .formatted(
-                        id,
-                        sources.starter().isEmpty()
-                                ? "the marks in the solution"
-                                : "labs/%s/src/starter".formatted(id)));
-        new ImportedHandout(project.root(), pack, id, manifest.title(), notes)
-                .write(
-                        project.description(),
-                        (sources.isAllSupplied() ? "Write tests for %s." : "Implement %s so that the tests pass.")
-                                .formatted(Notes.list(sources.testedClasses())))
-                .ifPresent(written::add);
-        List<String> pointless = manifest.tests().stream()
-                .filter(test -> test.points() == 0)
-                .map(Test::id)
-                .toList();
-        if (tests.hasGradedTests() && !sources.isAllSupplied() && !pointless.isEmpty()) {
-            notes.add("Points follow @GradedTest, so these tests have none: " + Notes.list(pointless));
-        }
-        if (!sources.libraries().isEmpty()) {
-            notes.add(
-                    "The lab stores these libraries. Students get all but the course jars that only hidden tests use: "
-                            + Notes.list(sources.libraries().stream()
-                                    .map(jar -> jar.getFileName().toString())
-                                    .toList()));
-        }
-        return written;
+                .formatted(description.named(), what)));
     }
 }

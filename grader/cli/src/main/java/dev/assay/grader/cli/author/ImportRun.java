@@ -7,8 +7,9 @@ import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.Examiner;
-import dev.assay.grader.importer.ImportOptions;
 import dev.assay.grader.importer.ProjectImport;
+import dev.assay.grader.importer.read.ImportOptions;
+import dev.assay.grader.importer.read.ProjectReader;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
@@ -46,7 +47,8 @@ record ImportRun(Installation program, Terminal terminal, Path pack) {
             Consumer<String> progress = progress(line);
             ProjectImport.Result result;
             try {
-                result = new ProjectImport(program, compiler, examiner, options, progress).into(pack, start);
+                result = new ProjectImport(program, compiler, examiner, ProjectReader.read(options), progress)
+                        .into(pack, start);
             } catch (InvalidLab e) {
                 line.clear();
                 terminal.err().println(e.getMessage());

@@ -2,8 +2,8 @@ package dev.assay.grader.cli.author;
 
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.support.ExitCode;
-import dev.assay.grader.importer.ImportOptions;
 import dev.assay.grader.importer.ProjectImport;
+import dev.assay.grader.importer.read.ImportOptions;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;

@@ -1,7 +1,7 @@
 package dev.assay.grader.cli.author;
 
-import dev.assay.grader.importer.CaseOptions;
-import dev.assay.grader.importer.ImportOptions;
+import dev.assay.grader.importer.description.CaseOptions;
+import dev.assay.grader.importer.read.ImportOptions;
 import dev.assay.grader.lab.JUnitRuntime;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,0 +1,65 @@
+package dev.assay.grader.importer.assemble;
+
+import dev.assay.grader.importer.files.ProjectFiles;
+import dev.assay.grader.io.Sha256;
+import dev.assay.grader.pack.JUnitSources;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The handout of an imported lab. It follows the project's description until the instructor edits it in the pack. */
+record ImportedHandout(Path project, Path pack, String id, String title, List<String> notes) {
+    /** Has the digest of the handout that the last import generated. */
+    private static final String RECORD = "imported-handout.sha256";
+
+    private static final Pattern TITLE = Pattern.compile("# |.+\\n=+ *(\\n|$)");
+
+    /**
+     * Writes the handout, unless that would overwrite edits.
+     *
+     * @param placeholder the text for a project without a description
+     * @return a line that says what was written; empty if nothing was
+     */
+    Optional<String> write(Optional<ProjectFiles.Instructions> description, String placeholder) throws IOException {
+        String place = "handouts/%s.md".formatted(id);
+        Path file = pack.resolve(place);
+        if (Files.exists(file) && description.isEmpty()) {
+            return Optional.empty();
+        }
+        String body = description.map(ProjectFiles.Instructions::text).orElse(placeholder);
+        String titled = "# %s\n\n%s\n".formatted(title, body);
+        boolean hasTitle =
+                description.filter(found -> found.origin().equals("README.md")).isPresent()
+                        && TITLE.matcher(body).lookingAt();
+        String text = new HandoutPictures(project, pack, id, notes).copiedFrom(hasTitle ? body + "\n" : titled);
+
+        Path record = pack.resolve("labs").resolve(id).resolve(RECORD);
+        String generated = Files.exists(record) ? Files.readString(record).strip() : "";
+        Optional<String> present = Files.exists(file) ? Optional.of(JUnitSources.text(file, place)) : Optional.empty();
+        boolean isCurrent = present.equals(Optional.of(text));
+        boolean isEdited = present.filter(old -> !digest(old).equals(generated) && !old.equals(titled))
+                .isPresent();
+        if (!isCurrent && !isEdited) {
+            Files.createDirectories(file.getParent());
+            Files.writeString(file, text);
+        } else if (!isCurrent && !digest(text).equals(generated)) {
+            notes.add("%s may have your edits, so it was not updated from %s. Edit it, or delete it and update again."
+                    .formatted(place, description.orElseThrow().origin()));
+        }
+        Files.writeString(record, digest(text) + "\n");
+        String origin = description
+                .map(found -> "from " + found.origin() + "; review it")
+                .orElse("for you to write");
+        return isCurrent || isEdited
+                ? Optional.empty()
+                : Optional.of("%s: the handout for students, %s".formatted(place, origin));
+    }
+
+    private static String digest(String text) {
+        return Sha256.hex(text.getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,90 @@
+package dev.assay.grader.importer.assemble;
+
+import dev.assay.grader.importer.files.Notes;
+import dev.assay.grader.importer.files.ProjectFiles;
+import dev.assay.grader.intake.Wording;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.pack.JUnitSources;
+import dev.assay.grader.pack.JUnitSources.Source;
+import dev.assay.grader.pack.LabReplacement;
+import dev.assay.grader.scaffold.NewPack;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Writes an imported lab into its pack, and adds to the notes what the instructor should know. */
+public record LabWriter(Path pack, List<String> notes) {
+    /** Returns a line for each place in the pack that says what is in it. */
+    public List<String> write(LabManifest manifest, JUnitSources sources, TestList tests, ProjectFiles project)
+            throws IOException {
+        String id = manifest.id();
+        List<String> written = new ArrayList<>();
+        NewPack.create(pack);
+        SortedMap<Path, byte[]> files = sources.files(id);
+        saveEdits(id, LabReplacement.edits(pack, id, files));
+        LabReplacement.write(pack, manifest, files);
+        long hidden =
+                manifest.tests().stream().filter(LabManifest.Test::isHidden).count();
+        written.add("labs/%s: %s and %s in %s; edit their points in lab.json"
+                .formatted(
+                        id,
+                        Wording.count(manifest.tests().size() - hidden, "public test"),
+                        Wording.count(hidden, "hidden test"),
+                        Wording.count(manifest.parts().size(), "part")));
+        written.add("solutions/%s: the reference solution, from %s"
+                .formatted(
+                        id,
+                        Notes.list(
+                                sources.reference().stream().map(Source::place).toList())));
+        written.add("skeletons/%s: the starter project for students, generated from %s"
+                .formatted(
+                        id,
+                        sources.starter().isEmpty()
+                                ? "the marks in the solution"
+                                : "labs/%s/src/starter".formatted(id)));
+        new ImportedHandout(project.root(), pack, id, manifest.title(), notes)
+                .write(
+                        project.instructions(),
+                        (sources.isAllSupplied() ? "Write tests for %s." : "Implement %s so that the tests pass.")
+                                .formatted(Notes.list(sources.testedClasses())))
+                .ifPresent(written::add);
+        List<String> pointless = manifest.tests().stream()
+                .filter(test -> test.points() == 0)
+                .map(LabManifest.Test::id)
+                .toList();
+        if (tests.hasGradedTests() && !sources.isAllSupplied() && !pointless.isEmpty()) {
+            notes.add("Points follow @GradedTest, so these tests have none: " + Notes.list(pointless));
+        }
+        if (!sources.libraries().isEmpty()) {
+            notes.add(
+                    "The lab stores these libraries. Students get all but the course jars that only hidden tests use: "
+                            + Notes.list(sources.libraries().stream()
+                                    .map(jar -> jar.getFileName().toString())
+                                    .toList()));
+        }
+        return written;
+    }
+
+    /** Copies the files that were edited in the pack to a place where the import does not overwrite them. */
+    private void saveEdits(String id, List<Path> edits) throws IOException {
+        if (edits.isEmpty()) {
+            return;
+        }
+        Path saved = Stream.iterate(1, number -> number + 1)
+                .map(number -> pack.resolve("replaced").resolve(id + "-" + number))
+                .filter(Files::notExists)
+                .findFirst()
+                .orElseThrow();
+        for (Path edit : edits) {
+            Files.createDirectories(saved.resolve(edit).getParent());
+            Files.copy(pack.resolve(edit), saved.resolve(edit));
+        }
+        notes.add("Warning: the update overwrote these edits in the pack. Their copies are in %s:\n%s"
+                .formatted(saved, edits.stream().map(Path::toString).collect(Collectors.joining("\n"))));
+    }
+}

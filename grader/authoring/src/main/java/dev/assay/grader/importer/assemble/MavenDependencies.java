@@ -1,0 +1,159 @@
+package dev.assay.grader.importer.assemble;
+
+import dev.assay.grader.importer.description.Coordinates;
+import dev.assay.grader.importer.files.FileTree;
+import dev.assay.grader.importer.files.Notes;
+import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.pack.JUnitSources;
+import dev.assay.grader.pack.MavenBuild;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Has Maven download libraries, through a generated pom that contains nothing of the project but coordinates and repositories. */
+record MavenDependencies(Installation program, Path scratch, Map<String, String> repositories, List<String> notes) {
+    /** The artifacts that come with Assay, or that only launch tests. */
+    private static final String BUNDLED =
+            "junit|junit-(bom|jupiter(-api|-engine|-params)?|vintage-engine|platform-(?!suite|runner)[a-z-]+)"
+                    + "|opentest4j|apiguardian-api|hamcrest(-core|-library|-all)?|assertj-core|truth|jqwik(-api|-engine)?"
+                    + "|mockito-(core|inline|junit-jupiter)|byte-buddy(-agent)?|objenesis|assay-efficiency";
+
+    /** Whether the library comes with Assay. */
+    static boolean isBundled(Coordinates library) {
+        return library.artifact().matches(BUNDLED);
+    }
+
+    private static String version(List<Path> jars, String artifact) {
+        return jars.stream()
+                .map(jar -> jar.getFileName().toString())
+                .filter(name -> name.startsWith(artifact + "-"))
+                .map(name -> name.substring(artifact.length() + 1).replace(".jar", ""))
+                .collect(Collectors.joining());
+    }
+
+    /** Further parts of JUnit, such as suites, work only in the version of the parts that come with Assay. */
+    private Coordinates aligned(Coordinates library) {
+        return library.group().matches("org\\.junit\\.(platform|jupiter)")
+                        && library.version().matches("|6\\..*")
+                ? library.with(
+                        version(program.childJars(), library.group().replace("org.junit.", "junit-") + "-engine"),
+                        false)
+                : library;
+    }
+
+    /**
+     * The jars, and whether the main code is compiled against each. A library that cannot be resolved gets a note,
+     * because the project may also have it as a file.
+     */
+    Map<Path, Boolean> resolve(List<Coordinates> stated, List<Coordinates> statedPlatforms) throws IOException {
+        String mockito = version(program.testLibraries(), "mockito-core");
+        stated.stream()
+                .filter(one -> one.group().equals("org.mockito")
+                        && !one.version().isEmpty()
+                        && !one.version().equals(mockito))
+                .findFirst()
+                .ifPresent(one -> notes.add("The project uses Mockito %s, but Assay runs Mockito %s.%s"
+                        .formatted(
+                                one.version(),
+                                mockito,
+                                one.version().matches("[123]\\..*")
+                                        ? " Replace what Mockito 4 has removed: Matchers with ArgumentMatchers, anyObject with any, and verifyZeroInteractions with verifyNoInteractions."
+                                        : "")));
+        List<Coordinates> wanted = new ArrayList<>(stated.stream()
+                .filter(one -> !isBundled(one))
+                .map(this::aligned)
+                .distinct()
+                // Of two declarations of one library, Maven takes the last.
+                .sorted(Comparator.comparing(Coordinates::isForMain))
+                .toList());
+        List<Coordinates> platforms = new ArrayList<>(statedPlatforms);
+        platforms.removeIf(MavenDependencies::isBundled);
+        while (!wanted.isEmpty()) {
+            Optional<String> error = run(wanted, platforms);
+            if (error.isEmpty()) {
+                return downloaded();
+            }
+            List<Coordinates> named = Stream.concat(wanted.stream(), platforms.stream())
+                    .filter(one -> error.get().contains(one.group() + ":" + one.artifact() + ":"))
+                    .toList();
+            List<Coordinates> missing = named.isEmpty() ? List.copyOf(wanted) : named;
+            notes.add(
+                    "These dependencies could not be resolved: %s. If the project needs one, add its jar with --lib.\n%s"
+                            .formatted(
+                                    Notes.list(missing.stream()
+                                            .map(Coordinates::toString)
+                                            .toList()),
+                                    PrintableText.lines(
+                                            error.get().lines().findFirst().orElse(""), 400)));
+            wanted.removeAll(missing);
+            platforms.removeAll(missing);
+        }
+        return Map.of();
+    }
+
+    /** Moves the jars out of the folders of their scopes. */
+    private Map<Path, Boolean> downloaded() throws IOException {
+        Path folder = scratch.resolve(JUnitSources.DEPENDENCIES);
+        Map<Path, Boolean> jars = new TreeMap<>();
+        for (Path jar : FileTree.jars(List.of(folder))) {
+            if (jar.getFileName().toString().matches("(?!(" + BUNDLED + ")-\\d).*\\.jar")) {
+                jars.put(
+                        Files.move(jar, folder.resolve(jar.getFileName()), StandardCopyOption.REPLACE_EXISTING),
+                        jar.getParent().endsWith("compile"));
+            }
+        }
+        return jars;
+    }
+
+    /** Returns Maven's errors, if it fails. */
+    private Optional<String> run(List<Coordinates> wanted, List<Coordinates> platforms) throws IOException {
+        return MavenBuild.copyDependencies(program, scratch, """
+            <properties><mdep.useSubDirectoryPerScope>true</mdep.useSubDirectoryPerScope></properties>
+            <repositories>%s</repositories>
+            <dependencyManagement><dependencies>%s</dependencies></dependencyManagement>
+            <dependencies>%s</dependencies>
+            """.formatted(
+                        repositories.entrySet().stream()
+                                .map(one -> "<repository>%s%s</repository>"
+                                        .formatted(element("id", one.getKey()), element("url", one.getValue())))
+                                .collect(Collectors.joining()),
+                        xml(platforms, "dependency", _ -> "<type>pom</type><scope>import</scope>"),
+                        xml(wanted, "dependency", MavenDependencies::details)));
+    }
+
+    private static String xml(List<Coordinates> libraries, String tag, Function<Coordinates, String> more) {
+        return libraries.stream()
+                .map(one -> "<%s>%s%s%s%s</%1$s>"
+                        .formatted(
+                                tag,
+                                element("groupId", one.group()),
+                                element("artifactId", one.artifact()),
+                                element("version", one.version()),
+                                more.apply(one)))
+                .collect(Collectors.joining());
+    }
+
+    private static String details(Coordinates library) {
+        return element("type", library.type())
+                + element("scope", library.isForMain() ? "compile" : "test")
+                + element("classifier", library.classifier())
+                + "<exclusions>%s</exclusions>".formatted(xml(library.exclusions(), "exclusion", _ -> ""));
+    }
+
+    private static String element(String name, String text) {
+        return text.isEmpty()
+                ? ""
+                : "<%s>%s</%1$s>".formatted(name, text.replace("&", "&amp;").replaceAll("[<>$]", "_"));
+    }
+}

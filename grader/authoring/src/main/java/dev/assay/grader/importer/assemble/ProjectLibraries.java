@@ -1,0 +1,122 @@
+package dev.assay.grader.importer.assemble;
+
+import dev.assay.grader.importer.description.Coordinates;
+import dev.assay.grader.importer.description.Field;
+import dev.assay.grader.importer.description.Jar;
+import dev.assay.grader.importer.description.ProjectDescription;
+import dev.assay.grader.importer.files.FileTree;
+import dev.assay.grader.importer.files.JavaFile;
+import dev.assay.grader.importer.files.Notes;
+import dev.assay.grader.junit.TestLibraries;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.ProjectSettings;
+import dev.assay.grader.pack.JUnitBuild;
+import dev.assay.grader.pack.JUnitSources;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.zip.ZipFile;
+
+/** Gives a lab the libraries and system properties that its project's build declares. */
+public final class ProjectLibraries {
+    private final Installation program;
+    private final ProjectDescription description;
+
+    /** The file names of the jars that the main code is compiled against. */
+    private final Set<Path> forMain = new HashSet<>();
+
+    public ProjectLibraries(Installation program, ProjectDescription description) {
+        this.program = program;
+        this.description = description;
+    }
+
+    public JUnitSources addTo(JUnitSources sources, Path scratch, List<String> notes) throws IOException {
+        List<String> ignored =
+                description.all(Field.IGNORED).stream().distinct().sorted().toList();
+        if (!ignored.isEmpty()) {
+            notes.add("These settings of the project's build were ignored: " + Notes.list(ignored));
+        }
+        List<Path> jars = new ArrayList<>(sources.libraries());
+        List<Coordinates> dependencies = new ArrayList<>(description.all(Field.DEPENDENCIES));
+        FileTree.jars(description.all(Field.JARS).stream()
+                        .filter(Jar::isForMain)
+                        .map(Jar::path)
+                        .toList())
+                .forEach(jar -> forMain.add(jar.getFileName()));
+        // JUnit 6's suite engine fails on JUnit 5.
+        if (jars.removeIf(jar -> jar.getFileName().toString().matches("junit-platform-(suite|console)[a-z-]*6\\..*"))) {
+            dependencies.add(new Coordinates("org.junit.platform", "junit-platform-suite", "6.0"));
+        }
+        new MavenDependencies(program, scratch, description.settings(Field.REPOSITORIES), notes)
+                .resolve(dependencies, description.all(Field.PLATFORMS))
+                .forEach((jar, isMain) -> {
+                    jars.add(jar);
+                    forMain.addAll(isMain ? List.of(jar.getFileName()) : List.of());
+                });
+        List<String> solution = JavaFile.of(sources.reference()).stream()
+                .flatMap(file -> file.types().stream())
+                .toList();
+        return sources.with(
+                SolutionInJars.removeFrom(jars.stream().distinct().toList(), solution, scratch, notes),
+                sources.setup()
+                        .with(new ProjectSettings(
+                                new TreeMap<>(description.settings(Field.PROPERTIES)),
+                                List.of(),
+                                sources.setup().project().usesTestLibraries(),
+                                List.of())));
+    }
+
+    /** Lets submissions compile against the libraries of the main code that the solution does not use. */
+    public JUnitSources withMainLibraries(JUnitSources sources, JUnitBuild built, List<String> notes)
+            throws IOException {
+        List<String> unused = new ArrayList<>();
+        boolean declaresTestLibrary = description.all(Field.DEPENDENCIES).stream()
+                .anyMatch(one -> one.isForMain() && MavenDependencies.isBundled(one));
+        for (Path jar : sources.libraries()) {
+            if (!forMain.contains(jar.getFileName())) {
+                continue;
+            }
+            List<String> classes = classes(jar);
+            // An IDE declares every jar for all code, even one that only hidden tests may see.
+            boolean isSecret = !JUnitSources.isDependency(jar)
+                    && !Collections.disjoint(built.hiddenTests().classes().keySet(), classes)
+                    && Collections.disjoint(built.publicTests().classes().keySet(), classes);
+            if (classes.stream().anyMatch(TestLibraries.FRAMEWORK_CLASS.asMatchPredicate())) {
+                declaresTestLibrary = true;
+            } else if (!isSecret
+                    && !classes.stream().allMatch(name -> built.libraries().containsKey(name + ".class"))) {
+                unused.add(jar.getFileName().toString());
+            }
+        }
+        if (!unused.isEmpty()) {
+            notes.add(
+                    "Submissions also compile against these libraries of the build, which the solution does not use. To let students call them, add their packages to `libraryClasses` in lab.json: "
+                            + Notes.list(unused));
+        }
+        boolean usesTestLibraries =
+                declaresTestLibrary || sources.setup().project().usesTestLibraries();
+        return sources.with(
+                sources.libraries(),
+                sources.setup()
+                        .with(new ProjectSettings(
+                                new TreeMap<>(description.settings(Field.PROPERTIES)),
+                                List.of(),
+                                usesTestLibraries,
+                                unused)));
+    }
+
+    private static List<String> classes(Path jar) throws IOException {
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            return zip.stream()
+                    .map(entry -> entry.getName())
+                    .filter(name -> name.endsWith(".class") && !name.endsWith("module-info.class"))
+                    .map(name -> name.replace(".class", ""))
+                    .toList();
+        }
+    }
+}

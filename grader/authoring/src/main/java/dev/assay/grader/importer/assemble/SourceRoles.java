@@ -1,0 +1,347 @@
+package dev.assay.grader.importer.assemble;
+
+import dev.assay.grader.importer.description.Field;
+import dev.assay.grader.importer.description.Jar;
+import dev.assay.grader.importer.description.ProjectDescription;
+import dev.assay.grader.importer.description.Surefire;
+import dev.assay.grader.importer.files.EarlierImport;
+import dev.assay.grader.importer.files.FileTree;
+import dev.assay.grader.importer.files.Globs;
+import dev.assay.grader.importer.files.JavaFile;
+import dev.assay.grader.importer.files.Notes;
+import dev.assay.grader.importer.files.ProjectFiles;
+import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.JUnitSetup;
+import dev.assay.grader.lab.ProjectSettings;
+import dev.assay.grader.pack.JUnitSources;
+import dev.assay.grader.pack.JUnitSources.Source;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Decides which files of a project are the solution, the starter code, the public tests and the hidden tests. */
+public final class SourceRoles {
+    private final ProjectDescription description;
+    private final ProjectFiles project;
+    private final Surefire surefire;
+    private final EarlierImport earlier;
+    private final List<String> notes;
+
+    /** What an instructor should know about the decisions is added to {@code notes}. */
+    public SourceRoles(
+            ProjectDescription description,
+            ProjectFiles project,
+            Surefire surefire,
+            EarlierImport earlier,
+            List<String> notes) {
+        this.surefire = surefire;
+        this.earlier = earlier;
+        this.description = description;
+        this.project = project;
+        this.notes = notes;
+    }
+
+    /**
+     * The sources of the lab, without resources.
+     *
+     * @throws InvalidLab if the project has no tests or no solution, or the options do not fit it
+     */
+    public JUnitSources sources() throws IOException {
+        Optional<Path> solutionFolder = description.one(Field.SOLUTION);
+        List<Path> apart = Stream.of(solutionFolder, description.one(Field.STARTER))
+                .flatMap(Optional::stream)
+                .filter(folder -> !project.root().startsWith(folder))
+                .toList();
+        // The other sources of a contest package are wrong solutions and validators, not starter code.
+        boolean isContest = description.one(Field.CASES).isPresent()
+                && solutionFolder
+                        .filter(folder -> folder.endsWith("submissions/accepted"))
+                        .isPresent();
+        List<JavaFile> all = isContest ? List.of() : project.sources(apart);
+        List<JavaFile> further = notDeclaredIn(all, project.otherSourceSets());
+        List<JavaFile> fixtures = JavaFile.usedBy(all, further);
+        all = concat(all, fixtures);
+        further = JavaFile.without(further, fixtures);
+        if (!description.all(Field.TESTS).isEmpty() || all.stream().noneMatch(JavaFile::declaresTests)) {
+            all = concat(all, further);
+        } else if (!further.isEmpty()) {
+            notes.add("Warning: these tests are outside src/test/java. They are imported only if --tests selects them: "
+                    + Notes.places(further));
+        }
+        List<JavaFile> shared = JavaFile.usedBy(all, notDeclaredIn(all, project.shared()));
+        List<JavaFile> forTesting = forTesting(concat(all, shared));
+        List<JavaFile> main = JavaFile.without(all, forTesting);
+        List<JavaFile> tests = JavaFile.without(selectedTests(forTesting), shared);
+        List<JavaFile> solution = main;
+        List<JavaFile> starter = List.of();
+        if (solutionFolder.isPresent()) {
+            List<JavaFile> own = project.programIn(solutionFolder.get());
+            List<JavaFile> others = notDeclaredIn(own, main);
+            List<JavaFile> needed = JavaFile.usedBy(own, others);
+            if (!tests.isEmpty() && tests.stream().noneMatch(project::isInTestFolder)) {
+                // Without a folder for tests, a class that only the tests use is their helper, not starter code.
+                forTesting = concat(forTesting, JavaFile.without(others, needed));
+                starter = JavaFile.without(main, forTesting);
+            } else {
+                needed = JavaFile.usedBy(concat(own, concat(tests, JavaFile.usedBy(tests, forTesting))), others);
+                starter = main;
+            }
+            solution = concat(own, needed);
+            if (description.one(Field.CASES).isPresent()
+                    && solution.stream().allMatch(file -> file.mainClasses().isEmpty())) {
+                // The main class is part of the starter code.
+                List<JavaFile> rest = JavaFile.without(others, needed);
+                solution = concat(solution, rest);
+                starter = concat(JavaFile.without(starter, rest), rest);
+                forTesting = JavaFile.without(forTesting, rest);
+            }
+        }
+        if (description.one(Field.STARTER).isPresent()) {
+            starter = project.programIn(description.one(Field.STARTER).get());
+        }
+        List<JavaFile> sharedCode = JavaFile.usedBy(solution, shared);
+        solution = concat(solution, sharedCode);
+        forTesting = concat(JavaFile.without(forTesting, shared), JavaFile.without(shared, sharedCode));
+        Globs suppliedGlobs = new Globs("--supplied", description.all(Field.SUPPLIED));
+        suppliedGlobs.requireEachToSelect(concat(solution, starter), List.of());
+        solution = concat(
+                solution,
+                notDeclaredIn(solution, starter).stream()
+                        .filter(suppliedGlobs::select)
+                        .toList());
+        List<JavaFile> helpers = JavaFile.usedBy(tests, JavaFile.without(forTesting, tests));
+        if (description.all(Field.TESTS).isEmpty()) {
+            List<JavaFile> unused = JavaFile.without(forTesting, concat(tests, helpers));
+            List<JavaFile> unselected =
+                    unused.stream().filter(JavaFile::declaresTests).toList();
+            if (!unselected.isEmpty()) {
+                notes.add(
+                        "Left out, because Maven's Surefire would not run them. To import them, name all tests with --tests: "
+                                + Notes.places(unselected));
+            }
+            unused = JavaFile.without(unused, unselected);
+            if (!unused.isEmpty()) {
+                notes.add("Left out, because no test uses them: " + Notes.places(unused));
+            }
+        } else if (description.one(Field.CASES).isEmpty()) {
+            List<JavaFile> used = JavaFile.usedBy(concat(tests, helpers), solution);
+            starter = notDeclaredIn(JavaFile.without(solution, used), starter);
+            solution = used;
+        }
+        if (solution.isEmpty()) {
+            throw new InvalidLab(List.of(
+                    "%s has tests, but no solution; name its folder with --solution".formatted(description.named())));
+        }
+        requireDistinct(concat(solution, concat(tests, helpers)));
+        List<JavaFile> supplied = solution.stream()
+                .filter(file -> sharedCode.contains(file)
+                        || suppliedGlobs.select(file)
+                        || earlier.supplied().contains(file.source().path()))
+                .toList();
+        for (JavaFile file : supplied) {
+            if (file.source().text().contains(JUnitSources.SOLUTION_MARK)) {
+                throw new InvalidLab(List.of("%s has a part for students to write, so it cannot be --supplied"
+                        .formatted(file.source().place())));
+            }
+        }
+        List<Source> skeleton =
+                new ArrayList<>(starter(JavaFile.without(solution, supplied), notDeclaredIn(supplied, starter)));
+        if (!supplied.isEmpty()) {
+            notes.add("Students get these files whole, and grading uses the course's copy: " + Notes.places(supplied));
+            skeleton.addAll(skeleton.isEmpty() ? List.of() : JavaFile.sources(supplied));
+        }
+        List<JavaFile> selfTesting = solution.stream()
+                .filter(file -> file.usesTestLibrary() && file.declaresTests())
+                .toList();
+        if (!selfTesting.isEmpty()) {
+            notes.add("The tests inside these files of the solution get no points, because students could change them: "
+                    + Notes.places(selfTesting));
+        }
+        Split split = split(tests, helpers);
+        return new JUnitSources(
+                JavaFile.sources(solution),
+                skeleton,
+                split.open(),
+                split.hidden(),
+                FileTree.jars(
+                        description.all(Field.JARS).stream().map(Jar::path).toList()),
+                new JUnitSetup(
+                                JUnitSetup.DEFAULT.runtime(),
+                                0,
+                                supplied.stream()
+                                        .map(file -> file.source().path())
+                                        .toList(),
+                                List.of())
+                        .with(new ProjectSettings(
+                                new TreeMap<>(),
+                                List.of(),
+                                solution.stream().anyMatch(JavaFile::usesTestLibrary),
+                                List.of())));
+    }
+
+    private record Split(JUnitSources.Tests open, JUnitSources.Tests hidden) {}
+
+    /** The files in the folders for tests, and the tests outside them. What a file imports does not decide this. */
+    private List<JavaFile> forTesting(List<JavaFile> all) {
+        return JavaFile.withSubclasses(
+                all.stream()
+                        .filter(file -> project.isInTestFolder(file)
+                                || all.stream().anyMatch(file::extendsTestIn)
+                                || (file.isTestCode() && !isTested(file, all)))
+                        .toList(),
+                all);
+    }
+
+    /** A class may check itself with a test method, and still be what other code uses. */
+    private boolean isTested(JavaFile file, List<JavaFile> all) {
+        boolean hasTestFolder = all.stream().anyMatch(project::isInTestFolder);
+        return file.declaresTests()
+                && (hasTestFolder || !file.isNamedLikeTest())
+                && all.stream()
+                        .filter(other -> !other.equals(file) && !(other.isTestCode() && !other.declaresTests()))
+                        .filter(other -> !hasTestFolder || project.isInTestFolder(other) || !other.isTestCode())
+                        .anyMatch(other -> other.uses(file) && !other.inheritsFrom(file));
+    }
+
+    /** The project has tests, but Surefire's patterns match none of them. */
+    public static final class NoneSelected extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
+    /** The files that declare or inherit tests, as far as {@code --tests} or else Surefire selects them. */
+    private List<JavaFile> selectedTests(List<JavaFile> candidates) {
+        // A class may also inherit its tests from a library, or mark them with a library's annotation.
+        List<JavaFile> found = JavaFile.withSubclasses(
+                candidates.stream()
+                        .filter(file ->
+                                file.declaresTests() || file.source().path().matches(".*Tests?\\.java"))
+                        .toList(),
+                candidates);
+        if (found.isEmpty()
+                && description.one(Field.CASES).isPresent()
+                && description.all(Field.TESTS).isEmpty()) {
+            return found;
+        }
+        if (found.isEmpty()) {
+            throw new InvalidLab(
+                    List.of(("%s has no JUnit tests. Assay looks for methods with @Test in src/test/java, or"
+                                    + " in all sources if the project has no src/main/java. To grade by input and output files, add --cases DIR")
+                            .formatted(description.named())));
+        }
+        Globs wanted = new Globs("--tests", description.all(Field.TESTS));
+        wanted.requireEachToSelect(found, List.of());
+        boolean needsTestFolder =
+                !surefire.equals(Surefire.ALL) && found.stream().anyMatch(project::isInTestFolder);
+        List<JavaFile> selected = found.stream()
+                .filter(file -> wanted.isEmpty()
+                        ? file.types().stream().anyMatch(surefire::selects)
+                                && (!needsTestFolder || project.isInTestFolder(file))
+                        : wanted.select(file))
+                .toList();
+        if (selected.isEmpty()) {
+            throw new NoneSelected();
+        }
+        return selected;
+    }
+
+    private List<Source> starter(List<JavaFile> solution, List<JavaFile> found) {
+        if (solution.isEmpty()) {
+            return List.of();
+        }
+        List<Source> reference = JavaFile.sources(solution);
+        List<Source> starter = JavaFile.sources(found);
+        boolean isSolution = reference.stream()
+                .allMatch(source ->
+                        starter.stream().anyMatch(start -> start.text().equals(source.text())));
+        if (!starter.isEmpty() && !isSolution) {
+            requireDistinct(found);
+            return starter;
+        }
+        List<JavaFile> unmarked = solution.stream()
+                .filter(file -> !file.source().text().contains(JUnitSources.SOLUTION_MARK))
+                .toList();
+        if (unmarked.size() < solution.size()) {
+            if (!unmarked.isEmpty()) {
+                notes.add("Students get these files of the solution in full, because they have no %s: %s"
+                        .formatted(JUnitSources.SOLUTION_MARK, Notes.places(unmarked)));
+            }
+            return List.of();
+        }
+        notes.add("The project has no starter code, so the skeleton is the solution without method bodies and private"
+                + " members. Its comments are kept; review them. Students have to write all of these files. If the course"
+                + " provides one, repeat the import with --update --supplied NAME: " + Notes.places(solution));
+        return Stubs.of(reference);
+    }
+
+    private Split split(List<JavaFile> tests, List<JavaFile> helpers) {
+        Globs globs = new Globs("--hidden", description.all(Field.HIDDEN));
+        List<JavaFile> all = concat(tests, helpers);
+        // This finds most typing errors at once. Which of the other files the lab has is known only later.
+        List<String> files = Stream.concat(project.contents().keySet().stream(), project.casePaths().stream())
+                .toList();
+        globs.requireEachToSelect(all, files);
+        Globs published = new Globs("--public", description.all(Field.PUBLIC));
+        published.requireEachToSelect(all, files);
+        List<JavaFile> invisible = tests.stream()
+                .filter(file -> earlier.hid(file).orElse(file.hasGradedTests())
+                        && !globs.select(file)
+                        && !published.select(file))
+                .toList();
+        if (!invisible.isEmpty()) {
+            notes.add("Hidden, because they have @GradedTest or were hidden before; --public GLOB publishes them: "
+                    + Notes.places(invisible));
+        }
+        // A suite that lists such classes is hidden with them.
+        List<JavaFile> dependent = tests.stream()
+                .filter(file -> !published.select(file) && earlier.hid(file).isEmpty())
+                .filter(file -> !JavaFile.usedBy(List.of(file), invisible).isEmpty())
+                .toList();
+        List<JavaFile> secret = concat(
+                concat(invisible, dependent), all.stream().filter(globs::select).toList());
+        List<JavaFile> openTests = JavaFile.without(tests, secret);
+        List<JavaFile> openHelpers = JavaFile.usedBy(openTests, JavaFile.without(all, openTests));
+        List<JavaFile> leaked = openHelpers.stream().filter(secret::contains).toList();
+        if (!leaked.isEmpty()) {
+            throw new InvalidLab(
+                    List.of(("public tests use %s, which would be hidden; hide those tests too, or move what"
+                                    + " they share into a public file")
+                            .formatted(Notes.places(leaked))));
+        }
+        List<JavaFile> open = concat(openTests, openHelpers);
+        List<JavaFile> hidden = JavaFile.without(all, open);
+        if (!openHelpers.isEmpty()) {
+            notes.add("Students get these files with the public tests: " + Notes.places(openHelpers));
+        }
+        return new Split(
+                new JUnitSources.Tests(JavaFile.sources(open), new TreeMap<>()),
+                new JUnitSources.Tests(JavaFile.sources(hidden), new TreeMap<>()));
+    }
+
+    private static void requireDistinct(List<JavaFile> files) {
+        Map<String, JavaFile> byPath = new HashMap<>();
+        for (JavaFile file : files) {
+            JavaFile other = byPath.putIfAbsent(file.source().path(), file);
+            if (other != null) {
+                throw new InvalidLab(List.of(("%s and %s are the same class. If they are the solution and the starter"
+                                + " code, name their folders with --solution and --starter")
+                        .formatted(other.source().place(), file.source().place())));
+            }
+        }
+    }
+
+    private static List<JavaFile> notDeclaredIn(List<JavaFile> program, List<JavaFile> files) {
+        return files.stream()
+                .filter(file -> program.stream().noneMatch(file::declaresSameTypeAs))
+                .toList();
+    }
+
+    private static List<JavaFile> concat(List<JavaFile> first, List<JavaFile> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
+    }
+}

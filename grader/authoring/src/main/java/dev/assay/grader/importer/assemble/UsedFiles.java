@@ -1,0 +1,114 @@
+package dev.assay.grader.importer.assemble;
+
+import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.grader.importer.description.Field;
+import dev.assay.grader.importer.description.ProjectDescription;
+import dev.assay.grader.importer.files.EarlierImport;
+import dev.assay.grader.importer.files.Globs;
+import dev.assay.grader.importer.files.JavaFile;
+import dev.assay.grader.importer.files.Notes;
+import dev.assay.grader.importer.files.ProjectFiles;
+import dev.assay.grader.lab.LabManifest.Visibility;
+import dev.assay.grader.lab.ProjectSettings;
+import dev.assay.grader.pack.JUnitBuild;
+import dev.assay.grader.pack.JUnitSources;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The files of a project that its tests need.
+ *
+ * @param users whether public tests need a file, or only hidden ones. The keys are paths of resources; those of the
+ *     working folder start with {@link ExaminationOrder#WORKING_FILE}, and end with a slash for a folder.
+ * @param sourceFolders where tests read the solution's sources
+ */
+public record UsedFiles(Map<String, Visibility> users, List<String> sourceFolders) {
+    /** The lab with these files, and with the project's other resources as far as there is room. */
+    public JUnitSources addTo(
+            JUnitSources lab,
+            ProjectFiles project,
+            ProjectDescription description,
+            EarlierImport earlier,
+            List<String> notes)
+            throws IOException {
+        SortedMap<String, Path> files = project.resources(users::containsKey);
+        project.contents().forEach((path, file) -> {
+            String key = ExaminationOrder.WORKING_FILE + path;
+            if (users.containsKey(key)
+                    && !(path.endsWith("/") && users.keySet().stream().anyMatch(other -> fills(other, key)))) {
+                files.put(key, file);
+            }
+        });
+        Globs hidden = new Globs("--hidden", description.all(Field.HIDDEN));
+        Globs published = new Globs("--public", description.all(Field.PUBLIC));
+        List<JavaFile> tests =
+                JavaFile.of(Stream.concat(lab.publicTests().sources().stream(), lab.hiddenTests().sources().stream())
+                        .toList());
+        List<String> known = Stream.of(
+                        files.values().stream().map(project::pathOf),
+                        project.contents().keySet().stream().filter(project::isTestSource),
+                        project.casePaths().stream())
+                .flatMap(paths -> paths)
+                .toList();
+        hidden.requireEachToSelect(tests, known);
+        published.requireEachToSelect(tests, known);
+        Visibility ofUnused = lab.hiddenTests().sources().isEmpty() ? Visibility.PUBLIC : Visibility.HIDDEN;
+        SortedMap<String, byte[]> open = new TreeMap<>();
+        SortedMap<String, byte[]> secret = new TreeMap<>();
+        List<String> tooLarge = new ArrayList<>();
+        long room = JUnitBuild.MAX_RESOURCE_BYTES;
+        for (String key : files.keySet().stream()
+                .sorted(Comparator.comparing((String one) -> !users.containsKey(one))
+                        .thenComparingLong(one -> files.get(one).toFile().length()))
+                .toList()) {
+            boolean isFolder = key.endsWith("/");
+            room -= isFolder ? 0 : Files.size(files.get(key));
+            if (room < 0 && !isFolder) {
+                tooLarge.add(key.replace(ExaminationOrder.WORKING_FILE, ""));
+                continue;
+            }
+            String path = project.pathOf(files.get(key));
+            // A submission may read the program's own resources at other times than the solution does.
+            boolean isForHidden =
+                    users.getOrDefault(key, ofUnused) == Visibility.HIDDEN && !path.startsWith("src/main/resources/");
+            boolean isHidden = hidden.select(path)
+                    || (!published.select(path) && earlier.isHidden().getOrDefault(key, isForHidden));
+            (isHidden ? secret : open)
+                    .put(
+                            isFolder ? key + ExaminationOrder.FOLDER_MARK : key,
+                            isFolder ? new byte[0] : Files.readAllBytes(files.get(key)));
+        }
+        if (!tooLarge.isEmpty()) {
+            notes.add("Left out, because a lab's files may take only %d MB: %s"
+                    .formatted(JUnitBuild.MAX_RESOURCE_BYTES >> 20, Notes.list(tooLarge)));
+        }
+        ProjectSettings settings = lab.setup().project();
+        return new JUnitSources(
+                lab.reference(),
+                lab.starter(),
+                new JUnitSources.Tests(lab.publicTests().sources(), open),
+                new JUnitSources.Tests(lab.hiddenTests().sources(), secret),
+                lab.libraries(),
+                lab.setup()
+                        .with(new ProjectSettings(
+                                settings.properties(),
+                                sourceFolders,
+                                settings.usesTestLibraries(),
+                                settings.mainLibraries())));
+    }
+
+    /** Whether a folder exists anyway because of another entry. */
+    private boolean fills(String other, String folder) {
+        return other.startsWith(folder)
+                && !other.equals(folder)
+                && (users.get(other) == Visibility.PUBLIC || users.get(folder) == Visibility.HIDDEN);
+    }
+}

@@ -1,0 +1,113 @@
+package dev.assay.grader.importer.description;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Everything that an import knows about a project: its folders, their roles, its libraries, and where each value came from.
+ *
+ * @param named the folder as the instructor has named it, for messages
+ * @param root the real path of the project, which is that folder or inside it
+ */
+public record ProjectDescription(Path named, Path root, List<Entry<?>> entries) {
+    /**
+     * One value of a field.
+     *
+     * @param origin the file, option or convention that it comes from
+     */
+    public record Entry<T>(Field<T> field, T value, String origin) {}
+
+    public ProjectDescription {
+        entries = List.copyOf(entries);
+    }
+
+    /** The values of a field, in the order in which they were added. */
+    public <T> List<T> all(Field<T> field) {
+        return entries.stream()
+                .filter(entry -> entry.field().equals(field))
+                .map(entry -> field.type().cast(entry.value()))
+                .toList();
+    }
+
+    /** The value of a field that can have only one. A later value overrides an earlier one. */
+    public <T> Optional<T> one(Field<T> field) {
+        return all(field).stream().reduce((_, later) -> later);
+    }
+
+    /** Whether a switch is on. */
+    public boolean is(Field<Boolean> field) {
+        return one(field).orElse(false);
+    }
+
+    /** The settings in a field, by name. The first value of a name counts. */
+    public Map<String, String> settings(Field<Setting> field) {
+        Map<String, String> settings = new LinkedHashMap<>();
+        all(field).forEach(one -> settings.putIfAbsent(one.name(), one.value()));
+        return settings;
+    }
+
+    /** This description, followed by the values of another one. */
+    public ProjectDescription plus(ProjectDescription other) {
+        return new ProjectDescription(
+                named,
+                root,
+                Stream.concat(entries.stream(), other.entries.stream()).toList());
+    }
+
+    /** This description with only the entries that pass a test. */
+    public ProjectDescription filter(Predicate<Entry<?>> test) {
+        return new ProjectDescription(named, root, entries.stream().filter(test).toList());
+    }
+
+    /** Collects the values that one reader finds. Readers do not share builders. */
+    public static final class Builder {
+        private final Path root;
+        private final List<Entry<?>> entries = new ArrayList<>();
+        private String origin;
+
+        /** Starts an empty description, whose first values come from {@code origin}. */
+        public Builder(Path root, String origin) {
+            this.root = root;
+            this.origin = origin;
+        }
+
+        /** Sets the origin of the values that follow. */
+        public Builder from(String next) {
+            origin = next;
+            return this;
+        }
+
+        public <T> void add(Field<T> field, T value) {
+            entries.add(new Entry<>(field, value, origin));
+        }
+
+        public <T> void addAll(Field<T> field, Collection<T> values) {
+            values.forEach(value -> add(field, value));
+        }
+
+        /** Replaces the values of a field. */
+        public <T> void set(Field<T> field, Collection<T> values) {
+            entries.removeIf(entry -> entry.field().equals(field));
+            addAll(field, values);
+        }
+
+        /** Changes the values of a field, and keeps their origins. */
+        public <T> void update(Field<T> field, UnaryOperator<T> change) {
+            entries.replaceAll(entry -> entry.field().equals(field)
+                    ? new Entry<>(field, change.apply(field.type().cast(entry.value())), entry.origin())
+                    : entry);
+        }
+
+        public ProjectDescription build() {
+            return new ProjectDescription(root, root, entries);
+        }
+    }
+}

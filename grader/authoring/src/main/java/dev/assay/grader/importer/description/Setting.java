@@ -1,0 +1,4 @@
+package dev.assay.grader.importer.description;
+
+/** A named value, such as a system property. */
+public record Setting(String name, String value) {}

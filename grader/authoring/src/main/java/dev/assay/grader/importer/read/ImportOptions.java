@@ -1,0 +1,63 @@
+package dev.assay.grader.importer.read;
+
+import dev.assay.grader.importer.description.CaseOptions;
+import dev.assay.grader.importer.description.Coordinates;
+import dev.assay.grader.importer.description.Field;
+import dev.assay.grader.importer.description.Jar;
+import dev.assay.grader.importer.description.ProjectDescription;
+import dev.assay.grader.lab.JUnitRuntime;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What an instructor says about a project to import.
+ *
+ * @param solution the folder of the solution, if it is not the project's main source folder
+ * @param starter the folder of the starter code
+ * @param hidden globs for the test files that students do not get
+ * @param tests globs for the only test files to import; empty for all
+ * @param libraries jars that the tests use, or folders of such jars
+ * @param skipsFailing whether tests that the solution does not pass are left out, instead of stopping the import
+ * @param dependencies Maven coordinates of further libraries
+ * @param shared folders with the sources of other modules
+ * @param supplied globs for the sources that belong to the course
+ * @param published globs for test files that students get although they would be hidden by default
+ * @param runtime empty to let the import choose
+ * @param cases empty if the project has only JUnit tests
+ */
+public record ImportOptions(
+        Path project,
+        Optional<Path> solution,
+        Optional<Path> starter,
+        List<String> hidden,
+        List<String> tests,
+        List<Path> libraries,
+        boolean skipsFailing,
+        List<String> dependencies,
+        List<Path> shared,
+        List<String> supplied,
+        List<String> published,
+        Optional<JUnitRuntime> runtime,
+        Optional<CaseOptions> cases) {
+    /** What the options say about the project in {@code root}, apart from its cases. */
+    ProjectDescription describe(Path root) {
+        var found = new ProjectDescription.Builder(root, "the command line");
+        solution.ifPresent(folder -> found.add(Field.SOLUTION, folder));
+        starter.ifPresent(folder -> found.add(Field.STARTER, folder));
+        runtime.ifPresent(chosen -> found.add(Field.RUNTIME, chosen));
+        found.addAll(Field.HIDDEN, hidden);
+        found.addAll(Field.TESTS, tests);
+        found.addAll(Field.SHARED, shared);
+        found.addAll(Field.SUPPLIED, supplied);
+        found.addAll(Field.PUBLIC, published);
+        libraries.forEach(path -> found.add(Field.JARS, new Jar(path, false)));
+        dependencies.stream()
+                .map(text -> text.split(":", 3))
+                .forEach(parts -> found.add(Field.DEPENDENCIES, new Coordinates(parts[0], parts[1], parts[2])));
+        if (skipsFailing) {
+            found.add(Field.SKIP_FAILING, true);
+        }
+        return found.build();
+    }
+}

@@ -1,0 +1,98 @@
+package dev.assay.grader.importer.read;
+
+import dev.assay.grader.importer.description.Coordinates;
+import dev.assay.grader.importer.description.Field;
+import dev.assay.grader.importer.description.Jar;
+import dev.assay.grader.importer.description.ProjectDescription;
+import dev.assay.grader.importer.files.FileTree;
+import dev.assay.grader.lab.InvalidLab;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Combines what the readers say about a project and its modules into one description. No build is run. */
+public final class ProjectReader {
+    /** What a project gets from the modules that it depends on. */
+    private static final Set<Field<?>> INHERITED = Set.of(
+            Field.SHARED,
+            Field.DEPENDENCIES,
+            Field.JARS,
+            Field.REPOSITORIES,
+            Field.PLATFORMS,
+            Field.PROCESSORS,
+            Field.UNREAD);
+
+    private ProjectReader() {}
+
+    /**
+     * Describes the project that the options name.
+     *
+     * @throws InvalidLab if the folder contains several projects, or a pom is not well-formed
+     */
+    public static ProjectDescription read(ImportOptions options) throws IOException {
+        Path root = ProjectRoot.in(options.project());
+        ProjectDescription stated = options.describe(root).plus(CaseFolder.read(root, options));
+        // Options take precedence: the first jar on the class path counts, but the last declaration of a dependency.
+        return PlainFolder.complete(new ProjectDescription(options.project(), root, List.of())
+                .plus(stated.filter(entry -> !entry.field().equals(Field.DEPENDENCIES)))
+                .plus(PlainFolder.read(root))
+                .plus(build(root))
+                .plus(stated.filter(entry -> entry.field().equals(Field.DEPENDENCIES))));
+    }
+
+    /** What the build files declare. */
+    static ProjectDescription build(Path root) throws IOException {
+        ProjectDescription all = withModules(root, new HashSet<>(Set.of(root)));
+        var found = new ProjectDescription.Builder(root, "the build");
+        all.all(Field.JARS).stream()
+                .map(Jar::path)
+                .filter(path -> !Files.exists(path)
+                        && path.toString().matches("(?!.*(junit|hamcrest|opentest4j|apiguardian)[^/]*$).*\\.jar"))
+                .forEach(path -> found.add(Field.UNREAD, "%s, which does not exist".formatted(path)));
+        if (all.all(Field.MAIN_SOURCES).isEmpty()) {
+            found.from("a module, because the project has only tests")
+                    .addAll(Field.MAIN_SOURCES, all.all(Field.SHARED));
+        }
+        return all.filter(entry -> !(entry.value() instanceof Jar jar) || Files.exists(jar.path()))
+                .plus(found.build());
+    }
+
+    private static ProjectDescription withModules(Path project, Set<Path> seen) throws IOException {
+        ProjectDescription own = declared(project);
+        ProjectDescription all = own.filter(entry -> !entry.field().equals(Field.MODULES));
+        for (Path module : own.all(Field.MODULES)) {
+            if (Files.isDirectory(module) && seen.add(module)) {
+                all = all.plus(exported(withModules(module, seen), "module " + FileTree.relative(project, module)));
+            }
+        }
+        return all;
+    }
+
+    private static ProjectDescription declared(Path project) throws IOException {
+        if (Files.exists(project.resolve("pom.xml"))) {
+            return MavenPoms.read(project);
+        }
+        ProjectDescription gradle = GradleBuild.read(project);
+        // An IDE's files only mirror a build that declares libraries, and may be out of date.
+        return gradle.all(Field.DEPENDENCIES).isEmpty() ? gradle.plus(IdeFiles.read(project)) : gradle;
+    }
+
+    private static ProjectDescription exported(ProjectDescription module, String origin) {
+        var found = new ProjectDescription.Builder(module.root(), origin);
+        List<Path> main = module.all(Field.MAIN_SOURCES);
+        found.addAll(Field.SHARED, main.isEmpty() ? PlainFolder.existing(module.root(), List.of("src")) : main);
+        found.addAll(Field.SHARED, PlainFolder.existing(module.root(), List.of("src/testFixtures/java")));
+        module.entries().stream()
+                .filter(entry -> INHERITED.contains(entry.field()))
+                .filter(entry -> !entry.field().equals(Field.DEPENDENCIES) || ((Coordinates) entry.value()).isForMain())
+                .forEach(entry -> copy(entry, found.from(origin + ", " + entry.origin())));
+        return found.build();
+    }
+
+    private static <T> void copy(ProjectDescription.Entry<T> entry, ProjectDescription.Builder to) {
+        to.add(entry.field(), entry.value());
+    }
+}

@@ -1,0 +1,51 @@
+package dev.assay.grader.importer.read;
+
+import dev.assay.grader.importer.description.Field;
+import dev.assay.grader.importer.description.ProjectDescription;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The folders of a build by source set and kind, such as {@code test/java}. It starts with the standard layout. */
+final class SourceSets {
+    private record Folder(Path path, String origin) {}
+
+    private final Path project;
+    private final Map<String, List<Folder>> folders = new TreeMap<>();
+
+    SourceSets(Path project) {
+        this.project = project;
+        Stream.of("main/java", "main/resources", "test/java", "test/resources")
+                .forEach(kind -> add(PlainFolder.ORIGIN, kind, List.of(project.resolve("src/" + kind)), true));
+    }
+
+    void add(String origin, String kind, List<Path> paths, boolean replaces) {
+        if (replaces) {
+            folders.remove(kind);
+        }
+        paths.forEach(
+                path -> folders.computeIfAbsent(kind, _ -> new ArrayList<>()).add(new Folder(path, origin)));
+    }
+
+    /** The folders that exist. */
+    ProjectDescription describe() {
+        var found = new ProjectDescription.Builder(project, PlainFolder.ORIGIN);
+        folders.forEach((kind, all) -> all.stream()
+                .filter(folder -> Files.isDirectory(folder.path()))
+                .filter(_ -> kind.matches(".*/java|(main|test)/resources"))
+                .forEach(folder -> found.from(folder.origin()).add(field(kind), folder.path())));
+        return found.build();
+    }
+
+    static Field<Path> field(String kind) {
+        return switch (kind) {
+            case "main/java" -> Field.MAIN_SOURCES;
+            case "test/java" -> Field.TEST_SOURCES;
+            default -> kind.endsWith("/java") ? Field.OTHER_SOURCES : Field.RESOURCES;
+        };
+    }
+}

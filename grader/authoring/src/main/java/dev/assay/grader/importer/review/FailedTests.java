@@ -1,0 +1,141 @@
+package dev.assay.grader.importer.review;
+
+import dev.assay.exam.protocol.Measurement;
+import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.importer.files.Notes;
+import dev.assay.grader.importer.trial.PlainResults;
+import dev.assay.grader.importer.trial.ReferenceRun;
+import dev.assay.grader.importer.trial.RuntimeChoice;
+import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.intake.Wording;
+import dev.assay.grader.junit.TestMethod;
+import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.JUnitSetup;
+import dev.assay.grader.lab.LabManifest.Test;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Decides what becomes of the tests that the solution fails, and explains them. */
+public record FailedTests(RuntimeChoice.Tried tried, ReferenceRun run) {
+    private static final int MAX_CAUSES = 4;
+
+    private static final String SANDBOX =
+            "JUnit's run of the unchanged project used Assay's versions of Java and the test"
+                    + " libraries, and not the project's build. Its sandbox has no network, display, environment variables, other"
+                    + " programs or files outside the project, and cannot change a file's permissions or times. A test that needs"
+                    + " one of these may pass in your own build.";
+
+    /** The methods to leave out. Throws {@link InvalidLab} unless they may be skipped. */
+    public List<String> skipped(boolean skipsFailing, List<String> notes) {
+        List<Test> all = List.copyOf(run.failures().keySet());
+        List<Test> optional = all.stream().filter(this::isOptional).toList();
+        List<Test> required = all.stream().filter(test -> !isOptional(test)).toList();
+        int count = run.manifest().tests().size();
+        boolean hasGoals = !run.manifest().goals().isEmpty();
+        boolean hasPointsLeft = run.manifest().tests().stream()
+                .anyMatch(test -> (hasGoals || test.points() > 0) && !all.contains(test));
+        if (!all.isEmpty() && (!hasPointsLeft || (!required.isEmpty() && !skipsFailing))) {
+            throw new InvalidLab(
+                    refusal(hasPointsLeft ? required : all, count, hasPointsLeft ? count - all.size() : 0));
+        }
+        if (!optional.isEmpty()) {
+            notes.add(
+                    "Skipped, because the solution fails them, and they are disabled, conditional or have a false assumption: "
+                            + Notes.list(optional.stream().map(Test::method).toList()));
+        }
+        if (!required.isEmpty()) {
+            notes.add("Skipped %s that the solution fails. See `skipped` in lab.json:\n%s"
+                    .formatted(Wording.count(required.size(), "test"), String.join("\n", causes(required))));
+        }
+        return all.stream().map(Test::method).toList();
+    }
+
+    /** Whether a build would not fail because of this test. */
+    private boolean isOptional(Test test) {
+        return tried.plain()
+                .filter(plain -> plain.skips(test)
+                        || (plain.fails(test)
+                                && tried.candidate().tests.methods().stream()
+                                        .filter(TestMethod::isDisabled)
+                                        .anyMatch(one -> one.method().equals(test.method()))))
+                .isPresent();
+    }
+
+    private List<String> refusal(List<Test> failed, int count, int left) {
+        List<String> causes = causes(failed);
+        List<String> lines = new ArrayList<>(List.of(
+                "The solution fails %d of %s:".formatted(failed.size(), Wording.count(count, "test")),
+                causes.getFirst()));
+        JUnitSetup setup = tried.candidate().sources.setup();
+        String runtime = setup.runtime() == JUnitSetup.DEFAULT.runtime()
+                ? ""
+                : "--runtime " + setup.runtime().word() + " ";
+        lines.add(
+                left > 0
+                        ? "\nFix this, or add %s--skip-failing to import the other %s."
+                                .formatted(runtime, Wording.count(left, "test"))
+                        : "\nNo test with points passes, so there is nothing to import until you fix this.");
+        failed.stream()
+                .filter(test -> !tried.failsPlainly(test))
+                .map(run.failures()::get)
+                .filter(outcome ->
+                        outcome.rule().equals("FORBIDDEN") && !outcome.file().isEmpty())
+                .map(Outcome::file)
+                .filter(_ -> tried.candidate().sources.testedClasses().size() > 1)
+                .filter(_ -> !setup.project().allowsExit())
+                .findFirst()
+                .ifPresent(file -> lines.add(
+                        "If the course wrote %s, add --runtime standard --supplied %1$s instead. Its code is then trusted."
+                                .formatted(file)));
+        if (causes.size() > 1) {
+            lines.add("\nOther causes:");
+            lines.addAll(causes.subList(1, Math.min(causes.size(), MAX_CAUSES)));
+        }
+        if (causes.size() > MAX_CAUSES) {
+            lines.add("and %d more".formatted(causes.size() - MAX_CAUSES));
+        }
+        if (failed.stream().anyMatch(tried::failsPlainly)) {
+            lines.add("\n" + SANDBOX);
+        }
+        return lines;
+    }
+
+    /** Each cause with its tests, the most frequent one first. */
+    private List<String> causes(List<Test> failed) {
+        Map<String, List<String>> methods = failed.stream()
+                .collect(Collectors.groupingBy(
+                        test -> tried.candidate()
+                                        .explanations
+                                        .getOrDefault(
+                                                test.method(),
+                                                tried.explanation(run.failures().get(test)))
+                                + comparison(test),
+                        LinkedHashMap::new,
+                        Collectors.mapping(Test::method, Collectors.toList())));
+        return methods.keySet().stream()
+                .sorted(Comparator.comparingInt(cause -> -methods.get(cause).size()))
+                .map(cause -> Notes.list(methods.get(cause)) + "\n    " + cause)
+                .toList();
+    }
+
+    private String comparison(Test test) {
+        PlainResults plain = tried.plain().orElseGet(PlainResults::new);
+        if (plain.fails(test)) {
+            return "\n    This also fails when JUnit runs the unchanged project in the sandbox (%s)."
+                    .formatted(PrintableText.line(
+                            plain.failed.get(PlainResults.key(test.method())).replaceFirst(".*\\.", ""), 100));
+        }
+        // The comparison run measures nothing.
+        if (!plain.passes(test.method()) || run.failures().get(test).rule().equals(Measurement.RULE)) {
+            return "";
+        }
+        return plain.reloads(test)
+                ? "\n    This passes in plain JUnit, where it loads classes again from the class path. A lab's classes"
+                        + " exist only in memory, so no runtime supports that."
+                : "\n    This passes in plain JUnit.";
+    }
+}

@@ -1,0 +1,155 @@
+package dev.assay.grader.importer.review;
+
+import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.grader.importer.assemble.LibraryAccess;
+import dev.assay.grader.importer.cases.CaseTests;
+import dev.assay.grader.importer.files.Notes;
+import dev.assay.grader.importer.trial.Candidate;
+import dev.assay.grader.importer.trial.ReferenceRun;
+import dev.assay.grader.importer.trial.RuntimeChoice;
+import dev.assay.grader.intake.Wording;
+import dev.assay.grader.junit.TestMethod;
+import dev.assay.grader.lab.Capability;
+import dev.assay.grader.lab.JUnitRuntime;
+import dev.assay.grader.pack.JUnitSources.Source;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** What an instructor should know about a lab before publishing it. */
+public record ImportReview(RuntimeChoice.Tried tried, List<String> notes) {
+    /** Adds the notes. The texts are further files that students get, by place. */
+    public void write(Map<String, String> texts) {
+        Candidate lab = tried.candidate();
+        ReferenceRun run = tried.run().orElseThrow();
+        lines("These places cannot run in Assay. No test of the lab reaches them with your solution:", lab.obstacles);
+        list(
+                "These tests are expensive even for your solution. They make grading slow, and a slower solution may exceed their `fuel` in lab.json:",
+                run.expensive());
+        list(
+                "These tests fail on their own, so each runs after the earlier tests of its class:",
+                run.manifest().junit().orElseThrow().runWithClass().stream()
+                        .sorted()
+                        .toList());
+        list(
+                "@Disabled, @Ignore and conditions such as @EnabledOnOs have no effect in a lab, so these tests now count:",
+                lab.tests.methods().stream()
+                        .filter(TestMethod::isDisabled)
+                        .map(TestMethod::method)
+                        .filter(run.cases()::containsKey)
+                        .toList());
+        list(
+                "Gradescope awards points for each case of these tests. Here they earn the points of all cases together, or none:",
+                lab.tests.methods().stream()
+                        .filter(test -> test.points().isPresent() && run.cases().getOrDefault(test.method(), 1) > 1)
+                        .map(TestMethod::method)
+                        .toList());
+        list(
+                "Students get these files as they are in the solution, but may change them. Mark them with --supplied to prevent that:",
+                lab.sources.given().stream()
+                        .filter(one -> !lab.sources.setup().supplied().contains(one.path()))
+                        .map(Source::place)
+                        .toList());
+        list(
+                "Student code may use these parts of the libraries; see `libraryClasses` in lab.json:",
+                lab.sources.setup().libraryClasses());
+        if (!lab.unsupportedCourseCode.isEmpty()) {
+            notes.add(
+                    "Warning: these parts of the course's code cannot run in this runtime, so a test fails if a student's code"
+                            + " reaches them. Change them, tell students to avoid them, or use --runtime standard:\n"
+                            + String.join("\n", lab.unsupportedCourseCode));
+        }
+        list(
+                "Warning: these library classes use reflection, so a student might forge a result or read hidden tests through them:",
+                lab.access.reflective());
+        if (lab.sources.setup().has(Capability.SIMULATED_THREADS)) {
+            notes.add(
+                    "Threads are simulated: a test that starts one runs under up to %d schedules. Tell students in the handout that data races are not allowed."
+                            .formatted(lab.sources.setup().threads().schedules()));
+        }
+        list(
+                "Warning: your solution comes close to the timeouts of these tests, so correct submissions may fail. Raise the timeout, or the test's `timeoutFactor` in lab.json:",
+                run.timeoutWarnings());
+        list(
+                "Students get these resources with the public tests:",
+                files(lab.sources.publicTests().resources().keySet().stream()
+                        .filter(path -> !path.startsWith(ExaminationOrder.WORKING_FILE))));
+        list(
+                "The tests get these system properties, which students can see:",
+                List.copyOf(lab.sources.setup().project().properties().keySet()));
+        notes.addAll(lab.raceNotes);
+        if (lab.sources.setup().has(Capability.PRIVATE_FOLDER)) {
+            standardRuntime(lab);
+        }
+        tried.plain().ifPresent(plain -> {
+            List<String> differences = plain.differences(run, lab.tests);
+            List<Integer> compared = run.cases().keySet().stream()
+                    .filter(method -> !CaseTests.isTestClass(method.replaceFirst("#.*", "")))
+                    .map(run.cases()::get)
+                    .toList();
+            notes.add(
+                    differences.isEmpty()
+                            ? "The lab agrees with an unrewritten JUnit run: %s, %s."
+                                    .formatted(
+                                            Wording.count(compared.size(), "test"),
+                                            Wording.count(
+                                                    compared.stream()
+                                                            .mapToInt(count -> count)
+                                                            .sum(),
+                                                    "case"))
+                            : "Warning: the lab differs from an unrewritten JUnit run:\n" + Notes.lines(differences));
+        });
+        List<String> leaks = SolutionLeaks.in(lab.sources, texts);
+        if (!leaks.isEmpty()) {
+            notes.add("Warning: students would get code of the solution. Remove it, or hide the tests that use it:\n"
+                    + String.join("\n", leaks));
+        }
+    }
+
+    private void standardRuntime(Candidate lab) {
+        notes.add(
+                "In the standard runtime, limits are CPU time instead of instructions, and threads, time and randomness are real."
+                        + " The same submission can therefore get different grades.\n" + JUnitRuntime.NEEDS_SANDBOX);
+        list(
+                "Tests read the solution's sources. When a submission is graded, they find its sources in:",
+                lab.sources.setup().project().sourceFolders());
+        list(
+                "Students get these data files:",
+                files(lab.sources.publicTests().resources().keySet().stream()
+                        .filter(path -> path.startsWith(ExaminationOrder.WORKING_FILE))));
+        list(
+                "Warning: during hidden tests, student code can read and change these hidden files, including any expected output:",
+                files(lab.sources.hiddenTests().resources().keySet().stream()));
+        list(
+                "Warning: these files use reflection, and run without the allow-list while unchanged. A student might forge a result through them:",
+                lab.sources.given().stream()
+                        .filter(source -> LibraryAccess.usesReflection(lab.build.reference().entrySet().stream()
+                                .filter(type -> source.path()
+                                        .equals(type.getKey()
+                                                        .replaceFirst("\\$.*", "")
+                                                        .replace('.', '/') + ".java"))
+                                .map(Map.Entry::getValue)
+                                .toList()))
+                        .map(Source::place)
+                        .toList());
+    }
+
+    private static List<String> files(Stream<String> resources) {
+        return resources
+                .filter(path -> !path.endsWith("/" + ExaminationOrder.FOLDER_MARK))
+                .map(path -> path.replace(ExaminationOrder.WORKING_FILE, ""))
+                .toList();
+    }
+
+    private void list(String text, List<String> names) {
+        if (!names.isEmpty()) {
+            notes.add(text + " " + Notes.list(names));
+        }
+    }
+
+    private void lines(String text, List<String> lines) {
+        if (!lines.isEmpty()) {
+            notes.add(text + "\n" + Notes.lines(lines));
+        }
+    }
+}

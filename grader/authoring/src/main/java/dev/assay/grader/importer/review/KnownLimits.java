@@ -1,0 +1,73 @@
+package dev.assay.grader.importer.review;
+
+import dev.assay.grader.importer.description.Field;
+import dev.assay.grader.importer.description.ProjectDescription;
+import dev.assay.grader.importer.files.Notes;
+import dev.assay.grader.importer.files.ProjectFiles;
+import dev.assay.grader.pack.JUnitSources;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Names what a project needs and Assay lacks, so that the instructor need not guess it from compiler errors. */
+public final class KnownLimits {
+    private static final Pattern GENERATOR = Pattern.compile(
+            "(?m)(^\\s*import\\s+(static\\s+)?|@)(lombok|com\\.google\\.auto\\.value|org\\.(mapstruct|immutables)|dagger)\\.");
+
+    private KnownLimits() {}
+
+    /** Without its processor, code may also compile and then behave differently. */
+    public static List<String> annotationProcessors(JUnitSources lab, ProjectDescription description) {
+        List<String> users = Stream.of(
+                        lab.reference(),
+                        lab.publicTests().sources(),
+                        lab.hiddenTests().sources())
+                .flatMap(List::stream)
+                .filter(source -> GENERATOR.matcher(source.text()).find())
+                .map(JUnitSources.Source::place)
+                .toList();
+        List<String> names = users.isEmpty()
+                ? description.all(Field.PROCESSORS).stream()
+                        .distinct()
+                        .sorted()
+                        .filter(name -> !name.contains("lombok"))
+                        .toList()
+                : users;
+        return names.isEmpty()
+                ? List.of()
+                : List.of(
+                        "Assay runs no annotation processors, such as Lombok, neither for the solution nor for submissions. The project uses one: %s\nReplace the annotations with the code that they generate. For Lombok, `java -jar lombok.jar delombok src -d OUT` does that."
+                                .formatted(Notes.list(names)));
+    }
+
+    /** What may keep the project from compiling. */
+    public static List<String> ofCompiler(ProjectDescription description, ProjectFiles project) {
+        List<String> limits = new ArrayList<>();
+        if (Stream.of(Field.DEPENDENCIES, Field.PLATFORMS)
+                .flatMap(field -> description.all(field).stream())
+                .anyMatch(one ->
+                        one.group().startsWith("org.junit") && one.version().startsWith("6."))) {
+            limits.add(
+                    "The project uses JUnit 6, but Assay runs JUnit 5. Replace any API that is new in JUnit 6, because it does not compile. Nested classes do not inherit @TestMethodOrder, and CSV is parsed differently.");
+        }
+        if (description.is(Field.PREVIEW)) {
+            limits.add(
+                    "The build enables preview features, but Assay compiles without them. Replace those that are not final in Java 25.");
+        }
+        List<String> foreign = project.contents().keySet().stream()
+                .filter(path -> path.matches("(src|tests?)/.*\\.(kt|scala|groovy|g4|proto)"))
+                .toList();
+        if (!foreign.isEmpty()) {
+            limits.add("Assay compiles only Java and generates no sources, so it ignores: " + Notes.list(foreign));
+        }
+        if (!description.all(Field.UNREAD).isEmpty()) {
+            limits.add(
+                    "Assay does not run the build, and could not read these parts of it. Add any library that is missing with --dependency or --lib, and sources with --shared:\n"
+                            + Notes.lines(description.all(Field.UNREAD).stream()
+                                    .distinct()
+                                    .toList()));
+        }
+        return limits;
+    }
+}

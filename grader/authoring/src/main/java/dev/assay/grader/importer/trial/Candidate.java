@@ -1,0 +1,197 @@
+package dev.assay.grader.importer.trial;
+
+import dev.assay.exam.protocol.ExaminationOrder;
+import dev.assay.grader.admit.Admission;
+import dev.assay.grader.admit.AdmissionCheck;
+import dev.assay.grader.admit.JUnitLinker;
+import dev.assay.grader.admit.Refusal;
+import dev.assay.grader.compile.Compiled;
+import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.examine.ExaminationProgress;
+import dev.assay.grader.examine.Examiner;
+import dev.assay.grader.importer.assemble.LibraryAccess;
+import dev.assay.grader.importer.assemble.TestList;
+import dev.assay.grader.importer.cases.CaseTests;
+import dev.assay.grader.intake.SubmittedSources;
+import dev.assay.grader.lab.Installation;
+import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.JUnitRuntime;
+import dev.assay.grader.lab.JUnitSettings;
+import dev.assay.grader.lab.JUnitSetup;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.pack.JUnitBuild;
+import dev.assay.grader.pack.JUnitSources;
+import dev.assay.grader.pack.JUnitSources.Source;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A project built as a lab for one runtime, in a scratch folder. */
+public final class Candidate {
+    /** What the test process accepts, less some room for a submission that is larger than the solution. */
+    private static final int MAX_CLASSES_AND_TESTS = 4_000;
+
+    public final JUnitSources sources;
+    public final JUnitBuild build;
+    public final TestList tests;
+    public final LibraryAccess access;
+    public final Lab lab;
+
+    /** The places, with file and line, that a test cannot get past. */
+    public final List<String> obstacles = new ArrayList<>();
+
+    /** For each reason why a test cannot run, the first of those places. */
+    final Map<String, String> unsupported = new HashMap<>();
+
+    /** By method, why a test fails in the most permissive runtime that was tried. */
+    public final Map<String, String> explanations = new HashMap<>();
+
+    /** What was done about the data races of the reference solution and its tests. */
+    public final List<String> raceNotes = new ArrayList<>();
+
+    /** One line for each of the course's files and classes with parts that cannot run. */
+    public final List<String> unsupportedCourseCode = new ArrayList<>();
+
+    /** Builds the lab. Throws {@link InvalidLab} if it does not compile or has no tests. */
+    Candidate(
+            JUnitSources project,
+            JUnitRuntime runtime,
+            LabManifest start,
+            Path scratch,
+            Installation program,
+            Compiler compiler)
+            throws IOException {
+        build = JUnitBuild.of(project.with(project.libraries(), project.setup().in(runtime)), program, compiler);
+        access = LibraryAccess.of(build);
+        JUnitSetup setup = new JUnitSetup(
+                runtime,
+                project.setup().release(),
+                project.setup().supplied(),
+                Stream.concat(start.setup().libraryClasses().stream(), access.allowed().stream())
+                        .distinct()
+                        .toList(),
+                start.setup().threads(),
+                project.setup().project());
+        sources = project.with(build.usedLibraries(), setup);
+        tests = new TestList(build.publicTests(), build.hiddenTests());
+        if (tests.methods().isEmpty()) {
+            throw new InvalidLab(
+                    List.of("JUnit would run none of the project's test methods; they must not be private or static,"
+                            + " and their class must not be abstract"));
+        }
+        JUnitSettings old = start.junit().orElseThrow();
+        lab = new Lab(
+                tests.updated(
+                        start.with(new JUnitSettings(
+                                old.classes(),
+                                old.fuel(),
+                                old.runWithClass(),
+                                old.timeoutFactors(),
+                                old.skipped(),
+                                setup)),
+                        sources.testedClasses()),
+                scratch.resolve(runtime.word()));
+        // The test process may run as another user, and reads the libraries. No other user may read the tests.
+        var jars = build.write(lab.folder());
+        if (scratch.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            for (String name : jars) {
+                Files.setPosixFilePermissions(
+                        lab.folder().resolve(name),
+                        PosixFilePermissions.fromString(name.equals(Lab.LIBRARIES) ? "rw-r--r--" : "rw-------"));
+            }
+            for (Path folder : List.of(scratch, lab.folder())) {
+                Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x"));
+            }
+        }
+    }
+
+    public JUnitRuntime runtime() {
+        return sources.setup().runtime();
+    }
+
+    /** Grades the solution. The result is empty if {@link #obstacles} keep it from running at all. */
+    public Optional<ReferenceRun> run(
+            Installation program,
+            Compiler compiler,
+            Examiner examiner,
+            PlainResults plain,
+            ExaminationProgress progress) {
+        Compiled compiled = compiler.compile(
+                SubmittedSources.of(
+                        sources.reference().stream().map(Source::file).toList(), List.of()),
+                Compiler.Contract.of(lab, program));
+        if (compiled instanceof Compiled.Diagnostics errors) {
+            throw new InvalidLab(errors.diagnostics().stream()
+                    .map(error -> place(error.file(), error.line()) + error.message())
+                    .toList());
+        }
+        Compiled.Classes classes = (Compiled.Classes) compiled;
+        JUnitLinker linker = JUnitLinker.of(lab, program, compiler);
+        Admission admission = AdmissionCheck.of(linker).admit(classes);
+        List<Refusal> refusals = admission instanceof Admission.Admitted admitted
+                ? admitted.trapped()
+                : ((Admission.Refused) admission).refusals();
+        refusals.forEach(refusal -> obstacles.add("%s%s. Use instead: %s."
+                .formatted(place(refusal.file(), refusal.line()), refusal.message(), refusal.instead())));
+        linker.unsupportedPlaces(classes).forEach(found -> {
+            if (CaseTests.runsOutsideAssay(found.file())) {
+                return;
+            }
+            obstacles.add(place(found.file(), found.line()) + found.message());
+            unsupported.putIfAbsent(found.message(), obstacles.getLast());
+        });
+        if (!(admission instanceof Admission.Admitted admitted)) {
+            return Optional.empty();
+        }
+        // A forbidden type in a field's declaration has no line, and stops no test.
+        admitted.excused().stream()
+                .filter(refusal -> refusal.line() > 0)
+                .collect(Collectors.groupingBy(Refusal::file, TreeMap::new, Collectors.toList()))
+                .forEach((file, all) -> unsupportedCourseCode.add("%s:%d: %s%s"
+                        .formatted(
+                                file,
+                                all.getFirst().line(),
+                                all.getFirst().message(),
+                                all.size() > 1 ? " (and %d more in this file)".formatted(all.size() - 1) : "")));
+        linker.unsupportedCourseMethods(admitted)
+                .forEach((type, methods) -> unsupportedCourseCode.add(type + ": " + String.join(", ", methods)));
+        if (Math.max(admitted.classes().size(), tests.methods().size()) > MAX_CLASSES_AND_TESTS) {
+            obstacles.addFirst(
+                    "The project has more than %d tests, or classes and lambdas. Import a part of it, for example with --tests 'sorting/**'"
+                            .formatted(MAX_CLASSES_AND_TESTS));
+            return Optional.empty();
+        }
+        SortedMap<String, byte[]> reference = new TreeMap<>(admitted.classes());
+        reference.put(ExaminationOrder.IS_REFERENCE, new byte[0]);
+        Function<LabManifest, ReferenceRun> grade = manifest -> ReferenceRun.of(
+                new Lab(manifest, lab.folder()),
+                manifest.tests(),
+                reference,
+                new Repeats(request -> examiner.examine(request, progress), plain::fails));
+        return Optional.of(ReferenceRaces.tolerate(lab.manifest(), grade, raceNotes));
+    }
+
+    private String place(String path, int line) {
+        return Stream.of(
+                        sources.reference(),
+                        sources.publicTests().sources(),
+                        sources.hiddenTests().sources())
+                .flatMap(List::stream)
+                .filter(source -> source.path().equals(path))
+                .findFirst()
+                .map(source -> source.place() + (line > 0 ? ":" + line : "") + ": ")
+                .orElse("");
+    }
+}

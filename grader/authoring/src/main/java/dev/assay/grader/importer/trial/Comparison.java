@@ -1,0 +1,130 @@
+package dev.assay.grader.importer.trial;
+
+import dev.assay.exam.protocol.PlainEvent;
+import dev.assay.exam.protocol.PlainOrder;
+import dev.assay.grader.examine.Examiner;
+import dev.assay.grader.examine.PlainExamination;
+import dev.assay.grader.importer.assemble.LibraryAccess;
+import dev.assay.grader.importer.assemble.TestList;
+import dev.assay.grader.importer.assemble.UnselectedTests;
+import dev.assay.grader.importer.assemble.UsedFiles;
+import dev.assay.grader.importer.description.Surefire;
+import dev.assay.grader.importer.files.Notes;
+import dev.assay.grader.importer.trial.PlainResults.FileUse;
+import dev.assay.grader.junit.TestJar;
+import dev.assay.grader.lab.InvalidLab;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/** Runs the unchanged project with JUnit's launcher in the sandbox, to learn which tests it has and which files they need. */
+public record Comparison(
+        Examiner examiner,
+        ProjectCopy copy,
+        Surefire surefire,
+        boolean skipsFailing,
+        Consumer<String> progress,
+        List<String> notes) {
+    /** Runs all selected classes. Throws {@link InvalidLab} at a test that is too slow, unless it may be skipped. */
+    public PlainResults run() throws IOException {
+        return run(Set.of(), classes());
+    }
+
+    /** The files that a lab needs. If some may be old output, the tests that used them run again without them. */
+    public UsedFiles files(PlainResults first) throws IOException {
+        Map<String, FileUse> doubtful = copy.doubtful(first);
+        Set<String> needless = new TreeSet<>(doubtful.keySet());
+        if (!doubtful.isEmpty()) {
+            List<String> users = doubtful.values().stream()
+                    .flatMap(use -> use.dependents.stream())
+                    .map(UnselectedTests::outermost)
+                    .toList();
+            PlainResults second = run(
+                    doubtful.keySet(),
+                    classes().stream()
+                            .filter(type -> users.contains(UnselectedTests.outermost(type)))
+                            .toList());
+            List<String> broken = first.cases.keySet().stream()
+                    .filter(method -> first.passes(method) && !second.passes(method))
+                    .filter(method -> users.contains(UnselectedTests.outermost(method)))
+                    .toList();
+            // A test may also depend on what its class, or a static field, has read earlier.
+            boolean areExplained = broken.stream()
+                    .allMatch(method -> doubtful.values().stream().anyMatch(use -> use.dependents.contains(method)));
+            needless.removeIf(
+                    path -> !areExplained || broken.stream().anyMatch(doubtful.get(path).dependents::contains));
+        }
+        List<String> changed = doubtful.keySet().stream()
+                .filter(path -> doubtful.get(path).isChanged && !needless.contains(path))
+                .map(path -> path.substring(PlainOrder.PROJECT.length()))
+                .toList();
+        if (!changed.isEmpty()) {
+            notes.add("Warning: tests need these files, but also change them. Each test starts with their present"
+                    + " contents, so check that these are not the solution's output: " + Notes.list(changed));
+        }
+        return copy.used(first, needless, this::isHidden);
+    }
+
+    private boolean isHidden(String type) {
+        return copy.build().hiddenTests().classes().containsKey(type.replace('.', '/'));
+    }
+
+    /** Public classes come first, so that a file which is read only once is not taken for a hidden one. Suites come last. */
+    private List<String> classes() {
+        TestJar tests = copy.build().publicTests().with(copy.build().hiddenTests());
+        List<String> declaring = new TestList(
+                        copy.build().publicTests(), copy.build().hiddenTests())
+                .methods().stream().map(test -> test.testClass()).toList();
+        return TestList.ownClasses(tests).stream()
+                .map(name -> name.replace('/', '.'))
+                .filter(type -> surefire.selects(type) && (!type.contains("$") || declaring.contains(type)))
+                .sorted(Comparator.comparing(this::isHidden)
+                        .thenComparing(type -> !declaring.contains(type))
+                        .thenComparing(Comparator.naturalOrder()))
+                .toList();
+    }
+
+    /** If a test ends the process, another process runs the remaining tests. */
+    private PlainResults run(Set<String> omitted, List<String> classes) throws IOException {
+        PlainResults results = new PlainResults();
+        boolean usesMockito = LibraryAccess.testsUseMockito(copy.build())
+                || copy.sources().setup().project().usesTestLibraries();
+        Consumer<PlainEvent> events = event -> {
+            results.take(event);
+            progress.accept("running the unchanged project: " + results.running);
+        };
+        for (List<String> left = new ArrayList<>(classes); !left.isEmpty(); ) {
+            PlainOrder order = new PlainOrder(
+                    left,
+                    List.copyOf(results.cases.keySet()),
+                    surefire.groups(),
+                    surefire.excludedGroups(),
+                    copy.sources().setup().project().properties());
+            results.take(new PlainEvent(PlainEvent.Kind.CLASS, left.getFirst()));
+            Optional<String> end = examiner.runPlainly(
+                    new PlainExamination(order, zip -> copy.addTo(zip, omitted), events), usesMockito);
+            if (end.isEmpty()) {
+                break;
+            }
+            if (!results.slow.isEmpty() && !skipsFailing) {
+                throw new InvalidLab(
+                        List.of(("%s needs more than %d seconds of CPU time with your solution, which is too"
+                                        + " slow to grade.\nMake its input smaller, or add --runtime standard --skip-failing to import the faster tests.")
+                                .formatted(results.running, PlainOrder.MAX_CPU_SECONDS)));
+            }
+            boolean canResume = results.unfinished.add(results.running) && !results.running.equals(results.type);
+            left.subList(0, left.indexOf(results.type) + (canResume ? 0 : 1)).clear();
+            if (omitted.isEmpty() && !results.slow.contains(results.running)) {
+                notes.add("JUnit's run of the unchanged project did not get past %s. Its process %s"
+                        .formatted(results.running, end.get()));
+            }
+        }
+        return results;
+    }
+}

@@ -1,0 +1,157 @@
+package dev.assay.grader.importer.trial;
+
+import dev.assay.exam.protocol.PlainEvent;
+import dev.assay.grader.importer.assemble.TestList;
+import dev.assay.grader.importer.assemble.UnselectedTests;
+import dev.assay.grader.importer.cases.CaseTests;
+import dev.assay.grader.intake.Wording;
+import dev.assay.grader.lab.LabManifest;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** What JUnit did with the unchanged project in the sandbox. Methods are written as {@code Type#method}. */
+public final class PlainResults {
+    /** For each method that began, how many cases ended. */
+    final Map<String, Integer> cases = new TreeMap<>();
+
+    /** For each method that failed, the class of its first exception. */
+    public final Map<String, String> failed = new TreeMap<>();
+
+    final Set<String> skipped = new TreeSet<>();
+    public final Set<String> unselected = new TreeSet<>();
+
+    /** The methods and classes that exceeded the limit on CPU time. */
+    public final Set<String> slow = new TreeSet<>();
+
+    /** The methods and classes in which the process ended. */
+    final Set<String> unfinished = new TreeSet<>();
+
+    /** By path in the private folder. */
+    final Map<String, FileUse> files = new TreeMap<>();
+
+    private final Set<String> reloading = new HashSet<>();
+    private String thrown = "";
+
+    /** The class of the order that is running, and its method or else the class again. */
+    public String type = "";
+
+    String running = "";
+
+    /** What has happened to a file until it was first overwritten. */
+    static final class FileUse {
+        /** The class of the order that opened it first, or else the one that inspected it first. */
+        String firstClass;
+
+        /** The methods and classes for which it matters what the file was at the start. */
+        final Set<String> dependents = new HashSet<>();
+
+        boolean isRead;
+        boolean isChanged;
+        private boolean isReplaced;
+        private boolean isOpened;
+
+        FileUse(String firstClass) {
+            this.firstClass = firstClass;
+        }
+    }
+
+    void take(PlainEvent event) {
+        String subject = event.subject();
+        switch (event.kind()) {
+            case CLASS -> {
+                type = subject;
+                running = subject;
+            }
+            case STARTED -> {
+                running = subject;
+                cases.putIfAbsent(subject, 0);
+            }
+            case FINISHED -> running = type;
+            case CASE -> cases.merge(subject, 1, Integer::sum);
+            case THROWN -> thrown = subject;
+            case FAILED -> failed.putIfAbsent(subject, thrown);
+            case SKIPPED -> skipped.add(subject);
+            case UNSELECTED -> unselected.add(subject);
+            case TOO_SLOW -> slow.add(running);
+            case RELOADED -> reloading.add(running);
+            case INSPECTED, READ, UPDATED, REPLACED -> {
+                FileUse use = files.computeIfAbsent(subject, _ -> new FileUse(type));
+                // Walking a folder inspects every file in it, which must not make the hidden tests' data public.
+                if (!use.isOpened && event.kind() != PlainEvent.Kind.INSPECTED) {
+                    use.isOpened = true;
+                    use.firstClass = type;
+                }
+                use.isReplaced |= event.kind() == PlainEvent.Kind.REPLACED;
+                use.isChanged |= use.isReplaced || event.kind() == PlainEvent.Kind.UPDATED;
+                use.isRead |= event.kind() == PlainEvent.Kind.READ;
+                if (!use.isReplaced) {
+                    use.dependents.add(running);
+                }
+            }
+            case WORKING, DONE -> {}
+        }
+    }
+
+    public boolean fails(LabManifest.Test test) {
+        return failed.containsKey(key(test.method()));
+    }
+
+    /** Whether JUnit ignored the test, or gave it up because of an assumption. */
+    public boolean skips(LabManifest.Test test) {
+        return skipped.contains(key(test.method())) && !fails(test);
+    }
+
+    public boolean passes(String method) {
+        return cases.containsKey(key(method))
+                && !failed.containsKey(key(method))
+                && !skipped.contains(key(method))
+                && !unfinished.contains(key(method));
+    }
+
+    /** Whether JUnit found the method in the classes that it was given. */
+    public boolean found(String method) {
+        return cases.containsKey(key(method)) || failed.containsKey(key(method)) || skipped.contains(key(method));
+    }
+
+    /** Whether the test read a class file that had already been loaded. */
+    public boolean reloads(LabManifest.Test test) {
+        return reloading.contains(key(test.method())) || reloading.contains(UnselectedTests.outermost(test.method()));
+    }
+
+    /** The tests that pass in both runs, but with another number of cases, a line each. */
+    List<String> otherCases(ReferenceRun run) {
+        Map<String, Integer> ours = new TreeMap<>();
+        run.cases().forEach((method, count) -> ours.merge(key(method), count, Integer::sum));
+        return ours.keySet().stream()
+                .filter(method -> passes(method) && !cases.get(method).equals(ours.get(method)))
+                .map(method -> "%s runs %s, but %d in plain JUnit"
+                        .formatted(method, Wording.count(ours.get(method), "case"), cases.get(method)))
+                .toList();
+    }
+
+    /** Every difference between the runs, a line each. */
+    public List<String> differences(ReferenceRun run, TestList tests) {
+        List<String> lines = new ArrayList<>(otherCases(run));
+        Set<String> missing = new TreeSet<>(cases.keySet());
+        tests.methods().forEach(test -> missing.remove(key(test.method())));
+        missing.forEach(method -> lines.add(method + " runs in plain JUnit, but is not a test of the lab"));
+        for (LabManifest.Test test : run.manifest().tests()) {
+            boolean passes = !run.failures().containsKey(test);
+            if (passes != passes(test.method()) && !CaseTests.isTestClass(test.type())) {
+                String result = !passes ? "passes only" : fails(test) ? "fails only" : "does not run to its end";
+                lines.add("%s %s in JUnit's run of the unchanged project".formatted(test.method(), result));
+            }
+        }
+        return lines;
+    }
+
+    /** JUnit does not name the class through which a nested class is inherited. */
+    public static String key(String method) {
+        return method.substring(method.lastIndexOf('/') + 1);
+    }
+}

@@ -1,0 +1,161 @@
+package dev.assay.grader.importer.trial;
+
+import dev.assay.exam.protocol.Finished;
+import dev.assay.grader.UserFacingException;
+import dev.assay.grader.examine.ExaminationRequest;
+import dev.assay.grader.examine.ExaminationResult;
+import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.lab.Capability;
+import dev.assay.grader.lab.JUnitSettings;
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.LabManifest.Test;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+
+/**
+ * What running the reference solution says about the tests of a JUnit lab.
+ *
+ * @param manifest the manifest with the budgets that the tests need
+ * @param failures the tests that the reference solution does not pass, and how they ended
+ * @param expensive ids of the tests that make grading slow
+ * @param timeoutWarnings one line for each test in which the reference solution comes close to a timeout
+ * @param cases by method, how many cases each passing test has
+ */
+public record ReferenceRun(
+        LabManifest manifest,
+        Map<Test, Outcome> failures,
+        List<String> expensive,
+        List<String> timeoutWarnings,
+        Map<String, Integer> cases) {
+    /** The budget of a test for which the reference solution needs little. It lasts about a second. */
+    public static final long DEFAULT_FUEL = 1_000_000_000;
+
+    /** In the standard runtime, a test must pass this many times. */
+    private static final int STANDARD_RUNS = 5;
+
+    /** A correct but naive solution may need this many times the reference's instructions. */
+    private static final int SLACK = 50;
+
+    /** For the most expensive tests the slack shrinks to this, so that an endless loop still ends within seconds. */
+    private static final int MIN_SLACK = 3;
+
+    /** What the reference solution may spend in one test. */
+    static final long MAX_FUEL = 10_000_000_000L;
+
+    /** Up to here, the default budgets of instructions and memory are larger than a test's own would be. */
+    private static final long NEGLIGIBLE_FUEL = 16_000_000;
+
+    /**
+     * Runs some tests of a lab.
+     *
+     * @param reference the admitted reference solution, with the tests
+     * @throws UserFacingException if the test process fails
+     */
+    public static ReferenceRun of(
+            Lab built,
+            List<Test> tests,
+            SortedMap<String, byte[]> reference,
+            Function<ExaminationRequest, ExaminationResult> examine) {
+        LabManifest lab = built.manifest();
+        boolean isMetered = lab.has(Capability.METERING);
+        Map<String, Integer> factors = lab.junit().orElseThrow().timeoutFactors();
+        JUnitSettings settings = lab.junit().orElseThrow().timing(TimeoutMargins.trialFactors(factors, tests));
+        ToLongFunction<Outcome> cost = isMetered
+                ? Outcome::fuelSpent
+                : outcome -> outcome.observations().elapsedNanos();
+        Map<String, Long> fuel = new HashMap<>(settings.fuel());
+        tests.forEach(test -> fuel.put(test.id(), MAX_FUEL));
+        Set<String> withClass = new HashSet<>(settings.runWithClass());
+        tests.forEach(test -> withClass.remove(test.id()));
+        Map<Test, Outcome> outcomes =
+                run(new Lab(lab.with(settings.with(fuel, withClass)), built.folder()), tests, reference, examine);
+
+        // A test that fails on its own may rely on the tests before it.
+        List<Test> dependent = tests.stream()
+                .filter(test -> outcomes.get(test).status() == Outcome.Status.FAILED)
+                .filter(test -> !outcomes.get(test).rule().equals(Finished.UNSUPPORTED))
+                .toList();
+        Set<String> retried = Set.copyOf(dependent.stream().map(Test::id).toList());
+        run(new Lab(lab.with(settings.with(fuel, retried)), built.folder()), dependent, reference, examine)
+                .forEach((test, outcome) -> {
+                    if (outcome.hasPassed()) {
+                        outcomes.put(test, outcome);
+                        withClass.add(test.id());
+                    }
+                });
+
+        for (int run = 1; !isMetered && run < STANDARD_RUNS; run++) {
+            List<Test> passing = tests.stream()
+                    .filter(test -> outcomes.get(test).hasPassed())
+                    .toList();
+            run(new Lab(lab.with(settings.with(fuel, withClass)), built.folder()), passing, reference, examine)
+                    .forEach((test, again) -> outcomes.merge(
+                            test,
+                            again,
+                            (first, _) -> again.hasPassed()
+                                    ? cost.applyAsLong(first) < cost.applyAsLong(again) ? first : again
+                                    : again.saying("The result varies between runs. " + again.message())));
+        }
+        Map<Test, Outcome> failures = new LinkedHashMap<>(outcomes);
+        failures.values().removeIf(Outcome::hasPassed);
+        outcomes.forEach((test, outcome) -> {
+            // The standard runtime counts nanoseconds, and its default limit is ample for a test of up to two seconds.
+            boolean isCheap = !isMetered && cost.applyAsLong(outcome) < 2 * DEFAULT_FUEL;
+            long budget = outcome.hasPassed() && !isCheap ? budget(cost.applyAsLong(outcome)) : 0;
+            fuel.compute(test.id(), (_, _) -> budget > NEGLIGIBLE_FUEL ? budget : null);
+        });
+        List<String> expensive = tests.stream()
+                .map(Test::id)
+                .filter(id -> fuel.getOrDefault(id, 0L) >= (isMetered ? 1 : 2) * MAX_FUEL)
+                .toList();
+        TimeoutMargins margins = TimeoutMargins.of(factors, outcomes);
+        return new ReferenceRun(
+                lab.with(settings.with(fuel, withClass).timing(margins.factors())),
+                failures,
+                expensive,
+                margins.warnings(),
+                tests.stream()
+                        .filter(test -> !failures.containsKey(test))
+                        .collect(Collectors.toMap(
+                                Test::method,
+                                test -> outcomes.get(test).observations().passedCases())));
+    }
+
+    private static long budget(long spent) {
+        long exact = Math.min(SLACK * spent, Math.max(MIN_SLACK * spent, MAX_FUEL));
+        return BigDecimal.valueOf(exact)
+                .round(new MathContext(2, RoundingMode.UP))
+                .longValue();
+    }
+
+    public static Map<Test, Outcome> run(
+            Lab lab,
+            List<Test> tests,
+            SortedMap<String, byte[]> reference,
+            Function<ExaminationRequest, ExaminationResult> examine) {
+        Map<Test, Outcome> outcomes = new LinkedHashMap<>();
+        if (tests.isEmpty()) {
+            return outcomes;
+        }
+        ExaminationRequest request = ExaminationRequest.of(lab, reference)
+                .withTests(tests.stream().map(Test::withoutNeeds).toList());
+        switch (examine.apply(request)) {
+            case ExaminationResult.Trouble trouble -> throw new UserFacingException(trouble.message(), null);
+            case ExaminationResult.Outcomes all ->
+                tests.forEach(test -> outcomes.put(test, all.of(test.id()).orElseThrow()));
+        }
+        return outcomes;
+    }
+}

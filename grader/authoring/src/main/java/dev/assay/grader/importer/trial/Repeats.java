@@ -1,0 +1,69 @@
+package dev.assay.grader.importer.trial;
+
+import dev.assay.grader.examine.ExaminationRequest;
+import dev.assay.grader.examine.ExaminationResult;
+import dev.assay.grader.examine.Outcome;
+import dev.assay.grader.lab.LabManifest.Test;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Examines one solution several times, but keeps a test's last outcome where another run would be a waste of time. */
+final class Repeats implements Function<ExaminationRequest, ExaminationResult> {
+    /** A test that has passed twice, and has taken this long in all, is not run again. */
+    private static final Duration ENOUGH = Duration.ofSeconds(2);
+
+    private final Function<ExaminationRequest, ExaminationResult> examine;
+    private final Predicate<Test> failsPlainly;
+    private final Map<String, History> histories = new HashMap<>();
+    private ExaminationResult.Facts facts;
+
+    private record History(Outcome last, int passes, long elapsedNanos) {}
+
+    /** A test that fails in plain JUnit has had the earlier tests of its class there, so a retry with them cannot help. */
+    Repeats(Function<ExaminationRequest, ExaminationResult> examine, Predicate<Test> failsPlainly) {
+        this.examine = examine;
+        this.failsPlainly = failsPlainly;
+    }
+
+    @Override
+    public ExaminationResult apply(ExaminationRequest request) {
+        List<Test> open =
+                request.tests().stream().filter(test -> !isSettled(test)).toList();
+        if (!open.isEmpty()) {
+            ExaminationResult result = examine.apply(request.withTests(open));
+            if (!(result instanceof ExaminationResult.Outcomes run)) {
+                return result;
+            }
+            facts = run.facts();
+            for (Outcome outcome : run.outcomes()) {
+                histories.merge(
+                        outcome.testId(),
+                        new History(
+                                outcome,
+                                outcome.hasPassed() ? 1 : 0,
+                                outcome.observations().elapsedNanos()),
+                        (old, now) ->
+                                new History(outcome, old.passes + now.passes, old.elapsedNanos + now.elapsedNanos));
+            }
+        }
+        return new ExaminationResult.Outcomes(
+                request.tests().stream()
+                        .map(test -> histories.get(test.id()).last())
+                        .toList(),
+                "",
+                0,
+                facts);
+    }
+
+    private boolean isSettled(Test test) {
+        History history = histories.get(test.id());
+        return history != null
+                && (history.last().hasPassed()
+                        ? history.passes() >= 2 && history.elapsedNanos() >= ENOUGH.toNanos()
+                        : failsPlainly.test(test));
+    }
+}

@@ -1,0 +1,67 @@
+package dev.assay.grader.importer.assemble;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.importer.files.ProjectFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An update carries the project's README into the handout, and never overwrites the instructor's edits. */
+class ImportedHandoutTest {
+    @TempDir
+    private Path pack;
+
+    @TempDir
+    private Path project;
+
+    private final List<String> notes = new ArrayList<>();
+
+    private String imported(String readme) throws IOException {
+        Files.createDirectories(pack.resolve("labs/notes"));
+        new ImportedHandout(project, pack, "notes", "Notes", notes)
+                .write(Optional.of(new ProjectFiles.Instructions("README.md", readme)), "");
+        return Files.readString(pack.resolve("handouts/notes.md"));
+    }
+
+    @Test
+    void followsTheReadmeAndHasOneTitle() throws IOException {
+        assertEquals("# Notes\n\nWrite it.\n", imported("Write it."));
+        assertEquals("# My notes\nFixed.\n", imported("# My notes\nFixed."));
+        assertEquals("Notes\n===\nAgain.\n", imported("Notes\n===\nAgain."));
+        assertEquals(List.of(), notes);
+    }
+
+    @Test
+    void copiesOnlyPicturesInsideTheProject() throws IOException {
+        Files.writeString(Files.createDirectory(project.resolve("img")).resolve("a tree.png"), "tree");
+        Files.writeString(project.resolve("Solution.java"), "secret");
+        String outside = project.relativize(Files.writeString(pack.resolve("other.png"), ""))
+                .toString()
+                .replace('\\', '/');
+        String rest =
+                "`![b](img/a%20tree.png)` ![c](https://example.org/c.png) ![d](Solution.java) ![e](" + outside + ")";
+
+        String handout = imported("![a](./img/a%20tree.png) " + rest);
+
+        assertEquals("# Notes\n\n![a](figures/notes/img/a_tree.png) " + rest + "\n", handout);
+        assertEquals("tree", Files.readString(pack.resolve("handouts/figures/notes/img/a_tree.png")));
+        assertEquals(2, notes.size(), notes.toString());
+    }
+
+    @Test
+    void keepsEditsAndSaysWhenTheReadmeHasChanged() throws IOException {
+        imported("Write it.");
+        Files.writeString(pack.resolve("handouts/notes.md"), "Mine.\n");
+        assertEquals("Mine.\n", imported("Write it."));
+        assertEquals(List.of(), notes);
+        assertEquals("Mine.\n", imported("Fixed."));
+        assertTrue(notes.getFirst().contains("was not updated from README.md"), notes.toString());
+    }
+}

@@ -1,0 +1,121 @@
+package dev.assay.grader.importer.assemble;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.importer.description.ProjectDescription;
+import dev.assay.grader.importer.description.Surefire;
+import dev.assay.grader.importer.files.EarlierImport;
+import dev.assay.grader.importer.files.ProjectFiles;
+import dev.assay.grader.importer.read.ImportOptions;
+import dev.assay.grader.importer.read.ProjectReader;
+import dev.assay.grader.pack.JUnitSources;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What students get of a plain project, and what they do not. */
+class SourceRolesTest {
+    @TempDir
+    Path project;
+
+    @BeforeEach
+    void writeProject() throws IOException {
+        write("src/Bag.java", """
+                public class Bag {
+                    private static class Node { Link link; int depth() { return 42; } }
+                    private interface Link {}
+                    private static class Cache {}
+                    protected Node head;
+                }
+                """);
+        write("test/BagTest.java", test("BagTest", "\"/words.txt\", \"/cases/open\" + 1"));
+        write("test/GradingTest.java", test("GradingTest", "\"/cases/\" + 1, \"large-%d.csv\""));
+    }
+
+    @Test
+    void aResourceWhoseNameOnlyHiddenTestsComputeIsHidden() throws IOException {
+        for (String path : List.of("cases/open1.txt", "cases/1.txt", "large-1.csv")) {
+            write("test/" + path, "");
+        }
+        JUnitSources sources = sources();
+        assertEquals(
+                Set.of("cases/open1.txt"), sources.publicTests().resources().keySet());
+        assertEquals(
+                Set.of("cases/1.txt", "large-1.csv"),
+                sources.hiddenTests().resources().keySet());
+    }
+
+    @Test
+    void studentsGetFilesThatTestsReadButNeitherBackupsNorNotes() throws IOException {
+        for (String path : List.of("src/words.txt", "src/notes.md", "test/Old.java.bak", "test/GradingTest.java~")) {
+            write(path, "");
+        }
+        assertEquals(
+                Set.of("ASSAY-FILES/src/words.txt", "words.txt"),
+                sources().publicTests().resources().keySet());
+    }
+
+    @Test
+    void starterCodeKeepsThePrivateClassesThatItsDeclarationsName() throws IOException {
+        String starter = sources().starter().getFirst().text();
+        assertTrue(starter.contains("class Node") && starter.contains("interface Link"), starter);
+        assertFalse(starter.contains("Cache") || starter.contains("42"), starter);
+    }
+
+    @Test
+    void withoutAFolderForTestsNeitherAnAssertionNorANestedTestMakesAClassATest() throws IOException {
+        Files.move(project.resolve("test/BagTest.java"), project.resolve("src/BagTest.java"));
+        Files.move(project.resolve("test/GradingTest.java"), project.resolve("src/GradingTest.java"));
+        write("src/Box.java", "import static org.junit.Assert.*; class Box { void check() { fail(); } }");
+        write("src/Book.java", "import junit.framework.*; class Book { static class Checks extends TestCase {} }");
+        write("src/AllChecks.java", "class AllChecks extends Book.Checks {}");
+
+        JUnitSources sources = sources();
+
+        assertEquals(
+                List.of("Bag", "Book", "Box"),
+                sources.reference().stream()
+                        .map(source -> source.path().replace(".java", ""))
+                        .toList());
+        assertTrue(sources.setup().project().usesTestLibraries());
+    }
+
+    private JUnitSources sources() throws IOException {
+        ProjectDescription description = ProjectReader.read(new ImportOptions(
+                project,
+                Optional.empty(),
+                Optional.empty(),
+                List.of("Grading*"),
+                List.of(),
+                List.of(),
+                false,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty()));
+        ProjectFiles files = new ProjectFiles(description);
+        JUnitSources lab =
+                new SourceRoles(description, files, Surefire.ALL, EarlierImport.NONE, new ArrayList<>()).sources();
+        return NamedFiles.in(lab, files).addTo(lab, files, description, EarlierImport.NONE, new ArrayList<>());
+    }
+
+    private static String test(String name, String resources) {
+        return "class %s { @org.junit.Test void reads() { read(%s); } }".formatted(name, resources);
+    }
+
+    private void write(String path, String text) throws IOException {
+        Files.createDirectories(project.resolve(path).getParent());
+        Files.writeString(project.resolve(path), text);
+    }
+}

@@ -1,0 +1,193 @@
+package dev.assay.grader.importer.cases;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.importer.assemble.SourceRoles;
+import dev.assay.grader.importer.assemble.UsedFiles;
+import dev.assay.grader.importer.description.CaseOptions;
+import dev.assay.grader.importer.description.ProjectDescription;
+import dev.assay.grader.importer.description.Surefire;
+import dev.assay.grader.importer.files.EarlierImport;
+import dev.assay.grader.importer.files.JavaFile;
+import dev.assay.grader.importer.files.ProjectFiles;
+import dev.assay.grader.importer.read.ImportOptions;
+import dev.assay.grader.importer.read.ProjectReader;
+import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.pack.JUnitBuild;
+import dev.assay.grader.pack.JUnitSources;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CaseFilesTest {
+    private static final String PROGRAM = "class Shop { public static void main(String[] args) { int x = 1; } }";
+
+    @TempDir
+    private Path root;
+
+    @Test
+    void casesAreFoundInNumericOrderWithTheirInputAndArguments() throws IOException {
+        write("10.ans", "2.expected", "2.in", "more/a.b.OUT", "notes.txt", "._2.in");
+        Files.writeString(root.resolve("2.args"), "-n \"two words\" \"\" x=\"a b\"\r\n");
+        Files.writeString(root.resolve("2.in"), "\uFEFF1\r\n2");
+
+        List<CaseFiles.Case> cases = new CaseFiles(root).cases();
+
+        assertEquals(
+                List.of("2", "10", "more/a.b"),
+                cases.stream().map(CaseFiles.Case::name).toList());
+        assertEquals(List.of("-n", "two words", "", "x=a b"), cases.getFirst().arguments());
+        assertEquals("1\n2", cases.getFirst().texts().get("2.in"));
+        assertEquals(Optional.empty(), cases.get(1).input());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "notes.txt, has no cases",
+        "a.in b.out, a.in has no expected output. Add a.out",
+        "a.args b.out, a.args has no expected output",
+        "a.out a.ans, a.ans and a.out are the same part of one case",
+        "a.in A.out, only in upper and lower case"
+    })
+    void anIncompleteOrAmbiguousCaseIsRefused(String files, String message) throws IOException {
+        write(files.split(" "));
+        assertRefused(message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ISO-8859-1", "UTF-16"})
+    void anotherEncodingIsRefused(String encoding) throws IOException {
+        Files.writeString(root.resolve("a.out"), "café\n", Charset.forName(encoding));
+        assertRefused("a.out is not UTF-8 text. Save it as UTF-8");
+    }
+
+    @Test
+    void malformedArgumentsAndOversizedCasesAreRefused() throws IOException {
+        write("a.out");
+        Files.writeString(root.resolve("a.args"), "\"open");
+        assertRefused("double quote that is not closed");
+        Files.writeString(root.resolve("a.args"), "one\ntwo");
+        assertRefused("has several lines");
+        Files.write(root.resolve("a.in"), new byte[JUnitBuild.MAX_RESOURCE_BYTES]);
+        assertRefused("shorten the largest: a.in (8192 KB)");
+    }
+
+    @Test
+    void hiddenCasesAmongTheResourcesStayHidden() throws IOException {
+        String folder = "src/test/resources/io/";
+        write(
+                folder + "a.out",
+                folder + "big.out",
+                folder + "big.in.bak",
+                folder + "secret/b.out",
+                folder + "secret/how.txt");
+        program("src/main/java/Shop.java", PROGRAM);
+
+        JUnitSources lab = lab(folder, Optional.empty(), List.of("big"), EarlierImport.NONE);
+
+        assertEquals(Set.of("cases/a.out"), lab.publicTests().resources().keySet());
+        assertEquals(
+                Set.of("cases/big.out", "cases/secret/b.out"),
+                lab.hiddenTests().resources().keySet());
+        assertFalse(lab.publicTests().sources().toString().contains("big"));
+        assertTrue(lab.setup().project().allowsExit());
+    }
+
+    @Test
+    void anUpdateKeepsCasesHiddenAndDoesNotPublishARenamedOne() throws IOException {
+        write("io/big.out");
+        program("Shop.java", PROGRAM);
+        EarlierImport earlier = new EarlierImport(Map.of("cases/big.out", true), List.of());
+
+        assertEquals(
+                Map.of(),
+                lab("io", Optional.empty(), List.of(), earlier).publicTests().resources());
+        Files.move(root.resolve("io/big.out"), root.resolve("io/large.out"));
+        InvalidLab refusal = assertThrows(InvalidLab.class, () -> lab("io", Optional.empty(), List.of(), earlier));
+        assertTrue(refusal.getMessage().contains("would become public: large"), refusal.getMessage());
+    }
+
+    @Test
+    void aContestsWrongSolutionIsNoStarterCode() throws IOException {
+        write("data/sample/1.ans");
+        program("submissions/accepted/Shop.java", PROGRAM);
+        program("submissions/wrong_answer/Shop.java", PROGRAM.replace("x = 1", "x = 2"));
+
+        JUnitSources lab =
+                lab("data", Optional.of(root.resolve("submissions/accepted")), List.of(), EarlierImport.NONE);
+
+        assertTrue(lab.starter().getFirst().text().contains("TODO"));
+    }
+
+    @Test
+    void mainMethodsAreFoundInEveryForm() {
+        assertEquals(List.of("App"), new JavaFile("App.java", "record P() {} void main() { f(); }").mainClasses());
+        assertEquals(List.of("p.B", "p.D"), new JavaFile("p/A.java", """
+                                package p;
+                                class A { void main(int x) {} class N { void main() {} } }
+                                class B { void f() { g(); } static void main(final String args[]) { f(); } }
+                                class C {}
+                                class D { void main() {} }
+                                """).mainClasses());
+    }
+
+    private JUnitSources lab(String folder, Optional<Path> solution, List<String> hidden, EarlierImport earlier)
+            throws IOException {
+        CaseOptions cases = new CaseOptions(
+                root.resolve(folder), Optional.empty(), CaseOptions.Mode.LINES, false, OptionalDouble.empty());
+        ProjectDescription description = ProjectReader.read(new ImportOptions(
+                root,
+                solution,
+                Optional.empty(),
+                hidden,
+                List.of(),
+                List.of(),
+                false,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.of(cases)));
+        ProjectFiles project = new ProjectFiles(description);
+        CaseFiles files = new CaseFiles(cases.folder());
+        files.removeFrom(project);
+        JUnitSources found = new SourceRoles(description, project, Surefire.ALL, earlier, new ArrayList<>()).sources();
+        return new CaseTests(files, description, earlier, found.reference())
+                .addTo(new UsedFiles(Map.of(), List.of())
+                        .addTo(found, project, description, earlier, new ArrayList<>()));
+    }
+
+    private void assertRefused(String message) {
+        String refusal =
+                assertThrows(InvalidLab.class, () -> new CaseFiles(root)).getMessage();
+        assertTrue(refusal.contains(message), refusal);
+    }
+
+    private void write(String... paths) throws IOException {
+        for (String path : paths) {
+            program(path, "1\n");
+        }
+    }
+
+    private void program(String path, String text) throws IOException {
+        Files.createDirectories(root.resolve(path).getParent());
+        Files.writeString(root.resolve(path), text, UTF_8);
+    }
+}
