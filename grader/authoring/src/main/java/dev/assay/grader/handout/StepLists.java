@@ -55,6 +55,11 @@ public final class StepLists {
         }
     }
 
+    /** The caption of a step's list in a published handout. */
+    public static String title(String stepId) {
+        return "Files, Javadoc and tests of step " + stepId;
+    }
+
     List<String> stepIds() {
         return lab.guidance().steps().stream().map(Step::id).toList();
     }

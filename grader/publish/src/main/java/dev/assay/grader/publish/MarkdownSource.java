@@ -67,6 +67,10 @@ final class MarkdownSource {
                 : text.substring(start(node.getFirstChild()), end(node.getLastChild()));
     }
 
+    boolean followsEmptyLine(Node block) {
+        return text.startsWith("\n\n", start(block) - 2);
+    }
+
     void replace(Node node, String replacement) {
         edits.add(new Edit(start(node), end(node), replacement));
     }

@@ -48,6 +48,10 @@ class CourseSiteIT {
             List<String> names = zip.stream().map(ZipEntry::getName).toList();
             assertTrue(names.contains("rate-limiter/assay"));
             assertFalse(names.stream().anyMatch(name -> name.contains("hidden")));
+            ZipEntry handout = zip.getEntry("rate-limiter/handouts/rate-limiter.html");
+            String offline = new String(zip.getInputStream(handout).readAllBytes(), StandardCharsets.UTF_8);
+            assertTrue(offline.contains("60 for part A") && offline.contains("30 Oct 2026"));
+            assertEquals(offline, Files.readString(folder.resolve("site/downloads/rate-limiter.html")));
             String guides = "";
             for (String guide : List.of("explore", "run")) {
                 ZipEntry entry = zip.getEntry("rate-limiter/docs/how-to/%s.md".formatted(guide));

@@ -43,7 +43,7 @@ class HandoutSiteIT {
         Program.Result result = new Program(Files.createDirectory(folder.resolve("scratch"))).run(
                 "publish", "handouts", "--out", site.toString());
         assertEquals(0, result.exitCode(), result.out() + result.err());
-        try (Stream<Path> files = Files.list(site)) {
+        try (Stream<Path> files = Files.walk(site)) {
             pages = files.filter(file -> file.toString().endsWith(".html")).sorted().map(Path::toUri).toList();
         }
         browser = new Browser(program);
@@ -114,7 +114,8 @@ class HandoutSiteIT {
     @DisplayName("can be read by everybody, as far as axe can judge")
     @CsvSource({
         "index.html, 360, light", "chat.html, 360, dark", "chat.html, 1280, light", "what-you-may-use.html, 360, light",
-        "reading-a-failure.html, 1280, dark", "api.html, 1280, light", "dev.assay.kit.html, 1280, dark"
+        "reading-a-failure.html, 1280, dark", "api.html, 1280, light", "dev.assay.kit.html, 1280, dark",
+        "downloads/raft-election.html, 360, dark"
     })
     void accessibility(String page, int width, String scheme) throws Exception {
         browser.screen(width, 900, scheme, "screen");

@@ -5,7 +5,7 @@ import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.RuleText;
 import dev.assay.grader.publish.AssignedHandout;
 import dev.assay.grader.publish.Bundle;
-import dev.assay.grader.publish.student.LabRows;
+import dev.assay.grader.publish.LabRows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +37,11 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> warn
             List.of("docs/how-to/writing-tests.md", "docs/how-to/explore.md", "docs/how-to/run.md");
 
     /** A page with a handout: that of a lab, or of one of a course's assignments. */
-    private record Entry(String name, LabManifest lab, Function<String, AssignedHandout> handout) {}
+    private record Entry(String name, LabManifest lab, Function<String, AssignedHandout> handout, String courseDetails) {
+        String download() {
+            return "downloads/%s.html".formatted(name);
+        }
+    }
 
     /** Copies the lists. */
     public HandoutSite {
@@ -59,7 +63,7 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> warn
             List<Path> projects, List<LabManifest> known, List<LabManifest> beneath, Consumer<String> progress)
             throws IOException {
         List<Entry> entries = known.stream()
-                .map(lab -> new Entry(lab.id(), lab, text -> new AssignedHandout(RuleText.addedTo(text, lab), Map.of())))
+                .map(lab -> new Entry(lab.id(), lab, text -> new AssignedHandout(RuleText.addedTo(text, lab), Map.of()), ""))
                 .toList();
         return of(new SourceTree(projects), entries, beneath, Optional.empty(), progress);
     }
@@ -73,7 +77,9 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> warn
     public static HandoutSite of(
             List<Path> projects, Course course, List<LabManifest> beneath, Consumer<String> progress)
             throws IOException {
-        List<Entry> released = course.released().stream().map(one -> new Entry(one.name(), one.lab(), one.handout())).toList();
+        List<Entry> released = course.released().stream()
+                .map(one -> new Entry(one.name(), one.lab(), one.handout(), SubmissionText.of(one)))
+                .toList();
         return of(new SourceTree(projects), released, beneath, Optional.of(course), progress);
     }
 
@@ -91,6 +97,7 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> warn
                 .sorted(Comparator.comparingInt((Entry one) -> table.place(one.lab().id()))
                         .thenComparing(one -> one.lab().id()))
                 .toList();
+        Bundle files = new Bundle();
         Map<String, byte[]> images = new LinkedHashMap<>();
         Map<String, LabManifest> shown = new LinkedHashMap<>();
         Map<String, MarkdownDocument> handouts = new LinkedHashMap<>();
@@ -99,6 +106,8 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> warn
             Optional<Path> source = tree.find(handout(one.lab()));
             AssignedHandout text = one.handout().apply(source.isPresent() ? Files.readString(source.get()) : "");
             images.putAll(text.images());
+            String complete = AssignedHandout.belowTitle(text.markdown(), one.courseDetails());
+            files.add(one.download(), OfflineHandout.of(tree.projects(), one.lab(), new AssignedHandout(complete, text.images())));
             handouts.put(one.name(), MarkdownDocument.of(handout(one.lab()), text.markdown()).as(one.name() + ".html"));
         }
         List<MarkdownDocument> guides = new ArrayList<>();
@@ -118,18 +127,18 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> warn
                 tree, Stream.concat(shown.values().stream(), beneath.stream()).filter(lab -> lab.has(Capability.CONTRACT)).toList(), problems);
 
         progress.accept("writing the pages");
-        Bundle files = new Bundle();
         images.forEach(files::add);
         List<MarkdownDocument> texts = new ArrayList<>(handouts.values());
         texts.addAll(guides);
-        SiteMap map = new SiteMap(tree, texts, api, files);
+        SiteMap map = new SiteMap(tree, texts, api::placeOf, files);
         Layout layout = new Layout(course.map(Course::title));
         Map<String, Page> labPages = new LinkedHashMap<>();
         // A JUnit lab's handout was a README, in which badges, HTML and links to the project's files are normal.
         List<String> warnings = new ArrayList<>();
         for (Entry one : entries) {
             LabManifest lab = one.lab();
-            Page page = handouts.get(one.name()).page("Lab", map, lab.has(Capability.IMPORTED_MATERIALS) ? warnings : problems);
+            Page page = handouts.get(one.name()).page("Lab", map, lab.has(Capability.IMPORTED_MATERIALS) ? warnings : problems)
+                    .with("offline", one.download());
             labPages.put(one.name(), lab.has(Capability.CONTRACT) ? page.with("contract", ApiReference.fileOf(lab.contract())) : page);
         }
         course.ifPresent(all -> all.released()

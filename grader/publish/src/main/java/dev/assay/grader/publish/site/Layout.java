@@ -59,16 +59,30 @@ final class Layout {
 
     /** A page with everything around it. */
     String page(Page page) {
-        List<Entry> contents = page.body().select("h2, h3:not(.member h3)").stream()
-                .map(heading -> new Entry(heading.id(), words(heading), heading.normalName().equals("h3")))
-                .toList();
         Map<String, Object> values = new TreeMap<>(page.facts());
         values.put("file", page.file());
         values.put("title", page.title());
         values.put("kind", page.file().equals(INDEX) ? page.kind() : courseTitle.orElse(page.kind()));
         values.put("body", html(page.body()));
-        values.put("contents", contents.size() < FEW ? List.of() : List.of(Map.of("entries", contents)));
+        values.put("contents", contents(page, "h2, h3:not(.member h3)"));
         return frame(values);
+    }
+
+    /** A page that needs no other file. */
+    String offline(Page page) {
+        return compiler.compile(text(Layout.class, "offline.mustache")).execute(Map.of(
+                "title", page.title(), "style", style(), "body", html(page.body()), "contents", contents(page, "h2")));
+    }
+
+    private static List<Map<String, List<Entry>>> contents(Page page, String headings) {
+        List<Entry> entries = page.body().select(headings).stream()
+                .map(heading -> new Entry(heading.id(), words(heading), heading.normalName().equals("h3")))
+                .toList();
+        return entries.size() < FEW ? List.of() : List.of(Map.of("entries", entries));
+    }
+
+    private static String style() {
+        return text(HtmlReport.class, "colours.css") + text(Layout.class, "site.css");
     }
 
     /** The page that lists the labs. */
@@ -89,7 +103,7 @@ final class Layout {
 
     /** Adds what all pages share. */
     void addAssets(Bundle files) {
-        files.add("assets/site.css", text(HtmlReport.class, "colours.css") + text(Layout.class, "site.css"));
+        files.add("assets/site.css", style());
         files.add("assets/site.js", text(Layout.class, "site.js"));
         String lunr = "/META-INF/resources/webjars/lunr/%s/".formatted(lunrVersion());
         files.add("assets/lunr.js", text(Layout.class, lunr + "lunr.min.js"));

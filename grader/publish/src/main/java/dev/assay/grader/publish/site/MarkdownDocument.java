@@ -14,11 +14,13 @@ import org.commonmark.ext.autolink.AutolinkExtension;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.ext.heading.anchor.HeadingAnchorExtension;
 import org.commonmark.node.AbstractVisitor;
+import org.commonmark.node.Heading;
 import org.commonmark.node.HtmlBlock;
 import org.commonmark.node.HtmlInline;
 import org.commonmark.node.Image;
 import org.commonmark.node.Link;
 import org.commonmark.node.Node;
+import org.commonmark.node.Text;
 import org.commonmark.parser.IncludeSourceSpans;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
@@ -35,7 +37,8 @@ final class MarkdownDocument {
             .includeSourceSpans(IncludeSourceSpans.BLOCKS_AND_INLINES)
             .build();
     private static final HtmlRenderer RENDERER =
-            HtmlRenderer.builder().extensions(EXTENSIONS).escapeHtml(true).sanitizeUrls(true).build();
+            HtmlRenderer.builder().extensions(EXTENSIONS).escapeHtml(true).sanitizeUrls(true)
+                    .nodeRendererFactory(StepFold.Renderer::new).build();
     private static final Pattern COMMENT = Pattern.compile("<!--.*?-->", Pattern.DOTALL);
 
     private static final Pattern LONG_NAME = Pattern.compile("\\S{24}");
@@ -76,6 +79,17 @@ final class MarkdownDocument {
         return new MarkdownDocument(path, page, document);
     }
 
+    /** Gives the text this title, unless it has one. */
+    MarkdownDocument withTitle(String title) {
+        if (rendered().selectFirst("h1") == null) {
+            Heading heading = new Heading();
+            heading.setLevel(1);
+            heading.appendChild(new Text(title));
+            document.appendChild(heading);
+        }
+        return this;
+    }
+
     /** Where it lies in the checkout. */
     String path() {
         return path;
@@ -102,6 +116,7 @@ final class MarkdownDocument {
      * @param problems gets what cannot be published, with file and line
      */
     Page page(String kind, SiteMap map, List<String> problems) {
+        StepFold.applyTo(document);
         document.accept(new Editor(map, problems));
         Element body = rendered().tagName("div");
         Element title = body.selectFirst("h1");

@@ -23,7 +23,7 @@ final class SiteMap {
 
     private final SourceTree tree;
     private final Map<String, MarkdownDocument> texts;
-    private final ApiReference api;
+    private final Function<String, Optional<String>> javadoc;
     private final Bundle files;
 
     /** Where a link leads. */
@@ -40,12 +40,13 @@ final class SiteMap {
 
     /**
      * @param texts what is published of the repository's Markdown; links to a source with several pages lead to the first
+     * @param javadoc gives the link for the path of a Java source or package, if its Javadoc is published
      * @param files the site; pictures are added to it when a text shows them
      */
-    SiteMap(SourceTree tree, List<MarkdownDocument> texts, ApiReference api, Bundle files) {
+    SiteMap(SourceTree tree, List<MarkdownDocument> texts, Function<String, Optional<String>> javadoc, Bundle files) {
         this.tree = tree;
         this.texts = texts.stream().collect(Collectors.toMap(MarkdownDocument::path, Function.identity(), (first, _) -> first));
-        this.api = api;
+        this.javadoc = javadoc;
         this.files = files;
     }
 
@@ -84,7 +85,7 @@ final class SiteMap {
         if (path.isEmpty() || path.startsWith("..") || tree.find(path).isEmpty()) {
             return new Way.Broken("there is no %s in the repository".formatted(path));
         }
-        return api.placeOf(path).<Way>map(Way.To::new).orElseGet(Way.Unpublished::new);
+        return javadoc.apply(path).<Way>map(Way.To::new).orElseGet(Way.Unpublished::new);
     }
 
     /** Takes a picture along. */

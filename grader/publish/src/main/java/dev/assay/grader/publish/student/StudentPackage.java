@@ -11,7 +11,10 @@ import dev.assay.grader.lab.SuppliedTests;
 import dev.assay.grader.pack.JUnitSources;
 import dev.assay.grader.publish.AssignedHandout;
 import dev.assay.grader.publish.Bundle;
+import dev.assay.grader.publish.GeneratorComments;
+import dev.assay.grader.publish.LabRows;
 import dev.assay.grader.publish.ProgramFiles;
+import dev.assay.grader.publish.site.OfflineHandout;
 import dev.assay.grader.skeleton.Skeleton;
 import dev.assay.grader.update.Edition;
 import java.io.IOException;
@@ -296,7 +299,7 @@ public final class StudentPackage {
         addLinked(bundle, pages);
     }
 
-    /** The texts of these guides and of the handout, by path. The handout's figures are added to the bundle. */
+    /** The texts of these guides and of the handout, by path. The handout's figures and HTML file are added to the bundle. */
     private Map<String, String> pages(List<String> guides, Bundle bundle) throws IOException {
         Map<String, String> pages = new TreeMap<>();
         for (String page : guides) {
@@ -306,10 +309,13 @@ public final class StudentPackage {
             Path source = sources().resolve(handout());
             AssignedHandout assigned = AssignedHandout.of(lab, Files.exists(source) ? Files.readString(source) : "", courseDetails);
             pages.put(handout(), assigned.markdown());
+            bundle.add(offlineHandout(), OfflineHandout.of(List.of(sources(), installation.checkout()), lab.manifest(), assigned));
             assigned.images().forEach(bundle::add);
             String figures = "handouts/figures/%s/".formatted(lab.manifest().id());
             if (Files.isDirectory(sources().resolve(figures))) {
-                bundle.addAll(figures, sources().resolve(figures));
+                new Bundle().addAll(figures, sources().resolve(figures)).items().entrySet().stream()
+                        .filter(file -> !file.getKey().endsWith(".dot"))
+                        .forEach(file -> bundle.add(file.getKey(), file.getValue().bytes()));
             }
         }
         return pages;
@@ -322,7 +328,7 @@ public final class StudentPackage {
     private static void addLinked(Bundle bundle, Map<String, String> pages) {
         Set<String> files = new HashSet<>(bundle.items().keySet());
         files.addAll(pages.keySet());
-        pages.forEach((path, text) -> bundle.add(path, PackageLinks.within(files, path, text)));
+        pages.forEach((path, text) -> bundle.add(path, PackageLinks.within(files, path, GeneratorComments.removedFrom(text))));
     }
 
     /** The page's example is for key-value-server; here it gets this lab's names. */
@@ -352,6 +358,10 @@ public final class StudentPackage {
         return "handouts/%s.md".formatted(lab.manifest().id());
     }
 
+    private String offlineHandout() {
+        return "handouts/%s.html".formatted(lab.manifest().id());
+    }
+
     /** A lab that is still being written may be tried by students before its handout is. */
     private boolean hasHandout() {
         return Files.exists(sources().resolve(handout())) || lab.notes().isPresent();
@@ -377,7 +387,9 @@ public final class StudentPackage {
 
     private String filled(String template) {
         LabManifest manifest = lab.manifest();
-        return template.replace("@task@", hasHandout() ? "the [handout](%s) and ".formatted(handout()) : "")
+        String handout = "the [handout](%s) (open `%s` in a browser)".formatted(handout(), offlineHandout());
+        return template.replace("@task@", hasHandout() ? handout + " and " : "")
+                .replace("@reading@", hasHandout() ? handout + ". Look up each type when you need it, at the end of that page or" : "the interfaces")
                 .replace("@stress@", contents.hasStress() && !manifest.guidance().stress().isEmpty() ? STRESS : "")
                 .replace("@points@", contents.hasOpenTests() ? OPEN_TESTS : HIDDEN_TESTS)
                 .replace("@lab.id@", manifest.id())

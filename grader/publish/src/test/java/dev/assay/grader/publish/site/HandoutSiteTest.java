@@ -330,7 +330,8 @@ class HandoutSiteTest {
         assertEquals(List.of(), site.problems());
         Document second = visible(site, "run.html");
         assertEquals("Clocks (run)", second.select("h1").text());
-        assertEquals("downloads/run.zip", second.select("a[download]").attr("href"));
+        assertEquals(List.of("downloads/run.html", "downloads/run.zip"), second.select("a[download]").eachAttr("href"));
+        assertTrue(page(site, "downloads/run.html").text().contains("Due in section <B>: Fri 2 Oct 2026"));
         assertTrue(second.text().contains("Section <B>: Fri 2 Oct 2026"), second.text());
         assertEquals("", second.select(".past-due").text());
         assertEquals("guide.run.html", page(site, "index.html").select("#guides + ul a").last().attr("href"));

@@ -12,6 +12,7 @@ import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.Overrides;
 import dev.assay.grader.lab.Step;
 import dev.assay.grader.publish.AssignedHandout;
+import dev.assay.grader.publish.GeneratorComments;
 import dev.assay.grader.score.Points;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -122,6 +123,7 @@ class AssignmentTest {
                             .toList(),
                     name);
         }
+        assertFalse(GeneratorComments.removedFrom(text).contains("<!--"), name);
         assertFalse(text.contains("…\n\n```"), name);
         Document page = Jsoup.parse(HtmlRenderer.builder()
                 .extensions(List.of(HeadingAnchorExtension.create()))
@@ -214,6 +216,43 @@ class AssignmentTest {
         assertEquals(
                 "# Lab\n[a](#step-a) b\n\n## Step A\n## End\n",
                 AssignedHandout.of(lab(STORE, "'steps': ['A']"), source, "").markdown());
+    }
+
+    @Test
+    void a_packaged_handout_has_the_hours_of_its_steps_and_no_instructions() throws IOException {
+        String source = """
+                # Lab
+
+                <!-- hours: model -->
+                **Time:** 7 to 11.5 hours.
+                Start early.
+                <!-- with steps: A -->
+                Quote `<!-- hours -->`.<!-- with steps: A -->
+
+                <!-- step: A, Clerk; hours: 1-1.5 -->
+                <!-- step: B, Clerk; hours: 2-4 -->
+                <!-- step: C, Clerk; hours: 4-6 -->
+                ```java given Time time
+                time.sleep(1);
+                ```
+                """;
+        assertEquals(
+                """
+                # Lab
+
+                **Time:** 3 to 5.5 hours. This is a model's estimate that no class has confirmed.
+                Start early.
+
+                Quote `<!-- hours -->`.
+
+
+
+                ```java
+                time.sleep(1);
+                ```
+                """,
+                GeneratorComments.removedFrom(AssignedHandout.of(lab(STORE, "'steps': ['B']"), source, "")
+                        .markdown()));
     }
 
     @Test

@@ -1,4 +1,4 @@
-package dev.assay.grader.publish.student;
+package dev.assay.grader.publish;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,4 +1,4 @@
-package dev.assay.grader.publish.student;
+package dev.assay.grader.publish;
 
 import java.util.List;
 import java.util.regex.Matcher;
@@ -12,7 +12,8 @@ public final class LabRows {
 
     private LabRows() {}
 
-    static String only(String labId, String markdown) {
+    /** The page for the project of one lab. */
+    public static String only(String labId, String markdown) {
         return only(List.of(labId), markdown);
     }
 

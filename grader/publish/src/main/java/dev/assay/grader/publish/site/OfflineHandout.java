@@ -1,0 +1,74 @@
+package dev.assay.grader.publish.site;
+
+import dev.assay.grader.handout.JavaSources;
+import dev.assay.grader.lab.Capability;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.publish.AssignedHandout;
+import dev.assay.grader.publish.Bundle;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jsoup.nodes.Element;
+
+/** A handout as one HTML file with its pictures and its contract's Javadoc. It has no script and loads nothing. */
+public final class OfflineHandout {
+    private OfflineHandout() {}
+
+    /**
+     * Makes the file. Links to other local files, missing or remote images, and raw HTML become text.
+     *
+     * @param projects the folder with the lab's sources, and then Assay's checkout
+     * @throws IOException if a source cannot be read
+     */
+    public static String of(List<Path> projects, LabManifest lab, AssignedHandout handout) throws IOException {
+        SourceTree tree = new SourceTree(projects);
+        // The specification of a JUnit lab is the Javadoc of its starter code.
+        boolean hasContract = lab.has(Capability.CONTRACT);
+        Optional<Path> own = tree.find((hasContract ? "labs/" : "skeletons/") + lab.id() + "/src/main/java")
+                .map(Path::toAbsolutePath);
+        Optional<Path> kit = tree.find("labs/kit/src/main/java").filter(_ -> hasContract);
+        JavaSources sources =
+                new JavaSources(Stream.concat(own.stream(), kit.stream()).toList());
+        JavadocAppendix appendix = new JavadocAppendix(sources);
+        sources.types().stream()
+                .filter(type -> own.filter(type.file()::startsWith).isPresent())
+                .filter(type -> hasContract || type.text().contains("/**"))
+                .forEach(appendix::include);
+
+        Bundle pictures = new Bundle();
+        handout.images().forEach(pictures::add);
+        SiteMap map = new SiteMap(
+                tree,
+                List.of(),
+                path -> sources.types().stream()
+                        .filter(type -> type.file().endsWith(path))
+                        .findFirst()
+                        .map(appendix::include),
+                pictures);
+        // The site reports a handout's problems. A project is published despite them, as its Markdown is.
+        Page page = MarkdownDocument.of("handouts/%s.md".formatted(lab.id()), handout.markdown())
+                .withTitle(lab.title())
+                .page("Lab", map, new ArrayList<>());
+        // Browsers refuse to follow a link to a data URL.
+        page.body().select("figure > a").unwrap();
+        for (Element picture : page.body().select("img")) {
+            String path = picture.attr("src");
+            picture.attr("src", dataUrl(path, pictures.items().get(path).bytes()));
+        }
+        appendix.appendTo(page.body());
+        // What may scroll sideways must be reachable with the keyboard.
+        page.body().select("pre, .wide").attr("tabindex", "0");
+        return new Layout(Optional.empty()).offline(page);
+    }
+
+    private static String dataUrl(String path, byte[] picture) {
+        String extension = path.substring(path.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
+        String type = extension.replace("svg", "svg+xml").replace("jpg", "jpeg");
+        return "data:image/%s;base64,%s".formatted(type, Base64.getEncoder().encodeToString(picture));
+    }
+}
