@@ -22,8 +22,8 @@ final class HashSlots implements Slots {
     @Override
     public int slot(String key) {
         // BEGIN SOLUTION
-        // STUB: // TODO Return the CRC-16 of the key's tag modulo COUNT. If the key has no tag, or an empty one, use
-        // STUB: // the whole key.
+        // STUB: // TODO Return crc16 of the UTF-8 bytes of the key's tag, modulo COUNT. If the key has no tag, or an
+        // STUB: // empty one, use the whole key.
         // STUB: throw new UnsupportedOperationException("HashSlots.slot");
         String hashed = key;
         int open = key.indexOf('{');
@@ -138,7 +138,9 @@ final class HashSlots implements Slots {
         sizes.merge(to, 1, Integer::sum);
         return new SlotMove(slot, from, to);
     }
+    // END SOLUTION
 
+    /** CRC-16/XMODEM, the checksum that Redis Cluster uses as its hash: 0 to 65,535. This method is finished. */
     private static int crc16(byte[] bytes) {
         int crc = 0;
         for (byte one : bytes) {
@@ -150,5 +152,4 @@ final class HashSlots implements Slots {
         }
         return crc;
     }
-    // END SOLUTION
 }

@@ -215,6 +215,7 @@ public final class Grader implements AutoCloseable {
     public Graded check(Lab lab, String path, TestChoice choice, Optional<EarlierSolution> earlier, Watcher watcher)
             throws Rejected {
         Walk walk = new Walk(lab.withPublicTests(), watcher);
+        walk.traces = Tracing.FAILURES_AND_PLOTS;
         walk.choice = choice;
         // Bug goals are not checked, but the forbidden calls in the student's tests are.
         walk.stated = lab.manifest();

@@ -2,6 +2,7 @@ package dev.assay.exam;
 
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Reach;
+import dev.assay.exam.protocol.Series;
 import dev.assay.kit.Entry;
 import dev.assay.simulator.Mix;
 import dev.assay.simulator.ProcessProxy;
@@ -40,6 +41,7 @@ public final class TestContext {
     private final Optional<Schedule> repeated;
 
     private final List<Reach.Situation> situations = new ArrayList<>();
+    private final PendingSeries pendingSeries = new PendingSeries();
 
     /** Null in an IDE, where every test runs its workloads itself. */
     private WorkloadResults results;
@@ -336,6 +338,15 @@ public final class TestContext {
             Fuel.check();
             results.add(key, failureFilter.get().result(progress.begun() - before));
         });
+    }
+
+    PendingSeries pendingSeries() {
+        return pendingSeries;
+    }
+
+    /** Runs the measurements of the test's plots, which replaces its budget. For the grader's child only. */
+    public List<Series> measurePlots() {
+        return pendingSeries.measure(judge.orElseThrow());
     }
 
     /** The dangerous situations that the test has reached so far. For the grader's child only. */

@@ -131,6 +131,10 @@ public final class TerminalCard {
 
     /** The text of a scorecard; ends with a line end. */
     public static String render(Scorecard card, Style style) {
+        return render(card, style, List.of());
+    }
+
+    private static String render(Scorecard card, Style style, List<PlotTable> plots) {
         TerminalCard terminal = new TerminalCard(card, style);
         terminal.title();
         if (card.status() == Scorecard.Status.UNGRADABLE) {
@@ -140,6 +144,7 @@ public final class TerminalCard {
             terminal.failures();
             terminal.skipped();
             NotStarted.of(card).ifPresent(terminal::notStarted);
+            plots.forEach(plot -> plot.writeTo(terminal.page));
             terminal.passed();
             terminal.stretchGoals();
             terminal.diagnostics();
@@ -156,13 +161,19 @@ public final class TerminalCard {
      * @param showsAll whether every failure is explained in full
      */
     public static String progress(Scorecard card, Style style, boolean showsAll) {
+        return progress(card, style, showsAll, List.of());
+    }
+
+    /** The same with a summary of each plot. */
+    public static String progress(Scorecard card, Style style, boolean showsAll, List<PlotTable> plots) {
         if (card.steps().isEmpty()) {
-            return render(card, style);
+            return render(card, style, plots);
         }
         TerminalCard terminal = new TerminalCard(card, style);
         TerminalProgress progress = new TerminalProgress(card, terminal.page);
         terminal.title();
         progress.steps();
+        plots.forEach(plot -> plot.writeTo(terminal.page));
         progress.failures(showsAll);
         new TerminalFailure(card, terminal.page).withoutFailure();
         terminal.skipped();

@@ -189,7 +189,7 @@ public final class Examiner {
                 request.order(),
                 switch (request.traces()) {
                     case NONE -> ExaminationTranscript.Recorded.NOTHING;
-                    case FAILURES, PUBLIC_FAILURES -> ExaminationTranscript.Recorded.FAILURES;
+                    case FAILURES, FAILURES_AND_PLOTS, PUBLIC_FAILURES -> ExaminationTranscript.Recorded.FAILURES;
                     case ALL -> ExaminationTranscript.Recorded.FAILURES_AND_PASSES;
                 },
                 progress,

@@ -24,6 +24,7 @@ import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Finished;
 import dev.assay.exam.protocol.Reach;
 import dev.assay.exam.protocol.ReplayOrder;
+import dev.assay.exam.protocol.Series;
 import dev.assay.exam.protocol.Skipped;
 import dev.assay.exam.protocol.Started;
 import dev.assay.exam.protocol.Traced;
@@ -43,6 +44,7 @@ import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -131,6 +133,16 @@ final class Examination {
             return replayed(test, parent, order.replay().get(), ofTests);
         }
         Execution execution = execute(test, parent, Optional.empty(), ofTests);
+        TestResult result = withTrace(test, parent, execution);
+        boolean wantsPlots = order.traces() == Tracing.FAILURES_AND_PLOTS || order.traces() == Tracing.ALL;
+        if (!wantsPlots || test.isHidden() || result.finished().status() == Finished.Status.SPENT) {
+            return result;
+        }
+        List<Series> series = execution.context().measurePlots();
+        return new TestResult(result.finished().observing(seen -> seen.plotting(series)), result.traced());
+    }
+
+    private TestResult withTrace(ExaminationOrder.Test test, SubmissionClassLoader parent, Execution execution) {
         Finished finished = execution.finished();
         try {
             return finished.status() == Finished.Status.PASSED

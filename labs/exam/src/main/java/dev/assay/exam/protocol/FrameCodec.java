@@ -156,6 +156,7 @@ public final class FrameCodec {
                 .text(one.workload(), MOST_NAME_CHARS)
                 .count(one.schedules())
                 .flag(one.isExhaustive()));
+        sink.list(finished.observations().series(), Series.MAX_PER_TEST, "series", SeriesCodec::write);
     }
 
     private static void output(FrameWriter sink, TestOutput output) {
@@ -295,7 +296,8 @@ public final class FrameCodec {
                         output(source),
                         BitSet.valueOf(source.block(Bounds.MAX_PROBE_BYTES)),
                         new Reach(source.number(), source.list(Reach.MAX_SITUATIONS, () -> new Reach.Situation(
-                                source.text(MOST_NAME_CHARS), source.text(MOST_NAME_CHARS), source.count(), source.flag())))));
+                                source.text(MOST_NAME_CHARS), source.text(MOST_NAME_CHARS), source.count(), source.flag()))),
+                        source.list(Series.MAX_PER_TEST, () -> SeriesCodec.read(source))));
     }
 
     private static TestOutput output(FrameReader source) throws MalformedFrame {

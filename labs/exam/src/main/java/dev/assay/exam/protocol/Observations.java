@@ -18,6 +18,7 @@ import java.util.OptionalInt;
  * @param output what the reported run has printed; for a test that has passed, only on request
  * @param probes the coverage probes that a test has reached, if it passed and the program has probes
  * @param reach how much a test of a lab with a contract has explored
+ * @param series what a public test has measured for its plots, if the order asks for them
  */
 public record Observations(
         long elapsedNanos,
@@ -29,7 +30,8 @@ public record Observations(
         Optional<Measurement> measurement,
         TestOutput output,
         BitSet probes,
-        Reach reach) {
+        Reach reach,
+        List<Series> series) {
     /** Nothing was noticed. */
     public static final Observations NONE = new Observations(
             0,
@@ -41,11 +43,13 @@ public record Observations(
             Optional.empty(),
             TestOutput.NONE,
             new BitSet(),
-            Reach.NONE);
+            Reach.NONE,
+            List.of());
 
     /** Copies the collections. */
     public Observations {
         stubs = List.copyOf(stubs);
+        series = List.copyOf(series);
         probes = (BitSet) probes.clone();
     }
 
@@ -60,7 +64,8 @@ public record Observations(
                 measurement,
                 output,
                 probes,
-                reach);
+                reach,
+                series);
     }
 
     public Observations inWorkload(boolean isIn) {
@@ -74,7 +79,8 @@ public record Observations(
                 measurement,
                 output,
                 probes,
-                reach);
+                reach,
+                series);
     }
 
     public Observations tolerating(Optional<String> race) {
@@ -88,7 +94,8 @@ public record Observations(
                 measurement,
                 output,
                 probes,
-                reach);
+                reach,
+                series);
     }
 
     public Observations reaching(List<String> reached) {
@@ -102,7 +109,8 @@ public record Observations(
                 measurement,
                 output,
                 probes,
-                reach);
+                reach,
+                series);
     }
 
     public Observations passing(int cases) {
@@ -116,7 +124,8 @@ public record Observations(
                 measurement,
                 output,
                 probes,
-                reach);
+                reach,
+                series);
     }
 
     public Observations usingOfTimeout(OptionalInt percent) {
@@ -130,7 +139,8 @@ public record Observations(
                 measurement,
                 output,
                 probes,
-                reach);
+                reach,
+                series);
     }
 
     public Observations printing(TestOutput printed) {
@@ -144,7 +154,8 @@ public record Observations(
                 measurement,
                 printed,
                 probes,
-                reach);
+                reach,
+                series);
     }
 
     public Observations measuring(Optional<Measurement> counts) {
@@ -158,7 +169,8 @@ public record Observations(
                 counts,
                 output,
                 probes,
-                reach);
+                reach,
+                series);
     }
 
     public Observations covering(BitSet reached) {
@@ -172,7 +184,8 @@ public record Observations(
                 measurement,
                 output,
                 reached,
-                reach);
+                reach,
+                series);
     }
 
     public Observations exploring(Reach explored) {
@@ -186,6 +199,22 @@ public record Observations(
                 measurement,
                 output,
                 probes,
-                explored);
+                explored,
+                series);
+    }
+
+    public Observations plotting(List<Series> measured) {
+        return new Observations(
+                elapsedNanos,
+                isInWorkload,
+                toleratedRace,
+                stubs,
+                passedCases,
+                timeoutPercent,
+                measurement,
+                output,
+                probes,
+                reach,
+                measured);
     }
 }

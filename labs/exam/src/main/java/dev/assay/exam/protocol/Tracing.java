@@ -6,9 +6,11 @@ public enum Tracing {
     NONE,
     /** Failures, which are shrunk first. That takes as long as many schedules. */
     FAILURES,
-    /** Failures, and one run of each test that passes, together with its output. */
+    /** Failures, plots, and one run of each test that passes, together with its output. */
     ALL,
 
     /** Like {@link #FAILURES}, but the traces of hidden tests may be left out. */
-    PUBLIC_FAILURES
+    PUBLIC_FAILURES,
+    /** Like {@link #FAILURES}, and public tests measure their plots. */
+    FAILURES_AND_PLOTS
 }

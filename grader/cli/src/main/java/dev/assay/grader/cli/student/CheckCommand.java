@@ -17,6 +17,7 @@ import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.report.Failures;
+import dev.assay.grader.report.PlotTable;
 import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestStatus;
@@ -170,9 +171,10 @@ public final class CheckCommand extends LabCommand {
             }
             case Graded.Verdict verdict -> {
                 requireNamedTests(verdict.card(), subject.lab());
-                tell(verdict.card(), subject);
+                List<PlotTable> plots = plots(verdict);
+                tell(verdict.card(), plots, subject);
                 pointToOutput(verdict, subject);
-                new FailurePage(terminal, folder, out, PAGE).write(verdict.card(), verdict.sources(), verdict.traces(), style(subject));
+                new FailurePage(terminal, folder, out, PAGE).write(verdict.card(), verdict.sources(), verdict.traces(), style(subject), plots);
                 yield exitCode(verdict.card());
             }
         };
@@ -190,8 +192,14 @@ public final class CheckCommand extends LabCommand {
                 .runOn(subject.earlier().map(EarlierSolution::path).orElse(""));
     }
 
-    private void tell(Scorecard card, Subject subject) {
-        terminal.out().print(TerminalCard.progress(card, style(subject), selection.showsAllFailures()));
+    private static List<PlotTable> plots(Graded.Verdict verdict) {
+        return verdict.run().examined().orElse(null) instanceof ExaminationResult.Outcomes run
+                ? PlotTable.of(run.outcomes().stream().flatMap(test -> test.observations().series().stream()).toList())
+                : List.of();
+    }
+
+    private void tell(Scorecard card, List<PlotTable> plots, Subject subject) {
+        terminal.out().print(TerminalCard.progress(card, style(subject), selection.showsAllFailures(), plots));
         if (card.max() > 0 && card.status() == Scorecard.Status.GRADED) {
             terminal.out().println(subject.lab().manifest().has(Capability.PUBLIC_POINTS)
                     ? "These are the points of the tests that you have. Your course may grade with more tests."

@@ -5,6 +5,7 @@ import dev.assay.grader.cli.support.TraceFiles;
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.report.Failures;
+import dev.assay.grader.report.PlotTable;
 import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.report.html.HtmlReport;
 import dev.assay.grader.score.Scorecard;
@@ -26,7 +27,11 @@ import java.util.TreeMap;
 record FailurePage(Terminal terminal, OutputFolder folder, Path shown, String name) {
     /** Replaces what an earlier run of the same tests has left. */
     void write(
-            Scorecard card, List<SourceFile> sources, SortedMap<String, TraceFile> traces, TerminalCard.Style origin) {
+            Scorecard card,
+            List<SourceFile> sources,
+            SortedMap<String, TraceFile> traces,
+            TerminalCard.Style origin,
+            List<PlotTable> plots) {
         List<String> ids = card.tests().stream().map(Scorecard.TestScore::id).toList();
         // A test that needs unwritten code has a trace too, but no failure to read.
         List<Scorecard.TestScore> shownTests = card.tests().stream()
@@ -37,8 +42,8 @@ record FailurePage(Terminal terminal, OutputFolder folder, Path shown, String na
         boolean hasOutput = shownTests.stream().anyMatch(test -> !test.output().isEmpty());
         SortedMap<String, IOException> stuck = TraceFiles.renew(folder, ids, traces);
         try {
-            if (!shownTests.isEmpty() || !Failures.of(card).isEmpty()) {
-                folder.write(name, HtmlReport.ofCheck(card, sources, traces, origin));
+            if (!shownTests.isEmpty() || !Failures.of(card).isEmpty() || !plots.isEmpty()) {
+                folder.write(name, HtmlReport.ofCheck(card, sources, traces, origin, plots));
             } else {
                 folder.forget(name);
             }
@@ -46,6 +51,9 @@ record FailurePage(Terminal terminal, OutputFolder folder, Path shown, String na
                 String what = !hasOutput ? "a diagram" : hasDiagram ? "the output and a diagram" : "the output";
                 String subject = shownTests.stream().allMatch(Scorecard.TestScore::hasFailed) ? "failure" : "test";
                 terminal.say("open %s to see %s of each %s".formatted(shown.resolve(name), what, subject));
+            }
+            if (!plots.isEmpty()) {
+                terminal.say("open %s to see plots of the measurements".formatted(shown.resolve(name)));
             }
         } catch (IOException e) {
             stuck.put(name, e);

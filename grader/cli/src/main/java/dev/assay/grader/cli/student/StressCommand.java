@@ -250,7 +250,7 @@ public final class StressCommand extends LabCommand {
                             .formatted(style().of(path, out.toString()).onProject("check", "")));
         }
         terminal.out().flush();
-        page.write(card, sources.files(), scorer.traces(outcomes), style().of(path, out.toString()));
+        page.write(card, sources.files(), scorer.traces(outcomes), style().of(path, out.toString()), List.of());
         return ExitCode.DOES_NOT_HOLD;
     }
 

@@ -101,7 +101,7 @@ final class GrowthPlot {
                                 .collect(Collectors.joining("L", "M", "")));
     }
 
-    private static Element label(int x, int middle, String anchor, String text) {
+    static Element label(int x, int middle, String anchor, String text) {
         return Element.of("text")
                 .with("x", x)
                 .with("y", middle + 4)

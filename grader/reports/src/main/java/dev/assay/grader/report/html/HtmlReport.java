@@ -2,6 +2,7 @@ package dev.assay.grader.report.html;
 
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.report.Advice;
+import dev.assay.grader.report.PlotTable;
 import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.score.Points;
 import dev.assay.grader.score.Scorecard;
@@ -55,20 +56,22 @@ public final class HtmlReport {
      * @param card of a submission whose tests have run
      */
     public static byte[] ofCheck(Scorecard card, List<SourceFile> sources, Map<String, TraceFile> traces) {
-        return ofCheck(card, sources, traces, TerminalCard.Style.DEFAULT.startedAs("./assay"));
+        return ofCheck(card, sources, traces, TerminalCard.Style.DEFAULT.startedAs("./assay"), List.of());
     }
 
     /**
-     * The same, with commands that work in the student's project.
+     * The same, with plots and with commands that work in the student's project.
      *
      * @param origin how the command that writes the page was run
      */
     public static byte[] ofCheck(
-            Scorecard card, List<SourceFile> sources, Map<String, TraceFile> traces, TerminalCard.Style origin) {
+            Scorecard card, List<SourceFile> sources, Map<String, TraceFile> traces, TerminalCard.Style origin,
+            List<PlotTable> plots) {
         Tests tests = new Tests(card, new Excerpt(sources), new FailureSections(traces, Optional.of(origin), new Excerpt(sources), card)::of);
         Element main = Element.of("main");
         StepsSection.of(card).ifPresent(main::add);
         tests.toMend().ifPresent(main::add);
+        Tests.section("measurements", "Measurements", plots.stream().map(SeriesPlot::of).toList()).ifPresent(main::add);
         tests.notRun().ifPresent(main::add);
         tests.notStarted().ifPresent(main::add);
         tests.passed().ifPresent(main::add);

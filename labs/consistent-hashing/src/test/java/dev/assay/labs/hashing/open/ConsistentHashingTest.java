@@ -48,6 +48,7 @@ final class ConsistentHashingTest {
                     + " first. A key that is exactly on a point belongs to that point.",
             hintFor = "owner")
     void clockwise(HashingSolution solution) {
+        Comparison.rings(solution);
         Ring ring = threeNodes(solution);
         Require.equal("owner", "owner() of the key at 50", "A", ring.owner("early"));
         Require.equal("owner", "owner() of the key at 100, exactly on A's point,", "A", ring.owner("on A"));
@@ -114,6 +115,7 @@ final class ConsistentHashingTest {
     @Test
     @Check(id = "P7", title = "Jump hash gives the published buckets")
     void jump(HashingSolution solution) {
+        Comparison.jump(solution);
         Require.equal("jump", "bucket(1, 10)", 6, solution.jump().bucket(1, 10));
         Require.equal("jump", "bucket(42, 57)", 43, solution.jump().bucket(42, 57));
         Require.equal("jump", "bucket(0xDEAD10CC, 666)", 361, solution.jump().bucket(0xDEAD10CCL, 666));
@@ -131,6 +133,7 @@ final class ConsistentHashingTest {
     @Test
     @Check(id = "P9", title = "Maglev's table of three backends and seven entries")
     void maglev(HashingSolution solution) {
+        Comparison.maglev(solution);
         Maglev maglev = solution.maglev(new Hash64(), List.of("c", "a", "b"), 7);
         List<String> table = maglev.table();
         Require.equal("maglev", "table() for the backends [c, a, b] and Hash64", List.of("a", "c", "b", "c", "b", "a", "a"), table);
@@ -147,6 +150,7 @@ final class ConsistentHashingTest {
                     + " the given hasher and Long.remainderUnsigned, and keep an unchanged copy of the list.",
             hintFor = "owner")
     void modulo(HashingSolution solution) {
+        Comparison.modulo(solution);
         TableHasher hasher = new TableHasher().place("six", 6).place("eight", 8).place("last", -1);
         Partitioner two = solution.modulo(hasher, List.of("B", "A"));
         Partitioner three = solution.modulo(hasher, List.of("B", "A", "C"));
@@ -160,6 +164,7 @@ final class ConsistentHashingTest {
     @Test
     @Check(id = "P11", title = "Rendezvous hashing: three bids for one key")
     void rendezvous(HashingSolution solution) {
+        Comparison.rendezvous(solution);
         TableHasher bids = new TableHasher().place("A/key", 5).place("B/key", 5).place("C/key", -1);
         Rendezvous rendezvous = solution.rendezvous(bids, List.of("B", "C", "A"));
         Require.equal("rendezvous", "owner() if A and B bid 5 and C bids 2^64 - 1", "C", rendezvous.owner("key"));
@@ -353,6 +358,7 @@ final class ConsistentHashingTest {
     @Test
     @Check(id = "P21", title = "A key skips a full node, and stays until it is released")
     void placement(HashingSolution solution) {
+        Comparison.boundedLoads(solution);
         BoundedLoad loads = fourKeys(solution);
         Require.equal("placement", "assign(k2) for a key that is already on B", "B", loads.assign("k2"));
         Require.equal("load", "load(\"B\"), which holds k2 and k4,", 2, loads.load("B"));
@@ -375,6 +381,7 @@ final class ConsistentHashingTest {
     @Test
     @Check(id = "P23", title = "Slots stay balanced when nodes join and leave")
     void slotMoves(HashingSolution solution) {
+        Comparison.slots(solution);
         SlotLedger ledger = new SlotLedger(solution.slots()); // checks every slot after each change
         List.of("A", "B", "C").forEach(ledger::add);
         ledger.remove("A");

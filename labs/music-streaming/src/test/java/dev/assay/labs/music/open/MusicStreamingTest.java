@@ -144,6 +144,7 @@ final class MusicStreamingTest {
                     + " abandon return true when it would arrive after the buffer has run out.",
             hintFor = "collapse")
     void adapts(MusicSolution solution) {
+        Commute.measure(solution, OFFER);
         double worth = 0;
         double silence = 0;
         for (BandwidthTrace trace : networks()) {

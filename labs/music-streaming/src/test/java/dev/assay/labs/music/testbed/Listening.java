@@ -3,6 +3,7 @@ package dev.assay.labs.music.testbed;
 import dev.assay.labs.music.Abr;
 import dev.assay.labs.music.AbrConfig;
 import dev.assay.simulator.Violation;
+import java.util.function.Consumer;
 
 /**
  * A listener hears a track of equal segments through an {@link Abr}, with a player that does nothing wrong: what the
@@ -31,6 +32,14 @@ public final class Listening {
      */
     public record Heard(double worth, long stallMs, long longestStallMs, long firstHighestMs) {}
 
+    /**
+     * How one segment was fetched, including an abandoned first attempt.
+     *
+     * @param rendition the one that arrived
+     * @param bufferedMs the buffer level at the start
+     */
+    public record Fetch(long startMs, long endMs, int rendition, long bufferedMs) {}
+
     private Listening() {}
 
     /** How good a bit rate sounds: 0 for the lowest. */
@@ -45,6 +54,11 @@ public final class Listening {
 
     /** Listens to a whole track. */
     public static Heard of(Abr abr, AbrConfig config, BandwidthTrace trace) {
+        return of(abr, config, trace, fetch -> {});
+    }
+
+    /** Listens to a whole track, and reports each segment to the observer. */
+    public static Heard of(Abr abr, AbrConfig config, BandwidthTrace trace, Consumer<Fetch> observer) {
         long now = 0;
         long buffered = 0;
         int last = -1;
@@ -68,6 +82,7 @@ public final class Listening {
             long end = trace.finish(now, bits(config, rendition));
             abr.onDownload(bits(config, rendition) / 8, end - now);
             now = end;
+            observer.accept(new Fetch(began, end, rendition, buffered));
             long silence = Math.max(0, now - began - buffered);
             if (segment > 0) {
                 stalls += silence;

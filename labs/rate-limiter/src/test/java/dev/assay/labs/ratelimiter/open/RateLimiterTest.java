@@ -67,6 +67,7 @@ final class RateLimiterTest {
     @Test
     @Check(id = "P1", title = "Token bucket: four tokens, two a second")
     void tokenBucket(RateLimiterSolution solution) {
+        Burst.measure("token bucket", () -> solution.tokenBucket(10, 10, 1_000));
         Example bucket = new Example("tokenBucket(4, 2, 1000)", solution.tokenBucket(4, 2, 1_000));
         bucket.expect(0, 3, new Allowed(1), "the bucket starts with 4 tokens");
         bucket.expect(0, 2, new Rejected(500), "1 token is left, and the second takes 500 ms");
@@ -89,6 +90,7 @@ final class RateLimiterTest {
     @Test
     @Check(id = "P2", title = "Leaking bucket: a burst of six into a queue of three")
     void leakingBucket(RateLimiterSolution solution) {
+        Burst.measureQueue(() -> solution.leakingBucket(10, 100));
         LeakingBucket bucket = solution.leakingBucket(3, 100);
         offer(bucket, 0, new Scheduled(0, 0), "the first request leaves immediately and does not wait");
         offer(bucket, 0, new Scheduled(100, 1), "the second request waits until 100 ms after the first");
@@ -113,6 +115,7 @@ final class RateLimiterTest {
     @Test
     @Check(id = "P3", title = "Fixed window: five requests before a boundary and five after it")
     void fixedWindow(RateLimiterSolution solution) {
+        Burst.measure("fixed window", () -> solution.fixedWindow(10, 1_000));
         Example window = new Example("fixedWindow(5, 60000)", solution.fixedWindow(5, 60_000));
         window.expect(59_000, 3, new Allowed(2), "it takes 3 of the window's 5 permits");
         window.expect(59_500, 3, new Rejected(500), "2 permits are left, and the next window starts at 60000 ms");
@@ -124,6 +127,7 @@ final class RateLimiterTest {
     @Test
     @Check(id = "P4", title = "Sliding log: two in a minute")
     void slidingLog(RateLimiterSolution solution) {
+        Burst.measure("sliding log", () -> solution.slidingLog(10, 1_000));
         Example log = new Example("slidingLog(2, 60000)", solution.slidingLog(2, 60_000));
         log.expect(1_000, 1, new Allowed(1), "the log is empty");
         log.expect(30_000, 1, new Allowed(0), "the log has one entry, from 1000 ms");
@@ -139,6 +143,7 @@ final class RateLimiterTest {
     @Test
     @Check(id = "P5", title = "Sliding counter: 6.5 of 7 lets one more pass")
     void slidingCounter(RateLimiterSolution solution) {
+        Burst.measure("sliding counter", () -> solution.slidingCounter(10, 1_000));
         Example counter = new Example("slidingCounter(7, 60000)", solution.slidingCounter(7, 60_000));
         counter.expect(30_000, 5, new Allowed(2), "it takes 5 of 7 permits, and there is no previous window");
         counter.expect(66_000, 2, new Allowed(1),
@@ -157,6 +162,7 @@ final class RateLimiterTest {
     @Test
     @Check(id = "P6", title = "GCRA answers as a token bucket does")
     void gcra(RateLimiterSolution solution) {
+        Burst.measure("GCRA", () -> solution.gcra(10, 10, 1_000));
         Example gcra = new Example("gcra(3, 1, 100)", solution.gcra(3, 1, 100));
         gcra.expect(1_000, 2, new Allowed(1), "a full bucket has 3 tokens, however long it has been idle");
         gcra.expect(1_000, 2, new Rejected(100), "1 token is left, and the second takes 100 ms");
