@@ -32,8 +32,8 @@ final class ThreeWaySync implements SyncEngine {
     @Override
     public void syncOnce() {
         // BEGIN SOLUTION
-        // STUB: // TODO Load the SyncState from the disk, and repeat the pending commit if there is one. Then apply the
-        // STUB: // remote changes, and then commit the local ones. Save the state as you go.
+        // STUB: // TODO Load the SyncState from ports.disk(), and call finishCommit, pullChanges and pushChanges.
+        // STUB: // The helpers below are a suggestion: you may change or delete them.
         // STUB: throw new UnsupportedOperationException("ThreeWaySync.syncOnce");
         state = ports.disk().load(SyncState.class).orElse(SyncState.NEW);
         finish();
@@ -202,5 +202,53 @@ final class ThreeWaySync implements SyncEngine {
             save(state.pending(null));
         }
     }
+    // STUB: /** Commits all local changes. */
+    // STUB: private void pushChanges() {
+    // STUB:     // TODO Call pushFile for each file whose revision differs from its base's, and for each deleted file.
+    // STUB:     throw new UnsupportedOperationException("ThreeWaySync.pushChanges");
+    // STUB: }
+    // STUB:
+    // STUB: /** Commits one file, or its deletion. */
+    // STUB: private void pushFile(String path) {
+    // STUB:     // TODO If the content differs from the base's, take a new id and save the counter. Upload the
+    // STUB:     // content, if there is any. Save the CommitRequest as pending, and call finishCommit.
+    // STUB:     throw new UnsupportedOperationException("ThreeWaySync.pushFile");
+    // STUB: }
+    // STUB:
+    // STUB: /** Sends the pending commit, if there is one. It may have been sent before a crash. */
+    // STUB: private void finishCommit() {
+    // STUB:     // TODO Send the saved request unchanged. In one save, clear it and, if it was committed, update the base.
+    // STUB:     throw new UnsupportedOperationException("ThreeWaySync.finishCommit");
+    // STUB: }
+    // STUB:
+    // STUB: /** Applies the journal's new entries in order. */
+    // STUB: private void pullChanges() {
+    // STUB:     // TODO Read the changes after the cursor page by page, and call applyChange for each. Stop if it
+    // STUB:     // returns false. Save the cursor, but never beyond a change that is still to be applied.
+    // STUB:     throw new UnsupportedOperationException("ThreeWaySync.pullChanges");
+    // STUB: }
+    // STUB:
+    // STUB: /** Applies a remote change. Returns false if a later sync must try again. */
+    // STUB: private boolean applyChange(Change change) {
+    // STUB:     // TODO Ignore a version that is not newer than the base. Otherwise compare the three hashes, follow
+    // STUB:     // the handout's table, and save the new base. Start again if the user saves the file meanwhile.
+    // STUB:     // Leave commits to pushChanges.
+    // STUB:     throw new UnsupportedOperationException("ThreeWaySync.applyChange");
+    // STUB: }
+    // STUB:
+    // STUB: /** The bytes of a version. They are null if a chunk stayed damaged or, with isGone, no longer exists. */
+    // STUB: private record Download(byte[] bytes, boolean isGone) {}
+    // STUB:
+    // STUB: /** Downloads one version of a file. */
+    // STUB: private Download download(Manifest manifest) {
+    // STUB:     // TODO Fetch each chunk until it matches its hash, up to MOST_FETCHES times, and join the chunks.
+    // STUB:     throw new UnsupportedOperationException("ThreeWaySync.download");
+    // STUB: }
+    // STUB:
+    // STUB: /** Keeps local content that is about to be overwritten. Repeating this makes no second copy. */
+    // STUB: private void saveConflictCopy(String path, byte[] content) {
+    // STUB:     // TODO Create the file that ConflictNames.of names. If it exists with other content, derive another name.
+    // STUB:     throw new UnsupportedOperationException("ThreeWaySync.saveConflictCopy");
+    // STUB: }
     // END SOLUTION
 }
