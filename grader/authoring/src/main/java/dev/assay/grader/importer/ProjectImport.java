@@ -60,7 +60,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Makes a lab of a project with a solution and JUnit tests. Nothing is written unless the lab works. */
+/** Makes a lab of a project with a solution and JUnit tests. The lab is written only if it works. */
 public final class ProjectImport {
     private final Installation program;
     private final Compiler compiler;
@@ -134,6 +134,7 @@ public final class ProjectImport {
     }
 
     private Result into(Path pack, LabManifest start, Path scratch) throws IOException {
+        KnownLimits.unread(description).ifPresent(causes::add);
         ProjectFiles project = new ProjectFiles(description);
         Optional<CaseFiles> caseFiles = caseFiles(project, start);
         int release = description
@@ -344,6 +345,9 @@ public final class ProjectImport {
         List<TestMethod> tests = new TestList(build.publicTests(), build.hiddenTests()).methods();
         for (TestMethod test : tests) {
             String key = PlainResults.key(test.method());
+            if (surefire.excludesMethod(key)) {
+                seen.unselect(key);
+            }
             // A suite may run a class that Surefire does not select.
             boolean runs = seen.found(key) || (surefire.selects(test.testClass()) && !seen.unselected.contains(key));
             (runs ? selected : unselected).add(key);

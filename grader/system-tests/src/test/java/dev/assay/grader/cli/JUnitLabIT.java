@@ -283,11 +283,18 @@ class JUnitLabIT {
                 assay.run("new-lab", "counter", "--from", "counter", "--dir", "pack", "--runtime", "deterministic");
         assertEquals(1, refused.exitCode());
         assertContains(refused.err(), "tests/CounterTest.java:6: The test uses new java.lang.Thread", "--skip-failing");
-        assertFalse(Files.exists(folder.resolve("pack")));
+        assertFalse(Files.exists(folder.resolve("pack/labs")));
 
         assertEquals(
                 0,
-                assay.run("new-lab", "counter", "--from", "counter", "--dir", "pack", "--skip-failing")
+                assay.run(
+                                "new-lab",
+                                "counter",
+                                "--from",
+                                "pack/imports/counter.import.json",
+                                "--dir",
+                                "pack",
+                                "--skip-failing")
                         .exitCode());
         Path manifest = folder.resolve("pack/labs/counter/lab.json");
         assertEquals(List.of(75_00, 25_00), points(manifest));

@@ -1,11 +1,9 @@
 package dev.assay.grader.importer.assemble;
 
 import dev.assay.grader.importer.description.Field;
-import dev.assay.grader.importer.description.Jar;
 import dev.assay.grader.importer.description.ProjectDescription;
 import dev.assay.grader.importer.description.Surefire;
 import dev.assay.grader.importer.files.EarlierImport;
-import dev.assay.grader.importer.files.FileTree;
 import dev.assay.grader.importer.files.Globs;
 import dev.assay.grader.importer.files.JavaFile;
 import dev.assay.grader.importer.files.Notes;
@@ -74,7 +72,8 @@ public final class SourceRoles {
             notes.add("Warning: these tests are outside src/test/java. They are imported only if --tests selects them: "
                     + Notes.places(further));
         }
-        List<JavaFile> shared = JavaFile.usedBy(all, notDeclaredIn(all, project.shared()));
+        List<JavaFile> users = solutionFolder.isPresent() ? concat(all, project.programIn(solutionFolder.get())) : all;
+        List<JavaFile> shared = JavaFile.usedBy(users, notDeclaredIn(users, project.shared()));
         List<JavaFile> forTesting = forTesting(concat(all, shared));
         List<JavaFile> main = JavaFile.without(all, forTesting);
         List<JavaFile> tests = JavaFile.without(selectedTests(forTesting), shared);
@@ -169,8 +168,7 @@ public final class SourceRoles {
                 skeleton,
                 split.open(),
                 split.hidden(),
-                FileTree.jars(
-                        description.all(Field.JARS).stream().map(Jar::path).toList()),
+                project.jars(),
                 new JUnitSetup(
                                 JUnitSetup.DEFAULT.runtime(),
                                 0,

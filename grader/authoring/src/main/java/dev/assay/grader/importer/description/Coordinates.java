@@ -34,6 +34,11 @@ public record Coordinates(
         return group + ":" + artifact + ":" + version;
     }
 
+    /** The group and the artifact. */
+    public String library() {
+        return group + ":" + artifact;
+    }
+
     /** This library without one of its own dependencies. */
     public Coordinates excluding(Coordinates other) {
         return new Coordinates(

@@ -42,6 +42,9 @@ public record Field<T>(String name, Class<T> type) {
 
     public static final Field<Jar> JARS = new Field<>("jars", Jar.class);
 
+    /** The jars to leave out of the folders in {@link #JARS}. */
+    public static final Field<Path> EXCLUDED_JARS = new Field<>("excludedJars", Path.class);
+
     /** The addresses of further Maven repositories, by id. */
     public static final Field<Setting> REPOSITORIES = new Field<>("repositories", Setting.class);
 
@@ -60,7 +63,4 @@ public record Field<T>(String name, Class<T> type) {
 
     /** The declarations that could not be understood, each with its file. */
     public static final Field<String> UNREAD = new Field<>("unread", String.class);
-
-    /** The other projects of the build that this one depends on. Reading replaces them with their contents. */
-    public static final Field<Path> MODULES = new Field<>("modules", Path.class);
 }

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -31,10 +30,7 @@ public record ProjectDescription(Path named, Path root, List<Entry<?>> entries) 
 
     /** The values of a field, in the order in which they were added. */
     public <T> List<T> all(Field<T> field) {
-        return entries.stream()
-                .filter(entry -> entry.field().equals(field))
-                .map(entry -> field.type().cast(entry.value()))
-                .toList();
+        return entries(field).stream().map(Entry::value).toList();
     }
 
     /** The value of a field that can have only one. A later value overrides an earlier one. */
@@ -45,6 +41,14 @@ public record ProjectDescription(Path named, Path root, List<Entry<?>> entries) 
     /** Whether a switch is on. */
     public boolean is(Field<Boolean> field) {
         return one(field).orElse(false);
+    }
+
+    /** The entries of a field. */
+    public <T> List<Entry<T>> entries(Field<T> field) {
+        return entries.stream()
+                .filter(entry -> entry.field().equals(field))
+                .map(entry -> new Entry<>(field, field.type().cast(entry.value()), entry.origin()))
+                .toList();
     }
 
     /** The settings in a field, by name. The first value of a name counts. */
@@ -97,13 +101,6 @@ public record ProjectDescription(Path named, Path root, List<Entry<?>> entries) 
         public <T> void set(Field<T> field, Collection<T> values) {
             entries.removeIf(entry -> entry.field().equals(field));
             addAll(field, values);
-        }
-
-        /** Changes the values of a field, and keeps their origins. */
-        public <T> void update(Field<T> field, UnaryOperator<T> change) {
-            entries.replaceAll(entry -> entry.field().equals(field)
-                    ? new Entry<>(field, change.apply(field.type().cast(entry.value())), entry.origin())
-                    : entry);
         }
 
         public ProjectDescription build() {

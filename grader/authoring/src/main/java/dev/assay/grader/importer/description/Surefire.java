@@ -44,6 +44,11 @@ public record Surefire(List<String> includes, List<String> excludes, List<String
                 && excludes.stream().noneMatch(one -> matches(one, path));
     }
 
+    /** Whether a pattern such as {@code BagTest#slow*} excludes this {@code Type#method}. */
+    public boolean excludesMethod(String method) {
+        return excludes.stream().anyMatch(one -> one.contains("#") && matches(one, method.replace('.', '/')));
+    }
+
     private static boolean matches(String pattern, String path) {
         if (pattern.startsWith("%regex[")) {
             return (path + ".class").matches(pattern.replaceAll("^%regex\\[|]$", ""));

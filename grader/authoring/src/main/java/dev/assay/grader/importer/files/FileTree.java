@@ -16,6 +16,10 @@ import java.util.Set;
 public final class FileTree {
     static final String MAIN = "src/main/java";
     public static final String TEST = "src/test/java";
+
+    /** How the name of a saved description ends. Such a file never becomes part of a lab. */
+    public static final String DESCRIPTION_SUFFIX = ".import.json";
+
     private static final Set<String> BUILD_OUTPUT = Set.of("target", "build", "out", "bin", "node_modules");
 
     private FileTree() {}
@@ -57,7 +61,7 @@ public final class FileTree {
         if (!Files.isDirectory(folder)) {
             return files;
         }
-        boolean isSourceRoot = folder.endsWith("java");
+        boolean isSourceRoot = folder.endsWith("java") || folder.endsWith("resources");
         Files.walkFileTree(folder, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path at, BasicFileAttributes attributes) {

@@ -1,6 +1,7 @@
 package dev.assay.grader.importer.files;
 
 import dev.assay.grader.importer.description.Field;
+import dev.assay.grader.importer.description.Jar;
 import dev.assay.grader.importer.description.ProjectDescription;
 import dev.assay.grader.pack.JUnitSources;
 import dev.assay.grader.pack.PackFiles;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -47,6 +49,9 @@ public final class ProjectFiles {
     private final NavigableMap<String, Path> contents = new TreeMap<>();
     private final List<String> casePaths = new ArrayList<>();
 
+    /** The files in the resource folders outside the project, such as those of its modules. */
+    private final Map<Path, List<Path>> outerResources = new HashMap<>();
+
     /** Lists the project's folder. */
     public ProjectFiles(ProjectDescription description) throws IOException {
         this.description = description;
@@ -55,6 +60,16 @@ public final class ProjectFiles {
         mainFolders = description.all(Field.MAIN_SOURCES);
         testFolders = description.all(Field.TEST_SOURCES);
         list(root);
+        for (Path folder : description.all(Field.RESOURCES)) {
+            if (!folder.startsWith(root) && !root.startsWith(folder)) {
+                outerResources.put(
+                        folder,
+                        FileTree.files(folder).stream()
+                                .filter(file ->
+                                        isUsable(file) && !file.toString().endsWith(".java"))
+                                .toList());
+            }
+        }
         // A build would have created these, and tests write into them.
         Map.of("pom.xml", "target/", "build.gradle", "build/", "build.gradle.kts", "build/")
                 .forEach((file, output) -> {
@@ -75,13 +90,27 @@ public final class ProjectFiles {
                 if (Files.isDirectory(entry) && !isLoop && !FileTree.isPack(entry) && !entry.endsWith("node_modules")) {
                     contents.put(path + "/", entry);
                     list(entry);
-                } else if (Files.isRegularFile(entry)
-                        && !STALE.matcher(path).matches()
-                        && Files.size(entry) <= MAX_FILE_BYTES) {
+                } else if (Files.isRegularFile(entry) && isUsable(entry)) {
                     contents.put(path, entry);
                 }
             }
         }
+    }
+
+    private static boolean isUsable(Path file) {
+        String name = file.getFileName().toString();
+        return !STALE.matcher(name).matches()
+                && !name.endsWith(FileTree.DESCRIPTION_SUFFIX)
+                && file.toFile().length() <= MAX_FILE_BYTES;
+    }
+
+    /** The jars in the order of the class path. A jar that is named by itself cannot be excluded. */
+    public List<Path> jars() throws IOException {
+        List<Path> places = description.all(Field.JARS).stream().map(Jar::path).toList();
+        return FileTree.jars(places).stream()
+                .filter(jar -> places.contains(jar)
+                        || !description.all(Field.EXCLUDED_JARS).contains(jar))
+                .toList();
     }
 
     /** Forgets the files of the cases, so that none becomes a resource of the project's own tests. */
@@ -92,6 +121,8 @@ public final class ProjectFiles {
                 contents.remove(entry.getKey());
             }
         }
+        outerResources.replaceAll((_, files) ->
+                files.stream().filter(file -> !realPaths.contains(file)).toList());
         casePaths.addAll(globTargets);
     }
 
@@ -192,6 +223,12 @@ public final class ProjectFiles {
     public SortedMap<String, Path> resources(Predicate<String> isRead) {
         SortedMap<String, Path> resources = new TreeMap<>();
         for (Path folder : description.all(Field.RESOURCES)) {
+            for (Path file : outerResources.getOrDefault(folder, List.of())) {
+                // Any other folder outside the project may have files that belong to other assignments.
+                if (folder.endsWith("src/main/resources") || isRead.test(FileTree.relative(folder, file))) {
+                    resources.put(FileTree.relative(folder, file), file);
+                }
+            }
             // A source folder may be a resource folder too.
             boolean hasOnlyResources = RESOURCE_FOLDERS.contains(FileTree.relative(root, folder));
             below(FileTree.relative(root, folder) + "/").forEach((path, file) -> {

@@ -2,17 +2,16 @@ package dev.assay.grader.importer.read;
 
 import dev.assay.grader.importer.description.Coordinates;
 import dev.assay.grader.importer.description.Field;
-import dev.assay.grader.importer.description.Jar;
 import dev.assay.grader.importer.description.ProjectDescription;
 import dev.assay.grader.importer.description.Setting;
 import dev.assay.grader.importer.files.FileTree;
 import dev.assay.grader.importer.read.GradleScript.Statement;
+import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.pack.JUnitSources;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,28 +19,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.tomlj.Toml;
 import org.tomlj.TomlParseResult;
 
-/** Reads what a Gradle build declares for one of its projects. Scripts are programs, so what they compute is reported as unread. */
+/** Reads what a Gradle build declares for one of its projects. Scripts are programs, so every statement that is not understood is reported. */
 final class GradleBuild {
-    private static final Pattern ASSIGNMENT = Pattern.compile("(?:\\w+ +)*([\\w.]+)(?: *: *\\w+)? *=(?!=)(.*)");
-    private static final Pattern NAMED = Pattern.compile(
-            "(\\w+|'\\w+'|\"\\w+\") *(?:[:=]| to )[ \\[]*('[^']*'|\"[^\"]*\"|[\\w.]+)|'[^']*'|\"[^\"]*\"");
-    private static final Pattern DEPENDENCY = Pattern.compile(
-            "(?i)(?:add\\()?['\"]?(\\w*?)(implementation|api|compile|runtime|annotationProcessor)(?:Only(?:Api)?)?['\"]?(?=[ (,])(.*)");
-    private static final Pattern COORDINATES =
-            Pattern.compile("([\\w.-]+):([\\w.-]+)(?::([^:@$]*))?(?::([\\w.-]+))?(?:@(\\w+))?");
     private static final Pattern SOURCE_FOLDER =
             Pattern.compile(".*sourceSets\\W+(\\w+)\\W+(?:(java|resources)\\W+)?(srcDirs?|setSrcDirs)\\b( *=)?(.*)");
     private static final Pattern RELEASE = Pattern.compile(
             ".*(?:sourceCompatibility|JavaLanguageVersion\\.of|options\\.release)\\D{1,50}(?:1[._])?(\\d\\d?).*");
-    private static final Pattern TEST_SETTING = Pattern.compile(
-            "\\b(systemPropert(y|ies)|jvmArgs|environment|workingDir|(in|ex)clude(Tags|Categories|TestsMatching))\\b");
     private static final String PROJECT = "project *\\( *(?:path *[:=] *)?['\"]([^'\"]*)['\"][^)]*\\)";
 
     /** The folders of the build's projects, by their paths without the leading colon. The root's path is empty. */
@@ -51,14 +40,14 @@ final class GradleBuild {
     private final Path root;
     private final ProjectDescription.Builder build;
     private final SourceSets folders;
-    private final List<Coordinates> managed = new ArrayList<>();
-    private final Map<String, List<String>> variables = new HashMap<>();
+    private final GradleVariables variables = new GradleVariables();
+    private final GradleLibraries libraries = new GradleLibraries(variables);
+    private final Map<String, String> pluginVersions = new HashMap<>();
     private final Set<Path> seen = new HashSet<>();
 
     static ProjectDescription read(Path project) throws IOException {
         GradleBuild reader = new GradleBuild(project);
-        reader.build.update(Field.DEPENDENCIES, one -> one.managedBy(reader.managed));
-        return reader.build.build().plus(reader.folders.describe());
+        return reader.build.build().plus(reader.folders.describe()).plus(reader.libraries.describe(project));
     }
 
     /** The folders of all projects of the build that a folder belongs to. */
@@ -86,16 +75,16 @@ final class GradleBuild {
                     GradleScript.key(name.toString()), List.of(value.toString().strip())));
         }
         catalog("libs", root.resolve("gradle/libs.versions.toml"));
-        read(script(root, "settings"), true);
+        read(script(root, "settings"), true, false);
         // A script may compute the list of its projects, so a direct subfolder counts as one.
         if (projects.containsValue(project)
                 || root.equals(project.getParent())
                 || Files.exists(script(project, "build"))) {
             for (Path folder = root; !folder.equals(project); ) {
-                read(script(folder, "build"), false);
+                read(script(folder, "build"), false, false);
                 folder = folder.resolve(project.getName(folder.getNameCount()));
             }
-            read(script(project, "build"), true);
+            read(script(project, "build"), true, false);
         }
     }
 
@@ -110,212 +99,223 @@ final class GradleBuild {
 
     private void catalog(String name, Path file) throws IOException {
         TomlParseResult catalog = Toml.parse(text(file));
-        catalog.errors().stream().limit(1).forEach(error -> unread(file, error.toString()));
-        variables.putAll(VersionCatalog.variables(name, catalog));
+        catalog.errors().stream()
+                .limit(1)
+                .forEach(error -> build.add(
+                        Field.UNREAD,
+                        "%s: %s (edit \"dependencies\")".formatted(FileTree.relative(root, file), error)));
+        VersionCatalog.variables(name, catalog).forEach(variables::put);
     }
 
-    /** Of a parent's script, only the variables and the blocks for subprojects apply. */
-    private void read(Path file, boolean isOwn) throws IOException {
+    /**
+     * Of a parent's script, only the variables and the blocks for subprojects apply.
+     *
+     * @param isOptional whether the script is applied under a condition
+     */
+    private void read(Path file, boolean isOwn, boolean isOptional) throws IOException {
         if (!seen.add(file)) {
             return;
         }
         for (Statement statement : GradleScript.statements(text(file))) {
-            boolean applies = isOwn;
-            for (String head : statement.blocks()) {
-                if (head.matches(PROJECT)) {
-                    applies = project.equals(folderOf(head));
-                } else if (head.matches("allprojects|subprojects|configure *\\(.*")) {
-                    applies = !isOwn || head.equals("allprojects");
-                }
+            String text = statement.text();
+            boolean applies = applies(statement, isOwn);
+            boolean isConditional = isOptional || statement.isConditional();
+            if (applies || !statement.isIn(PROJECT)) {
+                variables.assign(text, isConditional);
             }
-            Matcher assignment = ASSIGNMENT.matcher(statement.text());
-            if (assignment.matches() && (applies || !statement.isIn(PROJECT))) {
-                String name = GradleScript.key(assignment.group(1));
-                variables.put(name, values(assignment.group(2)));
-                named(assignment.group(2))
-                        .forEach((key, value) -> variables.put(GradleScript.key(name + "." + key), List.of(value)));
+            List<String> plugin = statement.isIn("plugins") ? pluginIn(text) : List.of();
+            if (plugin.size() > 1) {
+                pluginVersions.put(plugin.getFirst(), plugin.get(1));
             }
-            if (!applies && statement.text().matches("apply\\W+from\\b.*")) {
-                script(file, statement.text(), false);
-            } else if (applies && !statement.isIn("buildscript|pluginManagement|publishing|configurations.*")) {
-                if (file.getFileName().toString().startsWith("settings.")) {
-                    setting(file, statement);
-                }
-                statement(file, statement);
+            String origin = FileTree.relative(root, file) + ":" + statement.line();
+            boolean isUnderstood = text.matches("apply\\W+from\\b.*")
+                    ? applyScript(text, applies, isConditional)
+                    : !applies
+                            || (file.equals(script(root, "settings")) && setting(statement))
+                            || statement(statement, origin, isConditional);
+            if (!isUnderstood) {
+                build.from(origin)
+                        .add(
+                                Field.UNREAD,
+                                "%s: %s%s (%s)"
+                                        .formatted(
+                                                origin,
+                                                PrintableText.line(text, 200),
+                                                isConditional ? ", which may not run" : "",
+                                                GradleTopics.advice(statement)));
             }
         }
     }
 
-    private void setting(Path file, Statement statement) throws IOException {
-        String text = statement.text();
-        List<String> values = values(text.replaceFirst("^(" + PROJECT + "\\.projectDir|\\w+)", ""));
-        if (values.isEmpty()) {
-            return;
+    private boolean applies(Statement statement, boolean isOwn) {
+        boolean applies = isOwn;
+        for (String head : statement.blocks()) {
+            if (head.matches(PROJECT)) {
+                applies = project.equals(folderOf(head));
+            } else if (head.matches("allprojects|subprojects|configure *\\(.*")) {
+                applies = !isOwn || head.equals("allprojects");
+            }
         }
+        return applies;
+    }
+
+    /** Like the methods below, this applies a statement and tells whether it was understood in full. */
+    private boolean setting(Statement statement) throws IOException {
+        String text = statement.text();
+        List<String> values = variables.values(text.replaceFirst("^(" + PROJECT + "\\.projectDir|\\w+)", ""));
         if (text.matches("include(Flat)?\\b.*")) {
             for (String value : values) {
                 String path = value.replaceFirst("^:", "");
                 Path parent = text.startsWith("includeFlat") ? root.resolve("..") : root;
-                resolve(file, text, parent, List.of(path.replace(':', '/')))
+                GradleScript.paths(parent, List.of(path.replace(':', '/')))
                         .forEach(folder -> projects.put(path, folder));
             }
-        } else if (text.matches(PROJECT + "\\.projectDir.*")) {
-            resolve(file, text, root, List.of(values.getLast())).forEach(folder -> projects.put(pathIn(text), folder));
-        } else if (text.matches("from\\b.*\\.toml.*") && statement.isIn("versionCatalogs")) {
-            catalog(statement.blocks().getLast().replaceAll(".*?(\\w+)\\W*$", "$1"), root.resolve(values.getLast()));
+            return values.stream().noneMatch(value -> value.contains("$"));
         }
+        List<Path> last = values.isEmpty() ? List.of() : GradleScript.paths(root, List.of(values.getLast()));
+        if (!last.isEmpty() && text.matches(PROJECT + "\\.projectDir.*")) {
+            projects.put(pathIn(text), last.getFirst());
+        } else if (!last.isEmpty() && text.matches("from\\b.*\\.toml.*") && statement.isIn("versionCatalogs")) {
+            catalog(statement.blocks().getLast().replaceAll(".*?(\\w+)\\W*$", "$1"), last.getFirst());
+        } else {
+            return false;
+        }
+        return true;
     }
 
-    private void statement(Path file, Statement statement) throws IOException {
+    private boolean statement(Statement statement, String origin, boolean isConditional) throws IOException {
         String text = statement.text();
-        String origin = FileTree.relative(project, file);
         build.from(origin);
-        String whole = String.join(".", statement.blocks()) + "." + text;
         if (text.contains("--enable-preview")) {
             build.add(Field.PREVIEW, true);
         }
-        Matcher dependency = DEPENDENCY.matcher(text);
+        if (text.equals("checkstyle")) {
+            build.add(Field.CHECKSTYLE, true);
+        }
+        if (GradleTopics.isUnrelated(statement)) {
+            return true;
+        }
+        String whole = statement.whole();
+        String rest = text.replaceFirst("^[\\w.]+", "");
+        List<String> arguments = variables.values(rest);
+        boolean isCertain = !isConditional && variables.isCertain(rest);
+        // Only Gradle knows which projects such a block selects.
+        boolean isForThis = !statement.isIn("configure *\\((?!(sub|all)projects\\)).*");
+        Matcher dependency = GradleLibraries.DEPENDENCY.matcher(text);
         Matcher folder = SOURCE_FOLDER.matcher(
                 whole.replaceAll("\\b(named|getByName|create|register|configure|val|by (getting|creating))\\b", ""));
-        Matcher release = RELEASE.matcher(text + " " + String.join("", values(text)));
-        List<String> arguments = values(text.replaceFirst("^[\\w.]+", ""));
-        if (dependency.matches() && !dependency.group(3).strip().startsWith("=")) {
-            dependency(file, statement, dependency);
-        } else if (statement.isIn(DEPENDENCY.pattern())) {
-            refine(text, arguments);
+        Matcher release = RELEASE.matcher(text + " " + String.join("", variables.values(text)));
+        if (whole.matches(".*configurations\\W+(all|configureEach)\\W+resolutionStrategy\\W+force\\b.*")) {
+            return isCertain && libraries.declare(Unresolved.FORCED_VERSIONS, rest, false, false, origin);
+        } else if (dependency.matches()
+                && !dependency.group(3).strip().startsWith("=")
+                && !statement.isIn("configurations.*")) {
+            // A library too many does less harm than a missing one, so it is added even if it is uncertain.
+            return dependency(statement, dependency, origin) && isCertain && isForThis;
+        } else if (statement.isIn(GradleLibraries.DEPENDENCY.pattern())) {
+            return (libraries.refine(text, arguments, origin) && isCertain) || GradleTopics.isHarmless(statement);
         } else if (folder.matches()) {
-            Path base = folder.group(5).contains("rootProject.file") ? root : project;
-            folders.add(
-                    origin,
-                    folder.group(1) + "/" + Objects.requireNonNullElse(folder.group(2), "java"),
-                    resolve(file, text, base, values(folder.group(5))),
-                    folder.group(4) != null || folder.group(3).equals("setSrcDirs"));
+            // A folder too many could publish hidden tests.
+            return !isConditional
+                    && !text.matches("(if|else)\\b.*")
+                    && variables.isCertain(folder.group(5))
+                    && sourceFolders(folder, origin)
+                    && isForThis;
         } else if (release.matches()) {
             build.add(Field.RELEASE, Integer.parseInt(release.group(1)));
-        } else if (text.matches("apply\\W+from\\b.*")) {
-            script(file, text, true);
-        } else if (text.matches("(mavenBom|dependency)\\b.*")) {
-            Consumer<Coordinates> list =
-                    text.startsWith("mavenBom") ? bom -> build.add(Field.PLATFORMS, bom) : managed::add;
-            arguments.forEach(one -> library(file, text, one, list, true));
-        } else if (whole.matches(".*repositories.*\\bmaven\\W+(url|setUrl|['\"]|uri).*") && !arguments.isEmpty()) {
-            build.add(
-                    Field.REPOSITORIES,
-                    new Setting(
-                            "gradle-" + build.build().all(Field.REPOSITORIES).size(), arguments.getLast()));
+            return !isConditional;
+        } else if (text.matches("mavenBom\\b.*")) {
+            return libraries.declare(Field.PLATFORMS, rest, true, false, origin) && isCertain;
+        } else if (text.matches("dependency\\b.*")) {
+            return libraries.manage(arguments) && isCertain;
+        } else if (whole.matches(".*repositories.*\\bmaven\\W+(url|setUrl|['\"]|uri|https?:).*")
+                && !arguments.isEmpty()) {
+            int count = build.build().all(Field.REPOSITORIES).size();
+            build.add(Field.REPOSITORIES, new Setting("gradle-" + count, arguments.getLast()));
+            return !arguments.getLast().contains("$");
         } else if (statement.isIn("plugins") || text.matches("apply\\W+plugin\\b.*")) {
-            plugin(
-                    arguments.isEmpty()
-                            ? List.of(text.replace("`", ""))
-                            : values(text.replaceFirst("^\\w+", "").replace(" version", ",")));
-        } else if (text.equals("javafx")
-                || (statement.isIn("dependencies") && !text.matches("constraints|imports|(def|val|var) .*|.*=.*"))) {
-            unread(file, text);
-        } else {
-            TEST_SETTING.matcher(text).results().forEach(found -> build.add(Field.IGNORED, found.group()));
-            if (text.matches("(ex|in)clude\\b.*['\"].*[*/].*")) {
-                build.add(Field.IGNORED, text);
-            }
-            if (text.equals("checkstyle")) {
-                build.add(Field.CHECKSTYLE, true);
-            }
+            return plugin(pluginIn(text).getFirst(), isConditional) || text.matches(".*apply\\W+false.*");
         }
+        boolean onlyOpensBlock =
+                statement.isHead() && !(statement.isIn("dependencies") && text.matches("(?!if|else).*['\"].*"));
+        return onlyOpensBlock || (GradleTopics.isHarmless(statement) && !text.startsWith("sourceCompatibility"));
     }
 
-    private void script(Path file, String text, boolean isOwn) throws IOException {
-        Path base = isOwn && !text.contains("rootProject.file") ? project : root;
-        for (Path other : resolve(file, text, base, values(text.substring("apply".length())))) {
-            read(other, isOwn);
-        }
+    private boolean sourceFolders(Matcher found, String origin) {
+        List<String> values = variables.values(found.group(5));
+        List<Path> paths = GradleScript.paths(base(found.group(5)), values);
+        boolean replaces = found.group(4) != null || found.group(3).equals("setSrcDirs");
+        folders.add(
+                origin,
+                found.group(1) + "/" + Objects.requireNonNullElse(found.group(2), "java"),
+                paths,
+                replaces && (values.isEmpty() || !paths.isEmpty()));
+        return paths.size() == values.size();
     }
 
-    /** The plugin's id, and perhaps its version. The build's own convention plugins are scripts too. */
-    private void plugin(List<String> words) throws IOException {
-        String id = words.getFirst();
+    private Path base(String expression) {
+        return expression.contains("rootProject.file") ? root : project;
+    }
+
+    private boolean applyScript(String text, boolean isOwn, boolean isConditional) throws IOException {
+        List<Path> scripts =
+                GradleScript.paths(isOwn ? base(text) : root, variables.values(text.substring("apply".length())));
+        for (Path other : scripts) {
+            read(other, isOwn, isConditional);
+        }
+        return !scripts.isEmpty() && scripts.stream().allMatch(Files::isRegularFile);
+    }
+
+    /** A plugin's id, and perhaps its version. */
+    private List<String> pluginIn(String text) {
+        List<String> words = variables.values(text.replaceFirst("^\\w+", "").replace(" version", ","));
+        return words.isEmpty() || text.startsWith("`") ? List.of(text.replace("`", "")) : words;
+    }
+
+    /** The build's own convention plugins are scripts too. */
+    private boolean plugin(String id, boolean isConditional) throws IOException {
         if (id.equals("checkstyle")) {
             build.add(Field.CHECKSTYLE, true);
         }
-        if (id.equals("org.springframework.boot") && words.size() > 1) {
-            build.add(Field.PLATFORMS, new Coordinates(id, "spring-boot-dependencies", words.get(1)));
+        if (id.equals("org.springframework.boot")
+                && pluginVersions.getOrDefault(id, "").matches("[\\w.-]+")) {
+            build.add(Field.PLATFORMS, new Coordinates(id, "spring-boot-dependencies", pluginVersions.get(id)));
+            return true;
         }
+        boolean isKnown = GradleTopics.isHarmlessPlugin(id);
         for (String folder : List.of("buildSrc", "build-logic")) {
             for (String language : id.matches("[\\w.-]+") ? List.of("groovy", "kotlin") : List.<String>of()) {
-                read(script(root.resolve(folder + "/src/main/" + language), id), true);
+                Path script = script(root.resolve(folder + "/src/main/" + language), id);
+                read(script, true, isConditional);
+                isKnown |= Files.exists(script);
             }
         }
+        return isKnown;
     }
 
-    private void dependency(Path file, Statement statement, Matcher found) {
-        String text = statement.text();
+    private boolean dependency(Statement statement, Matcher found, String origin) {
         String arguments = found.group(3);
-        boolean isMain = found.group(1).isEmpty() && !found.group(2).equals("runtime");
-        Map<String, String> named = named(arguments);
-        Consumer<Coordinates> list = statement.isIn("constraints")
-                ? managed::add
-                : arguments.matches(".*[pP]latform *\\(.*")
-                        ? bom -> build.add(Field.PLATFORMS, bom)
-                        : library -> build.add(Field.DEPENDENCIES, library);
+        String sourceSet = statement.isIn("testing\\b.*") ? "test" : found.group(1);
+        boolean isMain = sourceSet.isEmpty() && !found.group(2).equals("runtime");
+        libraries.begin();
         if (found.group(2).equalsIgnoreCase("annotationProcessor")) {
-            build.addAll(Field.PROCESSORS, values(arguments));
+            build.addAll(Field.PROCESSORS, variables.values(arguments));
+            return true;
+        } else if (arguments.matches("\\W*project\\W*")) {
+            // A test suite depends on its own project.
+            return true;
         } else if (arguments.matches(".*\\b(" + PROJECT + "|projects\\.|rootProject\\W*$).*")) {
-            build.add(Field.MODULES, folderOf(arguments));
-        } else if (arguments.matches(".*\\b(files|fileTree)\\b.*")) {
-            List<String> paths = named.containsKey("dir") ? List.of(named.get("dir")) : values(arguments);
-            Path base = arguments.contains("rootProject.file") ? root : project;
-            resolve(
-                            file,
-                            text,
-                            base,
-                            paths.stream().filter(path -> !path.contains("*")).toList())
-                    .forEach(place -> build.add(Field.JARS, new Jar(place, isMain)));
-        } else if (named.containsKey("name")) {
-            String all = Stream.of("group", "name", "version", "classifier")
-                    .map(key -> named.getOrDefault(key, "") + ":")
-                    .reduce("", String::concat);
-            library(file, text, all.replaceFirst(":+$", ""), list, isMain);
-        } else {
-            List<String> values = values(arguments);
-            boolean isSplit = values.size() > 1 && values.stream().noneMatch(value -> value.matches(".*[:$].*"));
-            (isSplit || values.isEmpty() ? List.of(String.join(":", values)) : values)
-                    .forEach(one -> library(file, text, one, list, isMain));
+            build.add(Unresolved.MODULES, folderOf(arguments));
+            return Files.isDirectory(folderOf(arguments))
+                    && !arguments.matches(".*(configuration|sourceSets|project *\\(.*project *\\().*");
+        } else if (arguments.matches(".*\\b(files|fileTree)[ (].*")) {
+            return libraries.jars(arguments, base(arguments), isMain, origin);
         }
-    }
-
-    private void library(Path file, String statement, String notation, Consumer<Coordinates> list, boolean isMain) {
-        Matcher parts = COORDINATES.matcher(notation);
-        if (!parts.matches()) {
-            unread(file, statement);
-            return;
-        }
-        List<String> rest = Stream.of(3, 5, 4)
-                .map(group -> Objects.requireNonNullElse(parts.group(group), ""))
-                .toList();
-        String version = rest.getFirst()
-                .replaceFirst("^(\\+|latest\\.\\w+)$", "RELEASE")
-                .replaceFirst("(.*?)\\.?\\+$", "[$1,$1.99999)");
-        list.accept(new Coordinates(
-                parts.group(1), parts.group(2), version, rest.get(1), rest.get(2), new ArrayList<>(), isMain));
-    }
-
-    /** Applies a statement in the block of a dependency to it. */
-    private void refine(String text, List<String> arguments) {
-        if (build.build().all(Field.DEPENDENCIES).isEmpty() || arguments.isEmpty()) {
-            return;
-        }
-        Coordinates last = build.build().all(Field.DEPENDENCIES).getLast();
-        if (text.matches("exclude\\b.*")) {
-            Map<String, String> named = named(text);
-            build.update(
-                    Field.DEPENDENCIES,
-                    one -> !one.equals(last)
-                            ? one
-                            : last.excluding(new Coordinates(
-                                    named.getOrDefault("group", "*"), named.getOrDefault("module", "*"), "")));
-        } else if (text.matches("(strictly|require|prefer)\\b.*")) {
-            build.update(
-                    Field.DEPENDENCIES,
-                    one -> !one.equals(last) ? one : last.with(arguments.getFirst(), last.isForMain()));
-        }
+        Field<Coordinates> field = statement.isIn("(dependencies\\.)?constraints")
+                ? Unresolved.MIN_VERSIONS
+                : arguments.matches(".*[pP]latform *\\(.*") ? Field.PLATFORMS : Field.DEPENDENCIES;
+        boolean isExported = field.equals(Field.DEPENDENCIES) && !isMain && sourceSet.matches("|testFixtures");
+        return libraries.declare(field, arguments, isMain, isExported, origin);
     }
 
     /** The folder of the project in {@code project(":a:b")}, {@code projects.a.b} or {@code rootProject}. */
@@ -331,35 +331,5 @@ final class GradleBuild {
     private static String pathIn(String text) {
         Matcher found = Pattern.compile(PROJECT + "|projects\\.([\\w.]+)").matcher(text);
         return found.find() ? found.group(found.group(1) == null ? 2 : 1).replaceFirst("^:", "") : "";
-    }
-
-    private List<Path> resolve(Path file, String statement, Path base, List<String> paths) {
-        List<String> known = paths.stream()
-                .filter(path -> !path.matches(".*([$*?<>|]|://).*"))
-                .toList();
-        if (known.size() < paths.size()) {
-            unread(file, statement);
-        }
-        return known.stream()
-                .map(path -> base.resolve(path.replace('\\', '/')).normalize())
-                .toList();
-    }
-
-    private Map<String, String> named(String arguments) {
-        Map<String, String> named = new HashMap<>();
-        NAMED.matcher(arguments)
-                .results()
-                .filter(found -> found.group(1) != null)
-                .forEach(found ->
-                        named.put(found.group(1).replaceAll("\\W", ""), String.join(",", values(found.group(2)))));
-        return named;
-    }
-
-    private List<String> values(String expression) {
-        return GradleScript.values(expression, variables);
-    }
-
-    private void unread(Path file, String what) {
-        build.add(Field.UNREAD, root.relativize(file) + ": " + what);
     }
 }

@@ -1,18 +1,18 @@
 package dev.assay.grader.importer.read;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Splits a Gradle script, in Groovy or Kotlin, into statements, and evaluates the strings and variables in them. */
+/** Splits a Gradle script, in Groovy or Kotlin, into statements. */
 final class GradleScript {
-    private static final String STRING = "'[^'\\n]*+'|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"";
+    static final String STRING = "'[^'\\n]*+'|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"";
     private static final Pattern TOKEN =
             Pattern.compile("(?s)\"\"\".*?\"\"\"|'''.*?'''|" + STRING + "|//[^\\n]*+|/\\*.*?\\*/|.");
-    private static final Pattern TERM = Pattern.compile(STRING + "|\\+|([\\w.]++)(\\s*+[(:=])?");
-    private static final Pattern TEMPLATE = Pattern.compile("\\$\\{([^}]*)}|\\$(\\w+(?:\\.\\w+)*)");
+    private static final String CONDITION =
+            "(if|else|when|switch|for|while|try|catch)\\b.*|(def|fun|void) +[\\w.]+ *\\(.*|.*=|.*\\.(each|forEach)\\b.*";
 
     /** The ways to read or set a property by its name. */
     private static final Pattern PROPERTY = Pattern.compile(
@@ -22,8 +22,19 @@ final class GradleScript {
      * A statement, or the head of a block.
      *
      * @param blocks the heads of the blocks around it, outermost first
+     * @param line where it starts, from 1
      */
-    record Statement(List<String> blocks, String text) {
+    record Statement(List<String> blocks, String text, int line, boolean isHead) {
+        /** The statement as if it were written with dots instead of blocks. */
+        String whole() {
+            return String.join(".", blocks) + (blocks.isEmpty() ? "" : ".") + text;
+        }
+
+        /** Whether it is in a branch, a loop or a function, and so may not run. */
+        boolean isConditional() {
+            return isIn(CONDITION);
+        }
+
         boolean isIn(String headPattern) {
             return blocks.stream().anyMatch(head -> head.matches(headPattern));
         }
@@ -34,16 +45,20 @@ final class GradleScript {
     static List<Statement> statements(String script) {
         String plain = PROPERTY.matcher(script)
                 .replaceAll(found -> key(found.group(1)) + (found.group(2).equals(",") ? " = (" : ""))
-                .replaceAll("\\.(get|toString|asProvider)\\(\\)| as String|!!", "")
+                .replaceAll("\\.(get|toString|asProvider)\\(\\)| as String|!!(?!['\"])", "")
                 .replace(" by extra", " = ");
         List<Statement> statements = new ArrayList<>();
         List<String> blocks = new ArrayList<>();
         StringBuilder text = new StringBuilder();
         String previous = "";
         int depth = 0;
+        int line = 1;
+        int start = 1;
         for (Matcher tokens = TOKEN.matcher(plain + "\n"); tokens.find(); ) {
             String token = tokens.group();
             String sofar = text.toString().strip();
+            start = sofar.isEmpty() ? line : start;
+            line += (int) token.chars().filter(c -> c == '\n').count();
             boolean continues =
                     token.equals("\n") && (sofar.endsWith(",") || sofar.endsWith("+") || sofar.endsWith("="));
             if (depth > 0 || continues || !List.of("\n", ";", "{", "}").contains(token)) {
@@ -54,10 +69,16 @@ final class GradleScript {
             text.setLength(0);
             depth = 0;
             if (!sofar.isEmpty()) {
-                statements.add(new Statement(List.copyOf(blocks), sofar));
+                List<String> around = new ArrayList<>(blocks);
+                if (governsNext(previous) && !statements.getLast().isHead()) {
+                    around.add(previous);
+                }
+                statements.add(new Statement(List.copyOf(around), sofar, start, false));
                 previous = sofar;
             }
-            if (token.equals("{")) {
+            if (token.equals("{") && !statements.isEmpty()) {
+                Statement head = statements.removeLast();
+                statements.add(new Statement(head.blocks(), head.text(), head.line(), true));
                 blocks.add(previous);
             } else if (token.equals("}") && !blocks.isEmpty()) {
                 blocks.removeLast();
@@ -66,29 +87,18 @@ final class GradleScript {
         return statements;
     }
 
-    /** The strings in an expression, without the names of functions and arguments. An unknown variable gives "$name". */
-    static List<String> values(String expression, Map<String, List<String>> variables) {
-        List<String> values = new ArrayList<>();
-        boolean joins = false;
-        for (Matcher term = TERM.matcher(expression); term.find(); ) {
-            String text = term.group();
-            if (text.equals("+")) {
-                joins = !values.isEmpty();
-            } else if (term.group(2) == null) {
-                List<String> next = term.group(1) != null
-                        ? lookUp(text, variables)
-                        : List.of(TEMPLATE.matcher(text.substring(1, text.length() - 1))
-                                .replaceAll(use -> Matcher.quoteReplacement(String.join(
-                                        ",", lookUp(use.group(use.group(1) == null ? 2 : 1), variables)))));
-                values.addAll(joins ? List.of(values.removeLast() + String.join(",", next)) : next);
-                joins = false;
-            }
-        }
-        return values;
+    /** Whether a statement is a condition without braces, whose body is on the next line. */
+    private static boolean governsNext(String text) {
+        String inner = text.replaceAll("\\([^()]*\\)", "#");
+        return inner.equals(text) ? text.matches("else|(else +)?if *#") : governsNext(inner);
     }
 
-    private static List<String> lookUp(String name, Map<String, List<String>> variables) {
-        return name.matches("\\d[\\d.]*") ? List.of(name) : variables.getOrDefault(key(name), List.of("$" + name));
+    /** Those of the values that are known and are paths. */
+    static List<Path> paths(Path base, List<String> values) {
+        return values.stream()
+                .filter(path -> !path.matches(".*([$*?<>|]|://).*"))
+                .map(path -> base.resolve(path.replace('\\', '/')).normalize())
+                .toList();
     }
 
     /** One spelling for the names of a variable. Catalogs treat dashes and underscores as dots. */

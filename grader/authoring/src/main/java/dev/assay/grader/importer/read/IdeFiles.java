@@ -50,12 +50,10 @@ final class IdeFiles {
             for (Element source : all(folder, "*.iml", "component/content/sourceFolder")) {
                 String type = source.getAttribute("type");
                 boolean isTest = source.getAttribute("isTestSource").equals("true") || type.contains("test");
-                found.addAll(
-                        SourceSets.field(
-                                (isTest ? "test" : "main") + (type.contains("resource") ? "/resources" : "/java")),
-                        paths(Stream.of(source), home).stream()
-                                .filter(Files::isDirectory)
-                                .toList());
+                SourceSets.addTo(
+                        found,
+                        (isTest ? "test" : "main") + (type.contains("resource") ? "/resources" : "/java"),
+                        paths(Stream.of(source), home));
             }
             for (Element entry : all(folder, "*.iml", "component/orderEntry")) {
                 orderEntry(entry, home);
@@ -74,14 +72,16 @@ final class IdeFiles {
             if (libraries.isEmpty() && !add(name.replaceFirst("^(Maven|Gradle): ", ""), isMain)) {
                 found.add(
                         Field.UNREAD,
-                        "the IntelliJ library %s, which is not defined in .idea/libraries".formatted(name));
+                        "the IntelliJ library %s, which is not defined in .idea/libraries (edit \"dependencies\" or \"jars\")"
+                                .formatted(name));
             }
         } else if (entry.getAttribute("type").equals("module")) {
             all(home.resolve(".idea"), "modules.xml", "component/modules/module").stream()
                     .map(module -> module.getAttribute("filepath"))
                     .filter(path -> path.endsWith("/" + entry.getAttribute("module-name") + ".iml"))
                     .map(path -> home.resolve(path.replace("$PROJECT_DIR$/", "").replace(".idea/", "")))
-                    .forEach(file -> found.add(Field.MODULES, file.normalize().getParent()));
+                    .forEach(file ->
+                            found.add(Unresolved.MODULES, file.normalize().getParent()));
         }
         for (Element library : libraries) {
             List<Path> places =

@@ -32,9 +32,6 @@ final class MavenPoms {
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([\\w.-]+)}|\\$(\\w+)");
     private static final Pattern DEFINITION = Pattern.compile("-D([^\\s=]+)(?:=(\"[^\"]*\"|\\S*))?");
 
-    /** Properties that the JVM or JUnit read when they start, and those of Assay itself. */
-    private static final String RESERVED_PROPERTY = "(java|javax|jdk|sun|user|file|line|path|os|junit|assay)\\..*";
-
     /** Surefire's settings that the import applies, and those that cannot change a result. */
     private static final String KNOWN_SETTING = "includes|excludes|groups|excludedGroups|argLine|systemProperties"
             + "|systemPropertyVariables|trimStackTrace|testFailureIgnore|useSystemClassLoader|useModulePath|skip.*|.*[rR]eport.*";
@@ -148,9 +145,12 @@ final class MavenPoms {
                                         .normalize(),
                                 true));
             } else if (siblings.containsKey(stated.artifact())) {
-                found.add(Field.MODULES, siblings.get(stated.artifact()));
+                found.add(Unresolved.MODULES, siblings.get(stated.artifact()));
             } else {
                 found.add(Field.DEPENDENCIES, stated.managedBy(managed));
+                if (text(dependency, "scope").equals("runtime")) {
+                    found.add(Unresolved.EXPORTED, stated.managedBy(managed));
+                }
             }
         }
     }
@@ -193,7 +193,9 @@ final class MavenPoms {
                     .forEach(one -> found.add(Field.PROCESSORS, coordinates(one).toString()));
             below(pom, "profiles/profile/dependencies/dependency")
                     .forEach(one -> found.add(
-                            Field.UNREAD, "pom.xml: the dependency %s of a profile".formatted(coordinates(one))));
+                            Field.UNREAD,
+                            "pom.xml: the dependency %s of a profile (edit \"dependencies\")"
+                                    .formatted(coordinates(one))));
         }
     }
 
@@ -248,6 +250,7 @@ final class MavenPoms {
                     ? defaults
                     : stated.stream()
                             .map(one -> name.equals("includes") ? one.replaceFirst("#.*", "") : one)
+                            .filter(one -> !one.contains("#"))
                             .toList();
         };
         found.add(
@@ -281,7 +284,7 @@ final class MavenPoms {
     private void define(String name, String template) {
         String value =
                 filled(template.replace("${project.build.directory}", "target")).replace(variables.get("basedir"), ".");
-        if (name.matches(RESERVED_PROPERTY) || !name.matches("[A-Za-z_][\\w.-]*") || value.contains("${")) {
+        if (!Setting.PROPERTY_NAME.matcher(name).matches() || value.contains("${")) {
             ignore("the property " + name);
         } else {
             found.add(Field.PROPERTIES, new Setting(name, value));

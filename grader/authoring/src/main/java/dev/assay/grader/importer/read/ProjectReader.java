@@ -20,6 +20,10 @@ public final class ProjectReader {
             Field.SHARED,
             Field.DEPENDENCIES,
             Field.JARS,
+            Field.EXCLUDED_JARS,
+            Unresolved.EXPORTED,
+            Unresolved.EXPORTED_RESOURCES,
+            Unresolved.MIN_VERSIONS,
             Field.REPOSITORIES,
             Field.PLATFORMS,
             Field.PROCESSORS,
@@ -28,11 +32,16 @@ public final class ProjectReader {
     private ProjectReader() {}
 
     /**
-     * Describes the project that the options name.
+     * Describes the project that the options name. If they name a saved description, they add to it, and no build file is read.
      *
-     * @throws InvalidLab if the folder contains several projects, or a pom is not well-formed
+     * @throws InvalidLab if the folder contains several projects, or a pom or the description is invalid
      */
     public static ProjectDescription read(ImportOptions options) throws IOException {
+        if (Files.isRegularFile(options.project())) {
+            ProjectDescription saved = DescriptionFile.read(options.project());
+            saved = saved.plus(options.describe(saved.root()));
+            return options.cases().isPresent() ? saved.plus(CaseFolder.read(saved.root(), options)) : saved;
+        }
         Path root = ProjectRoot.in(options.project());
         ProjectDescription stated = options.describe(root).plus(CaseFolder.read(root, options));
         // Options take precedence: the first jar on the class path counts, but the last declaration of a dependency.
@@ -46,24 +55,36 @@ public final class ProjectReader {
     /** What the build files declare. */
     static ProjectDescription build(Path root) throws IOException {
         ProjectDescription all = withModules(root, new HashSet<>(Set.of(root)));
+        all = Files.exists(root.resolve("pom.xml")) ? all : GradleVersions.resolve(all);
         var found = new ProjectDescription.Builder(root, "the build");
         all.all(Field.JARS).stream()
                 .map(Jar::path)
                 .filter(path -> !Files.exists(path)
                         && path.toString().matches("(?!.*(junit|hamcrest|opentest4j|apiguardian)[^/]*$).*\\.jar"))
-                .forEach(path -> found.add(Field.UNREAD, "%s, which does not exist".formatted(path)));
+                .forEach(path -> found.add(Field.UNREAD, "%s, which does not exist (edit \"jars\")".formatted(path)));
         if (all.all(Field.MAIN_SOURCES).isEmpty()) {
             found.from("a module, because the project has only tests")
                     .addAll(Field.MAIN_SOURCES, all.all(Field.SHARED));
         }
-        return all.filter(entry -> !(entry.value() instanceof Jar jar) || Files.exists(jar.path()))
+        // The project's own resources come later, and so override those of its modules.
+        var inherited = new ProjectDescription.Builder(root, "a module");
+        for (var folder : all.entries(Unresolved.EXPORTED_RESOURCES).reversed()) {
+            if (!all.all(Field.RESOURCES).contains(folder.value())) {
+                inherited.from(folder.origin()).add(Field.RESOURCES, folder.value());
+            }
+        }
+        return inherited
+                .build()
+                .plus(all)
+                .filter(entry -> !Unresolved.ALL.contains(entry.field()))
+                .filter(entry -> !(entry.value() instanceof Jar jar) || Files.exists(jar.path()))
                 .plus(found.build());
     }
 
     private static ProjectDescription withModules(Path project, Set<Path> seen) throws IOException {
         ProjectDescription own = declared(project);
-        ProjectDescription all = own.filter(entry -> !entry.field().equals(Field.MODULES));
-        for (Path module : own.all(Field.MODULES)) {
+        ProjectDescription all = own.filter(entry -> !entry.field().equals(Unresolved.MODULES));
+        for (Path module : own.all(Unresolved.MODULES)) {
             if (Files.isDirectory(module) && seen.add(module)) {
                 all = all.plus(exported(withModules(module, seen), "module " + FileTree.relative(project, module)));
             }
@@ -82,6 +103,7 @@ public final class ProjectReader {
 
     private static ProjectDescription exported(ProjectDescription module, String origin) {
         var found = new ProjectDescription.Builder(module.root(), origin);
+        found.addAll(Field.DEPENDENCIES, module.all(Unresolved.EXPORTED));
         List<Path> main = module.all(Field.MAIN_SOURCES);
         found.addAll(Field.SHARED, main.isEmpty() ? PlainFolder.existing(module.root(), List.of("src")) : main);
         found.addAll(Field.SHARED, PlainFolder.existing(module.root(), List.of("src/testFixtures/java")));

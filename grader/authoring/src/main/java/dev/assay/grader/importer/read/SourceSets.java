@@ -19,7 +19,7 @@ final class SourceSets {
 
     SourceSets(Path project) {
         this.project = project;
-        Stream.of("main/java", "main/resources", "test/java", "test/resources")
+        Stream.of("main/java", "main/resources", "test/java", "test/resources", "testFixtures/resources")
                 .forEach(kind -> add(PlainFolder.ORIGIN, kind, List.of(project.resolve("src/" + kind)), true));
     }
 
@@ -34,14 +34,23 @@ final class SourceSets {
     /** The folders that exist. */
     ProjectDescription describe() {
         var found = new ProjectDescription.Builder(project, PlainFolder.ORIGIN);
-        folders.forEach((kind, all) -> all.stream()
-                .filter(folder -> Files.isDirectory(folder.path()))
-                .filter(_ -> kind.matches(".*/java|(main|test)/resources"))
-                .forEach(folder -> found.from(folder.origin()).add(field(kind), folder.path())));
+        folders.forEach(
+                (kind, all) -> all.forEach(folder -> addTo(found.from(folder.origin()), kind, List.of(folder.path()))));
         return found.build();
     }
 
-    static Field<Path> field(String kind) {
+    /** Adds those folders of a kind that exist to a description. */
+    static void addTo(ProjectDescription.Builder found, String kind, List<Path> paths) {
+        List<Path> existing = paths.stream().filter(Files::isDirectory).toList();
+        if (kind.matches(".*/java|(main|test|testFixtures)/resources")) {
+            found.addAll(field(kind), existing);
+        }
+        if (kind.matches("(main|testFixtures)/resources")) {
+            found.addAll(Unresolved.EXPORTED_RESOURCES, existing);
+        }
+    }
+
+    private static Field<Path> field(String kind) {
         return switch (kind) {
             case "main/java" -> Field.MAIN_SOURCES;
             case "test/java" -> Field.TEST_SOURCES;

@@ -25,6 +25,15 @@ final class VersionCatalog {
                     : value;
             all.put(key(name, alias), List.of(module.toString()));
         });
+        section(catalog, "plugins")
+                .forEach((alias, value) -> all.put(
+                        key(name, "plugins." + alias),
+                        value instanceof TomlTable table
+                                ? Stream.concat(
+                                                Stream.of(String.valueOf(table.get("id"))),
+                                                version(table.get("version"), name, all).stream())
+                                        .toList()
+                                : List.of(value.toString().split(":", 2))));
         section(catalog, "bundles")
                 .forEach((alias, value) -> all.put(
                         key(name, "bundles." + alias),

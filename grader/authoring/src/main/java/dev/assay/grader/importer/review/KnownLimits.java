@@ -4,9 +4,11 @@ import dev.assay.grader.importer.description.Field;
 import dev.assay.grader.importer.description.ProjectDescription;
 import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.importer.files.ProjectFiles;
+import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.pack.JUnitSources;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -14,6 +16,9 @@ import java.util.stream.Stream;
 public final class KnownLimits {
     private static final Pattern GENERATOR = Pattern.compile(
             "(?m)(^\\s*import\\s+(static\\s+)?|@)(lombok|com\\.google\\.auto\\.value|org\\.(mapstruct|immutables)|dagger)\\.");
+
+    /** These are declared like processors, but only check the code. */
+    private static final Pattern CHECKER = Pattern.compile("error_?prone|error-prone|nullaway|checkerframework");
 
     private KnownLimits() {}
 
@@ -31,7 +36,8 @@ public final class KnownLimits {
                 ? description.all(Field.PROCESSORS).stream()
                         .distinct()
                         .sorted()
-                        .filter(name -> !name.contains("lombok"))
+                        .filter(name -> !name.contains("lombok")
+                                && !CHECKER.matcher(name).find())
                         .toList()
                 : users;
         return names.isEmpty()
@@ -61,13 +67,17 @@ public final class KnownLimits {
         if (!foreign.isEmpty()) {
             limits.add("Assay compiles only Java and generates no sources, so it ignores: " + Notes.list(foreign));
         }
-        if (!description.all(Field.UNREAD).isEmpty()) {
-            limits.add(
-                    "Assay does not run the build, and could not read these parts of it. Add any library that is missing with --dependency or --lib, and sources with --shared:\n"
-                            + Notes.lines(description.all(Field.UNREAD).stream()
-                                    .distinct()
-                                    .toList()));
-        }
         return limits;
+    }
+
+    /** Lists every part of the build that was not understood. */
+    public static Optional<String> unread(ProjectDescription description) {
+        return description.all(Field.UNREAD).stream()
+                .distinct()
+                .map(line -> PrintableText.line(line, 500))
+                .reduce((first, second) -> first + "\n" + second)
+                .map(lines ->
+                        "Assay does not run the build, and could not read these parts of it. If one matters, edit its field in the project description, and remove it from \"unread\" there:\n"
+                                + lines);
     }
 }

@@ -154,4 +154,14 @@ public final class PlainResults {
     public static String key(String method) {
         return method.substring(method.lastIndexOf('/') + 1);
     }
+
+    /** Treats a method as if it had not run. */
+    public void unselect(String method) {
+        cases.remove(method);
+        failed.remove(method);
+        skipped.remove(method);
+        slow.remove(method);
+        unfinished.remove(method);
+        unselected.add(method);
+    }
 }

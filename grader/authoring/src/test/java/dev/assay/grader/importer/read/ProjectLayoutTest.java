@@ -65,7 +65,9 @@ class ProjectLayoutTest {
         assertEquals(
                 List.of("https://example.org/repo"),
                 List.copyOf(build.settings(Field.REPOSITORIES).values()));
-        assertEquals(Set.of("build.gradle: implementation \"g:g:${computed()}\""), Set.copyOf(build.all(Field.UNREAD)));
+        assertEquals(
+                Set.of("build.gradle:17: implementation \"g:g:${computed()}\" (edit \"dependencies\")"),
+                Set.copyOf(build.all(Field.UNREAD)));
         assertEquals(8, build.one(Field.RELEASE).orElseThrow());
     }
 

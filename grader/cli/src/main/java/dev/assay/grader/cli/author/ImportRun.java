@@ -8,6 +8,8 @@ import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.importer.ProjectImport;
+import dev.assay.grader.importer.description.ProjectDescription;
+import dev.assay.grader.importer.read.DescriptionFile;
 import dev.assay.grader.importer.read.ImportOptions;
 import dev.assay.grader.importer.read.ProjectReader;
 import dev.assay.grader.intake.PrintableText;
@@ -27,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
@@ -46,18 +49,22 @@ record ImportRun(Installation program, Terminal terminal, Path pack) {
         try (Compiler compiler = new Compiler(caches)) {
             Consumer<String> progress = progress(line);
             ProjectImport.Result result;
+            Optional<String> saved = Optional.empty();
             try {
-                result = new ProjectImport(program, compiler, examiner, ProjectReader.read(options), progress)
-                        .into(pack, start);
+                ProjectDescription description = ProjectReader.read(options);
+                saved = Optional.of(save(description, options.project(), start.id()));
+                result = new ProjectImport(program, compiler, examiner, description, progress).into(pack, start);
             } catch (InvalidLab e) {
                 line.clear();
                 terminal.err().println(e.getMessage());
-                terminal.say("%s was not imported, and nothing was written".formatted(options.project()));
+                saved.ifPresent(text -> terminal.err().println("\n" + text));
+                terminal.say("%s was not imported, and nothing was written to the lab".formatted(options.project()));
                 return ExitCode.DOES_NOT_HOLD;
             }
             line.clear();
             result.written().forEach(terminal.out()::println);
             result.notes().forEach(note -> terminal.out().println("\n" + note.replace("\n", "\n  ")));
+            saved.ifPresent(text -> terminal.out().println("\n" + text + " --update"));
             terminal.out().println();
             terminal.out().flush();
             progress.accept("verifying " + start.id());
@@ -66,6 +73,19 @@ record ImportRun(Installation program, Terminal terminal, Path pack) {
             line.clear();
             examiner.endIdleChildren();
         }
+    }
+
+    /** Saves the description, unless it was read from its own file, and returns how to use it. */
+    private String save(ProjectDescription description, Path source, String id) throws IOException {
+        Path file = DescriptionFile.in(pack, id);
+        if (!Files.exists(file) || !Files.isSameFile(source, file)) {
+            DescriptionFile.write(description, file)
+                    .ifPresent(edited -> terminal.say(
+                            "warning: this import does not use your edits of %s. They are now in %s; to use them, name that file with --from"
+                                    .formatted(file, edited)));
+        }
+        return "The project description is in %s. To correct it, edit that file and import with --from %1$s"
+                .formatted(file);
     }
 
     /** Where no terminal shows the current step, a long import prints it now and then. */

@@ -26,7 +26,7 @@ final class ProjectOptions {
             paramLabel = "PROJECT",
             description =
                     "Import this Maven, Gradle or plain project with a solution and JUnit 4 or 5 tests, instead of"
-                            + " starting from an example. The project is not changed. The options below need this one.")
+                            + " starting from an example. The project is not changed. You can also name the description that an import has saved in PACK/imports. The options below need this one.")
     private Path project;
 
     @Option(
@@ -185,9 +185,12 @@ final class ProjectOptions {
             }
             return Optional.empty();
         }
-        if (!Files.isDirectory(project)) {
+        if (!Files.isDirectory(project)
+                && !(Files.isRegularFile(project) && project.toString().endsWith(".json"))) {
             throw new ParameterException(
-                    spec.commandLine(), "--from: %s is not a folder; give the project's folder".formatted(project));
+                    spec.commandLine(),
+                    "--from: %s is not a folder; give the project's folder, or the .json description that an import has saved"
+                            .formatted(project));
         }
         List<Path> jars = new ArrayList<>();
         for (Path library : libraries) {
@@ -265,7 +268,7 @@ final class ProjectOptions {
     /** A relative path may start in the working folder or in the project. */
     private Path existing(String option, Path path) throws IOException {
         Path found = Files.exists(path) ? path : project.resolve(path);
-        if (Files.notExists(found)) {
+        if (!Files.exists(found)) {
             throw new ParameterException(
                     spec.commandLine(), "%s: %s exists neither here nor in %s".formatted(option, path, project));
         }
