@@ -86,7 +86,7 @@ public record StressSearch(long seed, int runs, int atOnce) {
             result.outcomes().forEach(outcome -> outcomes.put(outcome.testId(), outcome));
             OptionalInt failedStep = result.outcomes().stream()
                     .filter(order::isBug)
-                    .mapToInt(outcome -> order.stepIndex(outcome.testId()))
+                    .mapToInt(order::stepToFix)
                     .min();
             Stop shown = failedStep.isPresent() ? next.get() : found.orElse(next.get());
             found = Optional.of(new Stop(

@@ -6,6 +6,7 @@ import dev.assay.simulator.fuel.Fuel;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -59,6 +60,16 @@ final class FailureFilter {
     }
 
     private String partOf(Throwable failure) {
+        return statedPart(failure)
+                .or(() -> parts.stream()
+                        .filter(GradedIn::others)
+                        .map(GradedIn::part)
+                        .findFirst())
+                .orElse(ownPart);
+    }
+
+    /** The part that the violation, its rule or a block names. {@code failure} may be null. */
+    Optional<String> statedPart(Throwable failure) {
         Stream<String> stated = failure instanceof Violation violation
                 ? Stream.concat(
                         Stream.of(violation.part()),
@@ -66,13 +77,10 @@ final class FailureFilter {
                                 .filter(one -> List.of(one.rules()).contains(violation.rule()))
                                 .map(GradedIn::part))
                 : Stream.empty();
-        return Stream.of(
-                        stated,
-                        blocks.stream(),
-                        parts.stream().filter(GradedIn::others).map(GradedIn::part))
-                .flatMap(candidates -> candidates)
-                .filter(id -> parts.stream().anyMatch(one -> one.part().equals(id)))
-                .findFirst()
-                .orElse(ownPart);
+        return Stream.concat(stated, blocks.stream())
+                .filter(id -> parts.isEmpty()
+                        ? !id.isEmpty()
+                        : parts.stream().anyMatch(one -> one.part().equals(id)))
+                .findFirst();
     }
 }

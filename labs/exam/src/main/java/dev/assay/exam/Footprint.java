@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * How much an object of a student's holds: the fields and array elements that can be reached from it, and what texts,
@@ -85,6 +86,7 @@ public final class Footprint {
             return OptionalLong.empty();
         }
         long own = count(root);
+        Submission.testContext().costs().measuredMemory(root);
         Statics process = ProcessProxy.processOf(given).orElse(null);
         if (process == null) {
             return OptionalLong.of(own);
@@ -92,6 +94,9 @@ public final class Footprint {
         // Static fields count as far as they have grown since their initialization, so constant tables are free.
         long withStatics = count(new Object[] {root, process.fields().toArray()});
         long initial = count(new Object[] {null, process.initialFields().toArray()});
+        if (withStatics - initial > 2 * own) {
+            Submission.testContext().costs().measuredMemory(process.fields().toArray());
+        }
         return OptionalLong.of(Math.max(own, withStatics - initial));
     }
 
@@ -112,6 +117,16 @@ public final class Footprint {
      * @return the amounts by names such as {@code Deque.items}; the empty name has what no such field holds
      */
     public static Map<String, Long> retainedByField(Object given, List<Class<?>> classes, boolean inBytes) {
+        return byField(given, classes, inBytes, RunningTest::isSubmitted);
+    }
+
+    /** Like {@link #retainedByField}, in a lab with a contract. */
+    static Map<String, Long> slotsByField(Object root) {
+        return byField(root, List.of(), false,
+                type -> type.getClassLoader() != null && "submission".equals(type.getClassLoader().getName()));
+    }
+
+    private static Map<String, Long> byField(Object given, List<Class<?>> classes, boolean inBytes, Predicate<Class<?>> isStudents) {
         VisitedObjects seen = new VisitedObjects(true);
         Deque<Object> open = new ArrayDeque<>();
         Deque<String> holders = new ArrayDeque<>();
@@ -126,7 +141,7 @@ public final class Footprint {
         while (!open.isEmpty()) {
             Object object = open.remove();
             String holder = holders.remove();
-            for (Class<?> type = object.getClass(); type != null && RunningTest.isSubmitted(type); type = type.getSuperclass()) {
+            for (Class<?> type = object.getClass(); type != null && isStudents.test(type); type = type.getSuperclass()) {
                 follow(INSTANCE_FIELDS.get(type), object, seen, open, holders);
             }
             long own = object.getClass().isArray() ? elements(object, seen, open) : fields(object, seen, open);

@@ -46,6 +46,10 @@ public final class TestContext {
     /** Null in an IDE, where every test runs its workloads itself. */
     private WorkloadResults results;
     private long budget;
+    private CostEvidence costs;
+    private Optional<Violation> violation = Optional.empty();
+    /** Finds the part of a failure in a stress test that runs by itself. */
+    private FailureFilter ownParts = new FailureFilter(List.of(), "");
     private TestProgress progress = new TestProgress();
     private Optional<StressWorkload> workload = Optional.empty();
     private Optional<FailureFilter> failureFilter = Optional.empty();
@@ -73,6 +77,7 @@ public final class TestContext {
         this.judge = judge;
         this.only = only;
         this.repeated = repeated;
+        this.costs = new CostEvidence(judge.isPresent());
     }
 
     /**
@@ -197,6 +202,7 @@ public final class TestContext {
 
     /** The schedules of a test. */
     Schedules schedules(Method test, Check check) {
+        ownParts = new FailureFilter(List.of(test.getAnnotationsByType(GradedIn.class)), "");
         return new Schedules(check.id(), StatedSchedules.portfolio(test, check).times(seedFactor), this, progress);
     }
 
@@ -265,6 +271,10 @@ public final class TestContext {
     Throwable judged(Throwable thrown) {
         if (thrown instanceof Judged || judge.isEmpty()) {
             return thrown;
+        }
+        if (violation.isEmpty() && verdict.isEmpty() && thrown instanceof Violation first) {
+            violation = Optional.of(first);
+            costs.close();
         }
         return new Judged(judge.get().judge(thrown));
     }
@@ -365,6 +375,7 @@ public final class TestContext {
     private Schedules begin(StressWorkload next) {
         collectSituations();
         workload = Optional.of(next);
+        costs.beginWorkload(next.check().id());
         failureFilter = next.filter();
         progress.continueNumbering();
         // Each workload has the whole budget, as it has in `assay stress`.
@@ -392,5 +403,36 @@ public final class TestContext {
     /** The steps that the test spent before its stress workloads, or else those of the part that exceeded a budget. */
     public long fuelSpent() {
         return ownFuel.filter(_ -> !Fuel.tripped()).orElseGet(Fuel::spent);
+    }
+
+    CostEvidence costs() {
+        return costs;
+    }
+
+    /**
+     * The counts and the most expensive line or field, if the test has failed a limit on cost; otherwise an empty string.
+     * For the grader's child only.
+     *
+     * @param repeat may run the test again, in a new context to which it has applied the set-up that it is given
+     */
+    public String explainCost(Consumer<Consumer<TestContext>> repeat) {
+        return costs.explain(second -> repeat.accept(context -> {
+            context.costs = second;
+            context.results = null; // a repetition must leave nothing behind for later tests
+        }));
+    }
+
+    /** The violation with which the test has failed, if any. For the grader's child only. */
+    public Optional<Violation> violation() {
+        return violation;
+    }
+
+    void failedIn(String part) {
+        failureFilter.orElse(ownParts).failedIn(part);
+    }
+
+    /** The part or test to which a stress test's {@link GradedIn} assigns its failure, other than by default. */
+    public Optional<String> failedPart() {
+        return ownParts.statedPart(violation.orElse(null));
     }
 }

@@ -1,10 +1,11 @@
 package dev.assay.exam;
 
-import dev.assay.simulator.fuel.Fuel;
-
 /**
  * What some work of student code cost, by the grader's counters: a measure of complexity that is the same on every
  * machine. In an IDE nothing is counted, and nothing can be said about costs.
+ *
+ * <p>If a test fails right after it has measured or compared work, before any more student code has run, the grader adds
+ * the counts and the student's most expensive line to the details.
  *
  * @param steps steps taken, in units of fuel; 0 where nothing is counted
  * @param bytes bytes allocated, garbage included
@@ -12,10 +13,7 @@ import dev.assay.simulator.fuel.Fuel;
 public record Work(long steps, long bytes) {
     /** Does it, and tells what it cost. */
     public static Work of(Runnable work) {
-        long steps = Fuel.spent();
-        long bytes = Fuel.allocated();
-        work.run();
-        return new Work(Fuel.spent() - steps, Fuel.allocated() - bytes);
+        return Submission.testContext().costs().measure(work);
     }
 
     /** Whether costs are counted here, which they are in the grader. */
@@ -30,6 +28,7 @@ public record Work(long steps, long bytes) {
 
     /** How many times as many steps this is as other work, at least 1 step of it assumed. */
     public double stepsPerStepOf(Work other) {
+        Submission.testContext().costs().compared(this, other);
         return (double) steps / Math.max(1, other.steps);
     }
 }

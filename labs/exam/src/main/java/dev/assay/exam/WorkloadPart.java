@@ -20,7 +20,7 @@ public final class WorkloadPart {
         try {
             steps.run();
         } catch (RuntimeException | Error failure) {
-            Submission.testContext().failureFilter().ifPresent(filter -> filter.failedIn(part.get()));
+            Submission.testContext().failedIn(part.get());
             throw failure;
         }
     }

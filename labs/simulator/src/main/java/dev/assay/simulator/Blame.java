@@ -24,6 +24,7 @@ public final class Blame {
     private static final int MAX_SHOWN_CAUSES = 6;
     private static final Pattern NULL_COMPONENT = Pattern.compile("Cannot invoke \"([\\w.]+\\.(\\w+))\\.\\w+\\(");
 
+    private static final Pattern UNMODIFIABLE = Pattern.compile("java\\.util\\.(Collections\\$Unmodifiable|ImmutableCollections)");
     private static final List<Class<?>> COMMON = List.of(
             NullPointerException.class,
             ArrayIndexOutOfBoundsException.class,
@@ -158,6 +159,10 @@ public final class Blame {
                 .filter(frame -> isOfLab(frame) && !isStudents.test(frame))
                 .isPresent();
         String text = message(thrown, stack);
+        if (text.isEmpty() && thrown.getClass() == UnsupportedOperationException.class && stack.length > 0
+                && UNMODIFIABLE.matcher(stack[0].getClassName()).find()) {
+            return ": this collection is unmodifiable. Change a copy of it, such as new ArrayList<>(list) or new HashMap<>(map)";
+        }
         if (text.isEmpty()) {
             return isFromLab && thrown.getClass() == NullPointerException.class
                     ? ": your code passed null to the lab, or returned null to it"

@@ -25,7 +25,9 @@ record FailureSignature(String rule, List<String> check, String words) {
     private static final Pattern NUMBER = Pattern.compile("(?<!\\d|\\.java:)\\d+");
 
     static FailureSignature of(Violation violation) {
-        return new FailureSignature(violation.rule(), check(violation), words(violation.sentence()));
+        // A request that polls is caught at another line of its loop in every run.
+        String sentence = violation.rule().equals("answer") ? violation.sentence().split("\n  at ", 2)[0] : violation.sentence();
+        return new FailureSignature(violation.rule(), check(violation), words(sentence));
     }
 
     private static List<String> check(Violation violation) {

@@ -167,6 +167,8 @@ public final class Recording {
         final List<Field> writtenAsCompared = new ArrayList<>();
         final Set<String> rowsRead = new LinkedHashSet<>();
         final Set<String> rowsWritten = new LinkedHashSet<>();
+        /** Rows that it tried to write, and whether the service accepted that. A slice does not follow them. */
+        final Map<String, Boolean> attempts = new LinkedHashMap<>();
         /** Null until something is printed. */
         EventOutput output;
 
@@ -325,6 +327,9 @@ public final class Recording {
     /** By the name of the instance whose calls the test has counted; the empty name stands for all. */
     final Map<String, Counted> counts = new HashMap<>();
 
+    /** By the first event of each request, the student's lines that it waits in; none once it has ended. */
+    final Map<Integer, Supplier<List<String>>> running = new LinkedHashMap<>();
+
     Event current;
     boolean complete = true;
 
@@ -385,6 +390,17 @@ public final class Recording {
         return current == null ? OptionalInt.empty() : OptionalInt.of(current.id);
     }
 
+    /** The event in which a violation was found. A monitor may throw it later, where student code cannot catch it. */
+    public OptionalInt eventOf(Violation violation) {
+        int found = events.indexOf(violation.event());
+        return found < 0 ? unfinished() : OptionalInt.of(found);
+    }
+
+    /** The event that led to this one in the same request, or -1. */
+    int before(Event event) {
+        return event.message >= 0 ? messages.get(event.message).sentBy : event.continued;
+    }
+
     /** All messages, in the order in which they were sent. */
     public List<Message> messages() {
         return List.copyOf(messages);
@@ -414,7 +430,7 @@ public final class Recording {
     int[] requestStarts() {
         int[] starts = new int[events.size()];
         for (Event event : events) {
-            int before = event.message >= 0 ? messages.get(event.message).sentBy : event.continued;
+            int before = before(event);
             starts[event.id] = before < 0 ? event.id : starts[before];
         }
         return starts;

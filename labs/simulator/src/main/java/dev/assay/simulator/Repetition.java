@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -17,6 +18,7 @@ final class Repetition {
     /** A request with more steps than this does something. */
     private static final int MOST_STEPS = 100;
 
+    private static final Pattern CALL_NUMBER = Pattern.compile("calls #\\d+ ");
     private static final String NOTHING_FOUND = "answers []";
 
     private final Recording recording;
@@ -33,7 +35,29 @@ final class Repetition {
         Repetition repetition = new Repetition(recording);
         repetition.requests();
         repetition.questions();
+        loops(recording).forEach(loop -> repetition.events.addAll(loop.subList(1, loop.size() - 1)));
         return repetition.events;
+    }
+
+    /**
+     * The steps that a request takes three times or more, each time after the same step and without a write, whatever the
+     * answer. Each list has the events of one such step. A trace needs only the first and the last of them.
+     */
+    static List<List<Integer>> loops(Recording recording) {
+        int[] starts = recording.requestStarts();
+        List<String> texts = new ArrayList<>();
+        Map<List<Object>, List<Integer>> same = new LinkedHashMap<>();
+        for (Recording.Event event : recording.events) {
+            Recording.Message cause = event.message() < 0 ? null : recording.messages.get(event.message());
+            texts.add(event.node() + " " + (cause == null ? event.what() : cause.type() + cause.shown())
+                    + CALL_NUMBER.matcher(event.actions.toString()).replaceAll(""));
+            int before = recording.before(event);
+            if (before >= 0 && event.rowsWritten().isEmpty() && !event.attempts.containsValue(true)) {
+                same.computeIfAbsent(List.of(starts[event.id()], texts.get(before), texts.getLast()), _ -> new ArrayList<>())
+                        .add(event.id());
+            }
+        }
+        return same.values().stream().filter(loop -> loop.size() > 2).toList();
     }
 
     /** Requests that go as the last one of the same kind did, from the first call to the answer. */

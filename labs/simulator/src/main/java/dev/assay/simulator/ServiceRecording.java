@@ -212,4 +212,18 @@ public final class ServiceRecording {
     public void ended() {
         recorder.ended();
     }
+
+    /** Notes that a service has accepted or refused a write in an event; -1 stands for the test's own preparations. */
+    public void attempted(int event, String row, boolean isAccepted) {
+        if (event >= 0) {
+            recorder.recording().events.get(event).attempts.put(row, isAccepted);
+        }
+    }
+
+    /** Adds the request that began in an event. {@code places} gives the student's lines that it waits in, innermost first. */
+    public void running(int event, Supplier<List<String>> places) {
+        if (event >= 0) {
+            recorder.recording().running.put(event, places);
+        }
+    }
 }

@@ -65,6 +65,7 @@ final class ServiceSlice {
     static Set<Integer> of(Recording recording, Violation violation, Set<Integer> repeated, int most) {
         ServiceSlice slice = new ServiceSlice(recording, repeated);
         slice.begin(Subjects.of(violation));
+        recording.eventOf(violation).ifPresent(event -> slice.reach(FAILURE, event));
         return slice.hasCause ? slice.picked(most) : Set.of();
     }
 
@@ -73,7 +74,6 @@ final class ServiceSlice {
             return;
         }
         reach(FAILURE, events.getLast().id());
-        recording.unfinished().ifPresent(event -> reach(FAILURE, event));
         Set<String> lookedAt = lookedAt();
         writers.forEach((row, by) -> {
             boolean isNamed = subjects.occurIn(row);
@@ -173,8 +173,12 @@ final class ServiceSlice {
         }
     }
 
-    /** The event that led to this one in the same request, or -1. */
+    /** The last event before this one in the same request that is not a repetition, or -1. */
     private int before(Recording.Event event) {
-        return event.message() >= 0 ? messages.get(event.message()).sentBy() : event.continued();
+        int before = recording.before(event);
+        while (before >= 0 && repeated.contains(before) && events.get(before).rowsWritten().isEmpty()) {
+            before = recording.before(events.get(before));
+        }
+        return before;
     }
 }

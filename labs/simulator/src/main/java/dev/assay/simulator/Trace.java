@@ -36,7 +36,8 @@ public record Trace(int size, List<Recording.Event> events, List<Recording.Messa
      *
      * @param recording the failing run
      * @param violation how it failed; nodes named in its sentence are looked at
-     * @param mostEvents how many events are picked at most, at least 1; as many again for the votes and replies behind them
+     * @param mostEvents how many events are picked at most, at least 1; as many again for the votes, replies
+     *     and writes behind them
      */
     public static Trace of(Recording recording, Violation violation, int mostEvents) {
         // Where there are services outside, nothing is known of an instance's state, but of what it reads and writes.
@@ -47,6 +48,11 @@ public record Trace(int size, List<Recording.Event> events, List<Recording.Messa
         int room = mostEvents - picked.size();
         Set<Integer> slice = isOfServices ? ServiceSlice.of(recording, violation, repeated, room) : Set.of();
         picked.addAll(slice.isEmpty() ? walkedBack(recording, violation, isOfServices, repeated, room) : slice);
+        recording.eventOf(violation).ifPresent(picked::add);
+        if (isOfServices) {
+            picked.addAll(TraceNotes.waits(recording, violation).keySet());
+            picked.addAll(LastWrites.missingFrom(picked, recording, repeated, mostEvents / 2));
+        }
         return of(recording, picked);
     }
 

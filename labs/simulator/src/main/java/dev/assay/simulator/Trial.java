@@ -43,6 +43,9 @@ public final class Trial {
 
     private static final Trial PLAIN = new Trial(null, null, false, false, Long.MAX_VALUE);
 
+    /** The recording of the system that was made last, or null. Static, because any code can create a violation. */
+    private static Recording latest;
+
     /** The acts that happen; null: whatever the schedule decides happens. */
     private final Set<Long> only;
     /** In order; null: nobody asks. */
@@ -191,7 +194,14 @@ public final class Trial {
         return begin(records ? new Recording() : null);
     }
 
+    /** The recorded event that is in progress, or null. */
+    static Recording.Event currentEvent() {
+        Recording active = latest;
+        return active == null ? null : active.current;
+    }
+
     private Recording begin(Recording next) {
+        latest = next;
         if (next != null) {
             recording = next;
         }

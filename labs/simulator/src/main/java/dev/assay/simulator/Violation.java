@@ -20,6 +20,7 @@ public final class Violation extends AssertionError {
     private final String hint;
     private final List<ClientOperation> history;
     private String part = "";
+    private transient Recording.Event event = Trial.currentEvent();
 
     /**
      * A violation without a statement: for a hidden test students see only its title and hint. Prefer {@link #of}.
@@ -117,6 +118,7 @@ public final class Violation extends AssertionError {
         Violation same = new Violation(rule, newStatement, newSentence, newHint, operations);
         same.setStackTrace(getStackTrace());
         same.part = part;
+        same.event = event;
         return same;
     }
 
@@ -143,5 +145,10 @@ public final class Violation extends AssertionError {
     /** The operations of clients that show it; empty for most rules. */
     public List<ClientOperation> history() {
         return history;
+    }
+
+    /** The recorded event during which it was created, or null. */
+    Recording.Event event() {
+        return event;
     }
 }

@@ -118,6 +118,7 @@ public final class Verifier {
         if (!obstacles.isEmpty()) {
             return VerifyReport.notRun(manifest.id(), manifest.title(), obstacles);
         }
+        findings.advice.addAll(HintCheck.unknownRules(lab, installation));
         Solutions solutions = read(checkout, withGoals, options, findings);
         SolutionExaminer examiner = kind.examiner(options);
         if (options.stressRuns() > 0) {

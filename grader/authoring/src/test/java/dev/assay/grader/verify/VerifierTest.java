@@ -167,7 +167,7 @@ class VerifierTest {
             outcomes.add(unmet.map(need -> Outcome.skipped(test.id(), need)).orElseGet(() -> new Outcome(
                     test.id(), fails ? Outcome.Status.FAILED : Outcome.Status.PASSED, fails ? "M1" : "",
                     fails ? "It broke." : "", "", 0, fails ? 7 : -1, 1, 1, "", Optional.empty(), statement, "",
-                    Observations.NONE.inWorkload(isInWorkload))));
+                    Observations.NONE.from(new Observations.Origin(isInWorkload ? "X1" : "", "")))));
         }
         // An instrumented solution reports that each test reaches all of its blocks.
         String blocks = IntStream.range(0, 100).mapToObj(block -> "@@" + block).collect(Collectors.joining("\n"));

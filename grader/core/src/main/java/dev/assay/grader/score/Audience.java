@@ -126,6 +126,7 @@ public enum Audience {
                 seesRule && test.notStarted(),
                 seesValues ? test.stub() : Optional.empty(),
                 seesValues ? test.measurement() : Optional.empty(),
-                seesValues ? test.output() : TestOutput.NONE);
+                seesValues ? test.output() : TestOutput.NONE,
+                seesRule ? test.cause() : Scorecard.Cause.UNKNOWN);
     }
 }

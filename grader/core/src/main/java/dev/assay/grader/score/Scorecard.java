@@ -189,6 +189,17 @@ public record Scorecard(
         }
     }
 
+    /**
+     * Where to look for the cause of a failure.
+     *
+     * @param step the id of the violated rule's step, if that comes before the test's
+     * @param stress the id of the stress test in whose workload a graded test has failed
+     */
+    public record Cause(Optional<String> step, Optional<String> stress) {
+        /** Nothing is known. */
+        public static final Cause UNKNOWN = new Cause(Optional.empty(), Optional.empty());
+    }
+
     /** What was reached in a part. */
     public record PartScore(String id, String title, int score, int max) {}
 
@@ -236,6 +247,7 @@ public record Scorecard(
      * @param stub the stub at which it stopped, or else one that it ran through before it failed
      * @param measurement the counts of the efficiency assertion that has failed, or of the last one in a test that has passed
      * @param output what the reported run has printed. It is not part of the grade, so score.json does not have it
+     * @param cause where to look for the cause of its failure
      */
     public record TestScore(
             String id,
@@ -259,7 +271,8 @@ public record Scorecard(
             boolean notStarted,
             Optional<UnwrittenMethod> stub,
             Optional<Measurement> measurement,
-            TestOutput output) {
+            TestOutput output,
+            Cause cause) {
 
         /** A result without a measurement and output. */
         public TestScore(
@@ -270,7 +283,7 @@ public record Scorecard(
                 Optional<UnwrittenMethod> stub) {
             this(
                     id, part, title, isHidden, status, score, max, schedules, schedule, rule, message, file, line,
-                    hint, trace, needs, statement, startHere, notStarted, stub, Optional.empty(), TestOutput.NONE);
+                    hint, trace, needs, statement, startHere, notStarted, stub, Optional.empty(), TestOutput.NONE, Cause.UNKNOWN);
         }
         /** A result without a statement. */
         public TestScore(
@@ -287,14 +300,14 @@ public record Scorecard(
         public TestScore withoutTrace() {
             return new TestScore(
                     id, part, title, isHidden, status, score, max, schedules, schedule, rule, message, file, line,
-                    hint, Optional.empty(), needs, statement, startHere, notStarted, stub, measurement, output);
+                    hint, Optional.empty(), needs, statement, startHere, notStarted, stub, measurement, output, cause);
         }
 
         /** The same result without counts. */
         TestScore withoutMeasurement() {
             return new TestScore(
                     id, part, title, isHidden, status, score, max, schedules, schedule, rule, message, file, line,
-                    hint, trace, needs, statement, startHere, notStarted, stub, Optional.empty(), output);
+                    hint, trace, needs, statement, startHere, notStarted, stub, Optional.empty(), output, cause);
         }
 
         /** Copies the list. */

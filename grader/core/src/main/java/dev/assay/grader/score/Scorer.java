@@ -8,6 +8,7 @@ import dev.assay.grader.intake.Diagnostic;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.Step;
 import dev.assay.grader.score.Scorecard.PartScore;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
@@ -211,7 +212,11 @@ public final class Scorer {
                 order.isNotStarted(outcome),
                 order.stubOf(outcome).map(UnwrittenCode::method),
                 outcome.observations().measurement(),
-                hasPassed && isHidden(test) ? TestOutput.NONE : outcome.observations().output());
+                hasPassed && isHidden(test) ? TestOutput.NONE : outcome.observations().output(),
+                new Scorecard.Cause(
+                        order.earlierStep(outcome).map(Step::id),
+                        present(outcome.observations().origin().workload())
+                                .filter(id -> lab.guidance().stress().stream().anyMatch(stress -> stress.id().equals(id)))));
     }
 
     /** The most specific advice: the violation's own, then the test's if it is for the broken rule, then the rule's. */

@@ -26,7 +26,7 @@ public record StepProgress(
         STARTED,
         /** Its methods are still the skeleton's stubs. */
         NOT_STARTED,
-        /** An earlier step is unfinished, and the stubs cannot tell whether work on this one has begun. */
+        /** An earlier step is unfinished, and the stubs cannot tell whether work on this one has begun, or its search was stopped. */
         WAITING;
 
         /** As written in score.json. */

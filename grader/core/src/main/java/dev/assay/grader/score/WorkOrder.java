@@ -10,6 +10,7 @@ import dev.assay.grader.stub.Stub;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -33,6 +34,27 @@ public final class WorkOrder {
     /** The index of the step that a test belongs to; the same for all tests of a lab without steps. */
     public int stepIndex(String testId) {
         return guidance.stepIndex(lab.test(testId).orElseThrow());
+    }
+
+    /** The index of the step in which to fix a failure. */
+    public int stepToFix(Outcome outcome) {
+        return earlierStep(outcome).map(guidance.steps()::indexOf).orElseGet(() -> stepIndex(outcome.testId()));
+    }
+
+    /**
+     * The step of the violated rule, if it comes before the test's. Stress tests and hidden tests check the rules of several
+     * steps, whereas a public test is an example of its own step.
+     */
+    Optional<Step> earlierStep(Outcome outcome) {
+        if (!isBug(outcome) || !(isStress(test(outcome)) || test(outcome).isHidden())) {
+            return Optional.empty();
+        }
+        return guidance.steps().stream()
+                .filter(step -> step.has(test(outcome))
+                        || step.parts().contains(outcome.observations().origin().part()))
+                .findFirst()
+                .map(step -> guidance.stepOfRule(outcome.rule(), step))
+                .filter(step -> !step.has(test(outcome)) && !isUntouched(step));
     }
 
     /** Whether a test ran and failed for another reason than unwritten code. */
@@ -68,14 +90,24 @@ public final class WorkOrder {
                 .collect(Collectors.toSet());
         List<StepProgress> progress = new ArrayList<>();
         boolean isEarlierUnfinished = false;
+        // A failed stress test is listed in the step to fix, and ends the search in all later steps.
+        Map<String, Integer> stressBugs = outcomes.stream()
+                .filter(outcome ->
+                        lab.test(outcome.testId()).filter(WorkOrder::isStress).isPresent() && isBug(outcome))
+                .collect(Collectors.toMap(Outcome::testId, this::stepToFix));
         for (Step step : guidance.steps()) {
-            List<LabManifest.Test> tests =
-                    lab.tests().stream().filter(step::has).toList();
+            int index = guidance.steps().indexOf(step);
+            List<LabManifest.Test> tests = lab.tests().stream()
+                    .filter(test ->
+                            stressBugs.containsKey(test.id()) ? stressBugs.get(test.id()) == index : step.has(test))
+                    .toList();
             List<LabManifest.Test> open = tests.stream()
                     .filter(test -> !passed.contains(test.id()))
                     .filter(test -> test.points() > 0 || !test.isHidden())
                     .toList();
-            State state = open.isEmpty() ? State.PASSED : unfinishedState(step, isEarlierUnfinished);
+            State withoutFailure =
+                    stressBugs.values().stream().anyMatch(bug -> bug < index) ? State.WAITING : State.PASSED;
+            State state = open.isEmpty() ? withoutFailure : unfinishedState(step, isEarlierUnfinished);
             if (!tests.isEmpty()) {
                 progress.add(new StepProgress(
                         step.id(),
@@ -116,9 +148,7 @@ public final class WorkOrder {
         // Without steps, only the stubs that a test ran through suggest that it belongs to later work.
         Comparator<Outcome> order = guidance.steps().isEmpty()
                 ? byStub.thenComparing(byVisibility)
-                : byVisibility
-                        .thenComparingInt(outcome -> stepIndex(outcome.testId()))
-                        .thenComparing(byStub);
+                : byVisibility.thenComparingInt(this::stepToFix).thenComparing(byStub);
         // A student cannot test code that is not written yet.
         boolean isUnfinished = outcomes.outcomes().stream().anyMatch(this::isNotStarted);
         return lab.entries().stream()
@@ -154,12 +184,21 @@ public final class WorkOrder {
     private boolean isUntouched(Step step) {
         List<String> added = guidance.newMethods(step);
         List<Stub> stubs = wholeStubs(added);
-        boolean isAllEmpty = stubs.stream().map(Stub::name).toList().containsAll(step.methods());
+        boolean isAllEmpty = areUnwritten(step.methods(), stubs);
         return isAllEmpty || (allHaveStubs(added) && stubs.stream().anyMatch(Stub::stopsTests));
     }
 
     private boolean allHaveStubs(List<String> methods) {
-        return unwritten.stubs().stream().map(Stub::name).toList().containsAll(methods);
+        return areUnwritten(methods, unwritten.stubs());
+    }
+
+    /** A step names a method with all its overloads. */
+    private static boolean areUnwritten(List<String> methods, List<Stub> stubs) {
+        return stubs.stream()
+                .filter(stub -> !stub.hasWrittenOverload())
+                .map(Stub::name)
+                .toList()
+                .containsAll(methods);
     }
 
     private List<Stub> wholeStubs(List<String> methods) {
@@ -177,11 +216,14 @@ public final class WorkOrder {
     }
 
     private boolean isStressWithoutTrace(Outcome outcome) {
-        return test(outcome).part().equals(Guidance.STRESS.id())
-                && outcome.trace().isEmpty();
+        return isStress(test(outcome)) && outcome.trace().isEmpty();
     }
 
     private static boolean hasFailed(Outcome outcome) {
         return !outcome.hasPassed() && outcome.status() != Outcome.Status.SKIPPED;
+    }
+
+    private static boolean isStress(LabManifest.Test test) {
+        return test.part().equals(Guidance.STRESS.id());
     }
 }

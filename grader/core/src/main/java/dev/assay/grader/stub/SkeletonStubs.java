@@ -9,11 +9,13 @@ import dev.assay.grader.lab.Lab;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.CodeModel;
 import java.lang.classfile.MethodModel;
+import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LineNumber;
 import java.lang.reflect.AccessFlag;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,13 +97,49 @@ public record SkeletonStubs(List<String> methods, Set<String> starter) {
         classes.bytes().forEach((name, bytes) -> {
             String file = classes.sources().getOrDefault(name, "");
             if (texts.containsKey(file) && !classes.isGiven(name)) {
-                methodsOf(bytes).forEach(method -> stubs.addAll(stubsOf(name, method, file, texts.get(file))));
+                List<Stub> found = new ArrayList<>();
+                Set<String> written = new HashSet<>();
+                methodsOf(bytes).forEach(method -> {
+                    List<Stub> own = stubsOf(name, method, file, texts.get(file));
+                    found.addAll(own);
+                    if (own.isEmpty()
+                            && methods.contains(
+                                    Stub.name(name, method.methodName().stringValue()))
+                            && wasStub(name, method)) {
+                        written.add(method.methodName().stringValue());
+                    }
+                });
+                found.forEach(stub -> stubs.add(new Stub(
+                        name, stub.methodName(), file, stub.line(), stub.kind(), written.contains(stub.methodName()))));
             }
         });
         stubs.sort(Comparator.comparingInt((Stub stub) -> methods.indexOf(stub.name()))
                 .thenComparing(Stub::file)
                 .thenComparingInt(Stub::line));
         return stubs;
+    }
+
+    /** Only starter code has a list of signatures. Elsewhere, private methods and chained overloads count as supplied. */
+    private boolean wasStub(String className, MethodModel method) {
+        if (!starter.isEmpty()) {
+            return starter.stream()
+                    .anyMatch(entry -> entry.startsWith(className + "#" + method.methodName() + method.methodType()));
+        }
+        return !method.flags().has(AccessFlag.PRIVATE)
+                && method.parent().orElseThrow().methods().stream()
+                        .filter(other -> other.methodName().equals(method.methodName())
+                                && !other.methodType().equals(method.methodType())
+                                && !other.flags().has(AccessFlag.BRIDGE))
+                        .noneMatch(other -> calls(method, other) || calls(other, method));
+    }
+
+    private static boolean calls(MethodModel caller, MethodModel callee) {
+        return caller.code().stream()
+                .flatMap(CodeModel::elementStream)
+                .anyMatch(element -> element instanceof InvokeInstruction call
+                        && call.owner().equals(callee.parent().orElseThrow().thisClass())
+                        && call.name().equals(callee.methodName())
+                        && call.type().equals(callee.methodType()));
     }
 
     private List<Stub> stubsOf(String className, MethodModel method, String file, List<String> text) {

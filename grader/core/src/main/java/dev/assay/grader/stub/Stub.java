@@ -10,8 +10,14 @@ import dev.assay.exam.protocol.Finished;
  * @param file the path of its source
  * @param line counted from 1
  * @param kind what a test meets there
+ * @param hasWrittenOverload whether the student has written another method of the same name
  */
-public record Stub(String className, String methodName, String file, int line, Kind kind) {
+public record Stub(String className, String methodName, String file, int line, Kind kind, boolean hasWrittenOverload) {
+    /** A stub of a method without a written overload. */
+    public Stub(String className, String methodName, String file, int line, Kind kind) {
+        this(className, methodName, file, line, kind, false);
+    }
+
     /** The forms of a stub. */
     public enum Kind {
         /** The method ends by throwing the skeleton's exception. */

@@ -109,8 +109,28 @@ public record Guidance(
      *
      * @param id the rule's name in violations
      * @param hint replaces the test's hint when this rule is broken; empty to keep the test's
+     * @param steps ids of the steps whose code can violate this rule; empty if the lab does not say
      */
-    public record Rule(String id, String hint) {}
+    public record Rule(String id, String hint, List<String> steps) {
+        /** Copies the list. */
+        public Rule {
+            steps = List.copyOf(steps);
+        }
+
+        /** A rule that names no steps. */
+        public Rule(String id, String hint) {
+            this(id, hint, List.of());
+        }
+    }
+
+    /** The last step, up to the given one, that a rule names; the given one if there is none. */
+    public Step stepOfRule(String rule, Step latest) {
+        return steps.subList(0, steps.indexOf(latest) + 1).reversed().stream()
+                .filter(step -> rules.stream()
+                        .anyMatch(one -> one.id().equals(rule) && one.steps().contains(step.id())))
+                .findFirst()
+                .orElse(latest);
+    }
 
     /** The hint for a broken rule, if the lab has one. */
     public Optional<String> hint(String rule) {

@@ -262,6 +262,7 @@ final class JUnitManifestJson {
     private static JsonObject json(Guidance.Rule rule) {
         JsonObject json = new JsonObject();
         json.addProperty("rule", rule.id());
+        addUnlessEmpty(json, "steps", rule.steps());
         if (!rule.hint().isEmpty()) {
             json.addProperty("hint", rule.hint());
         }

@@ -153,9 +153,10 @@ final class ManifestReader {
     }
 
     static Guidance.Rule rule(JsonValue rule) {
-        rule.only("rule", "hint");
+        rule.only("rule", "steps", "hint");
         return new Guidance.Rule(
-                rule.get("rule").string(), rule.get("hint").ifPresent().map(JsonValue::string).orElse(""));
+                rule.get("rule").string(), rule.get("hint").ifPresent().map(JsonValue::string).orElse(""),
+                optionalList(rule.get("steps"), JsonValue::string));
     }
 
     private static LabManifest.DesignRule designRule(JsonValue rule) {

@@ -60,8 +60,10 @@ final class ManifestWriter {
     }
 
     private static String rule(Guidance.Rule rule) {
-        return "{ \"rule\": %s%s }".formatted(
-                PRETTY.toJson(rule.id()), rule.hint().isEmpty() ? "" : ", \"hint\": " + PRETTY.toJson(rule.hint()));
+        return "{ \"rule\": %s%s%s }".formatted(
+                PRETTY.toJson(rule.id()),
+                rule.steps().isEmpty() ? "" : ", \"steps\": " + rule.steps().stream().map(PRETTY::toJson).toList(),
+                rule.hint().isEmpty() ? "" : ", \"hint\": " + PRETTY.toJson(rule.hint()));
     }
 
     private static String list(List<String> elements) {

@@ -27,6 +27,14 @@ final class StepRules {
         if (!rules.steps.isEmpty()) {
             rules.check();
         }
+        for (Guidance.Rule rule : lab.guidance().rules()) {
+            rule.steps().stream()
+                    .filter(id -> !lab.guidance().omitted().contains(id)
+                            && rules.steps.stream().noneMatch(step -> step.id().equals(id)))
+                    .forEach(id -> rules.problems.add(
+                            "the rule \"%s\" names the step \"%s\", which does not exist; correct the id"
+                                    .formatted(rule.id(), id)));
+        }
         return rules.problems;
     }
 

@@ -1,7 +1,7 @@
 package dev.assay.grader.report;
 
+import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.intake.PrintableText;
-import dev.assay.grader.lab.Capability;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
@@ -31,9 +31,16 @@ public final class Advice {
             return NotStarted.of(card).map(NotStarted::advice);
         }
         if (card.tests().size() == 1) {
-            return start(card).filter(TestScore::isHidden).map(test -> forHidden(card, test));
+            return start(card).filter(TestScore::isHidden).map(test -> forHidden(test));
         }
-        return start(card).map(test -> where(card, test) + (test.isHidden() ? " " + forHidden(card, test) : ""));
+        return start(card).map(test -> where(card, test) + (test.isHidden() ? " " + forHidden(test) : ""));
+    }
+
+    /** The summary of a run in which this many tests have passed and none has failed. */
+    public static String allPassed(Scorecard card, int count) {
+        boolean hasOwn = card.tests().stream().anyMatch(test -> test.id().startsWith(ExaminationOrder.OWN_PREFIX));
+        String kind = card.tests().stream().anyMatch(TestScore::isHidden) ? "" : hasOwn ? "public and own " : "public ";
+        return "All %d %stests passed.".formatted(count, kind);
     }
 
     /** The next step's failure, or else the method that its tests need. */
@@ -45,14 +52,23 @@ public final class Advice {
             TestScore test = start.get();
             return Optional.of("Start with %s%s.%s%s".formatted(
                     id(test),
-                    card.stepOf(test).map(its -> ", in " + Sentences.name(its)).orElse(""),
+                    stepToFix(card, test),
                     test.stub().map(stub -> " It runs %s, which still has a TODO.".formatted(Sentences.line(stub.name()))).orElse(""),
-                    test.isHidden() ? " " + forHidden(card, test) : ""));
+                    test.isHidden() ? " " + forHidden(test) : ""));
         }
         return NotStarted.of(card).map(work -> "%s It is needed for %s.%s".formatted(
                 work.advice(),
                 Sentences.name(step),
                 start.map(later -> " The failure of %s can wait until then.".formatted(id(later))).orElse("")));
+    }
+
+    private static String stepToFix(Scorecard card, TestScore test) {
+        return card.steps().stream()
+                .filter(step -> test.cause().step().equals(Optional.of(step.id())))
+                .findFirst()
+                .map(step -> ", which violates a rule of " + Sentences.name(step))
+                .or(() -> card.stepOf(test).map(step -> ", in " + Sentences.name(step)))
+                .orElse("");
     }
 
     /** The failure to fix first; never a test that stopped at a stub. Scorecards of earlier versions mark none. */
@@ -61,17 +77,18 @@ public final class Advice {
     }
 
     /** How to find the cause of a failure that a student cannot run. */
-    static String forHidden(Scorecard card, TestScore test) {
+    static String forHidden(TestScore test) {
         if (test.isGoal()) {
             return ("`./assay check` does not run %s, because it needs the course's solutions. Compare your tests with the"
                             + " handout: they must accept all that it allows, and check all that it requires.")
                     .formatted(id(test));
         }
-        return ("%s is a hidden test, so `./assay check` does not run it. To reproduce the failure,"
-                        + (card.lab().has(Capability.SIMULATED_SERVERS) ? " run `./assay stress` if your project has it, or" : "")
-                        + " write a test for this situation"
-                        + " (docs/how-to/writing-tests.md).")
-                .formatted(id(test));
+        String stress = test.cause().stress()
+                .map(id -> " run `./assay stress --test %s` if your project has it, or".formatted(Sentences.line(id)))
+                .orElse("");
+        return ("%s is a hidden test, so `./assay check` does not run it. To reproduce the failure,%s write a test for this"
+                        + " situation (docs/how-to/writing-tests.md).")
+                .formatted(id(test), stress);
     }
 
     private static String where(Scorecard card, TestScore start) {

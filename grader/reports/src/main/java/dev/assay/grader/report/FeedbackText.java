@@ -114,7 +114,7 @@ public final class FeedbackText {
             indented("./assay check");
             open.get().trace().ifPresent(trace -> steps(CHECKED + trace));
         } else {
-            paragraph(Advice.forHidden(card, first));
+            paragraph(Advice.forHidden(first));
             failed.stream().flatMap(test -> test.trace().stream()).findFirst().ifPresent(trace -> {
                 paragraph("A trace of a hidden failure is included with this feedback. Copy it to the same path in"
                         + " your project folder, then print its steps with:");

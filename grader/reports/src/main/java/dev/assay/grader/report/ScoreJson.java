@@ -120,6 +120,8 @@ public final class ScoreJson {
                 .put("bound", counts.bound().notation)
                 .put("points", counts.points(), point -> new Json().put("n", point.size()).put("count", point.count()))
                 .put("stopped", counts.isStopped())));
+        test.cause().step().ifPresent(id -> json.put("ruleStep", id));
+        test.cause().stress().ifPresent(id -> json.put("stressTest", id));
         return test.startHere() ? json.put("startHere", true) : json;
     }
 

@@ -99,7 +99,8 @@ final class ScoreReader {
                 test.get("notStarted").ifPresent().map(JsonValue::bool).orElse(false),
                 test.get("stub").ifPresent().map(ScoreReader::method),
                 test.get("measurement").ifPresent().map(ScoreReader::measurement),
-                TestOutput.NONE);
+                TestOutput.NONE,
+                new Scorecard.Cause(maybe(test, "ruleStep"), maybe(test, "stressTest")));
     }
 
     private static Measurement measurement(JsonValue json) {

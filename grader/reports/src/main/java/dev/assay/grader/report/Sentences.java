@@ -78,7 +78,7 @@ final class Sentences {
             return Advice.NO_TESTS;
         }
         return passed == run && run != 1
-                ? "All %d tests passed.".formatted(run)
+                ? Advice.allPassed(card, run)
                 : "%d of %d tests passed.".formatted(passed, run);
     }
 

@@ -20,7 +20,8 @@ public final class StepText {
             case PASSED -> tests.getFirst().part().equals(Guidance.STRESS.id()) ? "no bug found" : "passed";
             case STARTED -> passed(tests);
             case NOT_STARTED -> "not started";
-            case WAITING -> "later";
+            case WAITING ->
+                tests.stream().allMatch(test -> test.status() == TestStatus.PASSED) ? "stopped early" : "later";
         };
     }
 

@@ -92,7 +92,7 @@ public final class TraceText {
         steps.unfold(atEnd);
         run.replay().ifPresent(replay -> steps.gap(replay.steps() - run.events().getLast().id() - 1 - atEnd.size()));
         if (run.verdict().event().isEmpty() && !run.verdict().rule().isEmpty()) {
-            steps.text.append("No single step failed. The test found the problem when it checked the result of these steps.\n");
+            steps.text.append("The test found the problem after these steps, when it checked their result.\n");
         }
         return WorkflowCommands.inert(steps.text.toString());
     }

@@ -332,4 +332,107 @@ class StepsTest {
     private static Outcome threw(String id) {
         return new Outcome(id, Outcome.Status.FAILED, "API", "It threw.", "s/Ring.java", 8, 0, 1, 5, "");
     }
+
+    @Test
+    void aWrittenOverloadStartsItsStep() {
+        Stub other = new Stub("s.Ring", "add", "s/Ring.java", 7, Stub.Kind.THROWS, true);
+        Scorecard card = check(
+                List.of(other, FILL),
+                failed("P1", "API", FILL),
+                failed("P2", "size"),
+                failed("P3", "API", other),
+                failed("P4", "API", other));
+        assertEquals(Optional.of("Start with P2, in step A (Add nodes)."), Advice.of(card));
+    }
+
+    /** Step n has the stress test Xn. Part A ends with step 2, and the rule "owner" belongs to step 1. */
+    private static LabManifest withStress() {
+        List<LabManifest.Test> stress = Stream.of("X1", "X2", "X3")
+                .map(id -> new LabManifest.Test(
+                        id,
+                        Guidance.STRESS.id(),
+                        id,
+                        LabManifest.Visibility.PUBLIC,
+                        0,
+                        1,
+                        "",
+                        LabManifest.Feedback.HINT,
+                        List.of(),
+                        "c.Stress#" + id,
+                        List.of()))
+                .toList();
+        List<Step> steps = Stream.of("1", "2", "3")
+                .map(id -> new Step(
+                        id,
+                        "Title",
+                        List.of("Ring.m" + id),
+                        List.of("P" + id),
+                        List.of("X" + id),
+                        id.equals("2") ? List.of("A") : List.of()))
+                .toList();
+        return new LabManifest(
+                "ring",
+                "Ring",
+                "1",
+                "c",
+                "s",
+                "s.Solution",
+                "c.Solution",
+                0,
+                1,
+                LAB.parts(),
+                LAB.tests(),
+                List.of(),
+                new Guidance(List.of(new Guidance.Rule("owner", "", List.of("1"))), List.of(), stress, steps));
+    }
+
+    private static Outcome failedIn(String id, String rule, String workload, String part) {
+        return new Outcome(
+                id,
+                Outcome.Status.FAILED,
+                rule,
+                "Wrong.",
+                "",
+                0,
+                0,
+                1,
+                5,
+                "",
+                Optional.empty(),
+                "Wrong.",
+                "",
+                Observations.NONE.from(new Observations.Origin(workload, part)));
+    }
+
+    @Test
+    void aStressFailureBelongsToTheStepOfItsRuleOrPartAndStopsLaterSteps() {
+        LabManifest lab = withStress().withStressTests();
+        Scorecard byRule = card(lab, List.of(), passed("X1"), passed("X2"), failed("X3", "owner"));
+        assertEquals(Optional.of("Start with X3, which violates a rule of step 1 (Title)."), Advice.of(byRule));
+        assertEquals(
+                List.of("1 of 2 passed", "stopped early"),
+                byRule.steps().stream()
+                        .map(step -> StepText.result(byRule, step))
+                        .toList());
+
+        Scorecard byPart = card(lab, List.of(), passed("X1"), passed("X2"), failedIn("X3", "size", "", "A"));
+        assertEquals(Optional.of("Start with X3, which violates a rule of step 2 (Title)."), Advice.of(byPart));
+        assertEquals("no bug found", StepText.result(byPart, byPart.steps().getFirst()));
+    }
+
+    @Test
+    void aHiddenFailureNamesTheStressTestThatFoundIt() {
+        Scorecard card = card(
+                withStress(),
+                List.of(),
+                passed("P1"),
+                passed("P2"),
+                passed("P3"),
+                passed("P4"),
+                passed("A1"),
+                failedIn("A2", "owner", "X3", ""));
+        String advice = Advice.of(Audience.STUDENT.of(ScoreJson.read(ScoreJson.bytes(card)), withStress()))
+                .orElseThrow();
+        assertTrue(advice.contains("a rule of step 1") && advice.contains("`./assay stress --test X3`"), advice);
+    }
 }

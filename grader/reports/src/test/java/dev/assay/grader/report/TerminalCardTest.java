@@ -62,9 +62,8 @@ class TerminalCardTest {
             1 of 5 tests passed.
 
             Start with A1. A1 is a hidden test, so `./assay check` does
-            not run it. To reproduce the failure, run `./assay stress`
-            if your project has it, or write a test for this situation
-            (docs/how-to/writing-tests.md).
+            not run it. To reproduce the failure, write a test for this
+            situation (docs/how-to/writing-tests.md).
             """, card);
     }
 

@@ -47,7 +47,7 @@ class CheckIT {
         Program.Result result = assay.run("check", path());
         assertEquals(0, result.exitCode(), result.out() + result.err());
         assertTrue(result.out().matches("(?s)Raft leader election +19 of 19 passed\n.*"), result.out());
-        assertTrue(result.out().contains("All 19 tests passed."), result.out());
+        assertTrue(result.out().contains("All 19 public tests passed."), result.out());
         assertFalse(Files.exists(folder.resolve("scratch/assay-out/score.json")), "a check is no grade");
     }
 
@@ -133,15 +133,15 @@ class CheckIT {
             awaitErr(process, "Ctrl-C to stop");
             awaitOut(process, "13 of 19 tests passed.", 1);
             project.edited(ALL, MAJORITY);
-            awaitOut(process, "All 19 tests passed.", 1);
+            awaitOut(process, "All 19 public tests passed.", 1);
             project.edited(MAJORITY, "votes.size() > nothing");
             awaitOut(process, "error raft/RaftServer.java:", 1);
             project.edited("votes.size() > nothing", MAJORITY);
-            awaitOut(process, "All 19 tests passed.", 2);
+            awaitOut(process, "All 19 public tests passed.", 2);
             Files.move(project.folder(), folder.resolve("away"));
             awaitErr(process, "no longer contains any source files; waiting");
             Files.move(folder.resolve("away"), project.folder());
-            awaitOut(process, "All 19 tests passed.", 3);
+            awaitOut(process, "All 19 public tests passed.", 3);
             project.edited(MAJORITY, ALL);
             awaitOut(process, "13 of 19 tests passed.", 2);
             assertEquals(
@@ -176,7 +176,7 @@ class CheckIT {
 
             first.forEach(ProcessHandle::destroyForcibly);
             project.edited(ALL, MAJORITY);
-            awaitOut(process, "All 19 tests passed.", 2);
+            awaitOut(process, "All 19 public tests passed.", 2);
             List<ProcessHandle> second = testProcesses(process);
             assertFalse(second.isEmpty());
 
@@ -184,7 +184,7 @@ class CheckIT {
             project.edited(MAJORITY, huge);
             awaitOut(process, "used up its memory", 1);
             project.edited(huge, MAJORITY);
-            awaitOut(process, "All 19 tests passed.", 3);
+            awaitOut(process, "All 19 public tests passed.", 3);
             assertTrue(Collections.disjoint(second, testProcesses(process)));
         } finally {
             process.destroy();

@@ -143,7 +143,7 @@ class InstalledProgramIT {
         }
 
         solve(name -> name.compareTo("H") >= 0);
-        assertSays(0, "All 23 tests passed", student("check"));
+        assertSays(0, "All 23 public tests passed", student("check"));
         Run graded = assay("grade", "rate-limiter", "rate-limiter", "--fail-under", "100");
         assertSays(0, "100", graded);
         assertFalse(graded.output().contains("another edition"), graded.output());

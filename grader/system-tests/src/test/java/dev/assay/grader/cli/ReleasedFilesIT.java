@@ -219,7 +219,7 @@ class ReleasedFilesIT {
         String maven =
                 SearchPath.find("mvn").orElse(Checkout.root().resolve("mvnw")).toString();
 
-        assertContains("All 19 tests passed", run("check"));
+        assertContains("All 19 public tests passed", run("check"));
         execute(maven, "-q", "-B", "-Dassay.home=" + HOME, "test-compile");
         assertTrue(Files.exists(folder.resolve("target/classes/raft/RaftServer.class")));
     }

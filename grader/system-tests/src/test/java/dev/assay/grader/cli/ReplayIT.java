@@ -140,7 +140,8 @@ class ReplayIT {
         Program.Result again = program.run("replay", trace);
         Program.Result mended = program.run("replay", trace, StudentProject.REFERENCE.toString());
         for (Program.Result shown : List.of(again, mended)) {
-            String block = "$ ./assay replay %s%n%s```".formatted(trace, shown.out());
+            String block = "$ ./assay replay %s%n%s```"
+                    .formatted(trace, shown.out().replaceFirst("(?s) +0\\.000  S0  boots.*", "...\n"));
             assertTrue(guide.contains(block), "docs/how-to/reading-a-failure.md does not have\n" + block + shown.err());
         }
     }

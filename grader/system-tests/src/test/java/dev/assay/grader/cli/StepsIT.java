@@ -104,7 +104,7 @@ class StepsIT {
 
         // X1 of the last step fails in every run, and X2 of the first step, which has the bug, in one of twenty.
         student("return total = Math.min(number / 50 == 19 ? number - 1 : number, 1000);", "return 2 * total;");
-        expect(0, "check tally work", "All 3 tests passed.", "assay stress work");
+        expect(0, "check tally work", "All 3 public tests passed.", "assay stress work");
         expect(1, "stress tally work --runs 1", "Start with X1");
         String found = expect(1, "stress tally work", "Start with X2, in step 1 (Add).", "--test X2");
         assertTrue(found.indexOf("✗ X2") < found.indexOf("✗ X1"), found);

@@ -22,6 +22,7 @@ import dev.assay.exam.child.verdict.ReachedStubs;
 import dev.assay.exam.child.verdict.TestResult;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Finished;
+import dev.assay.exam.protocol.Observations;
 import dev.assay.exam.protocol.Reach;
 import dev.assay.exam.protocol.ReplayOrder;
 import dev.assay.exam.protocol.Series;
@@ -41,12 +42,14 @@ import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.StubLog;
 import dev.assay.simulator.text.PrintLog;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.platform.commons.annotation.Testable;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -147,11 +150,34 @@ final class Examination {
         try {
             return finished.status() == Finished.Status.PASSED
                     ? tracedPass(test, parent, execution)
-                    : traced(finished, execution.context());
+                    : explained(test, parent, execution);
         } catch (Throwable thrown) {
             channel.complain("test %s could not be traced".formatted(test.id()),
                     new IllegalStateException(FaultAttribution.describe(thrown)));
             return new TestResult(finished.saying(finished.message() + Finished.TRACE_MISSING), Optional.empty());
+        }
+    }
+
+    /** A failure with its trace, and with the cause of an excessive cost. */
+    private TestResult explained(ExaminationOrder.Test test, SubmissionClassLoader parent, Execution failed) throws IOException {
+        if (!order.withTraceOf(test.id()) || failed.finished().status() != Finished.Status.FAILED) {
+            return new TestResult(failed.finished(), Optional.empty());
+        }
+        // The repetition ends where the test has failed, so it needs no share of a common budget.
+        String cost = failed.context().explainCost(setUp -> {
+            announceTracing();
+            execute(test, parent, Optional.empty(), new FuelBudget(order.fuelPerTest()), setUp);
+            Submission.begin(failed.context());
+        });
+        TestResult result = traced(failed.finished(), failed.context());
+        return new TestResult(result.finished().saying(result.finished().message() + cost), result.traced());
+    }
+
+    private void announceTracing() {
+        try {
+            channel.send(Working.TRACING);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -175,12 +201,18 @@ final class Examination {
             ExaminationOrder.Test test, SubmissionClassLoader parent, ReplayOrder replay, FuelBudget budgets) {
         Trial trial = Trial.recorded(new LinkedHashSet<>(replay.acts()));
         Schedule schedule = Schedule.of(replay.seed(), trial);
-        return repeated(execute(test, parent, Optional.of(schedule), budgets).finished(), trial, replay);
+        return repeated(execute(test, parent, Optional.of(schedule), budgets), trial, replay);
     }
 
     /** @param only the run that takes the place of the test's own schedules */
     private Execution execute(
             ExaminationOrder.Test test, SubmissionClassLoader parent, Optional<Schedule> only, FuelBudget budgets) {
+        return execute(test, parent, only, budgets, _ -> {});
+    }
+
+    private Execution execute(
+            ExaminationOrder.Test test, SubmissionClassLoader parent, Optional<Schedule> only, FuelBudget budgets,
+            Consumer<TestContext> setUp) {
         PrintLog.beginTest();
         FaultAttribution attribution = new FaultAttribution(test);
         SolutionLoader submission = loaders.submission(order, test, parent);
@@ -196,6 +228,7 @@ final class Examination {
         long budget = budgets.next();
         Fuel.refill(budget);
         testContext.share(workloads, budget);
+        setUp.accept(testContext);
         SituationLog.drain(); // what tracing an earlier failure has reached
         Optional<Verdict> uninitialized = initialized(submission, reference, attribution);
         long workBefore = CountedWork.steps();
@@ -228,16 +261,15 @@ final class Examination {
                         .stating(one.statement().isEmpty() ? "" : one.statement() + note, one.hint()))
                 .map(one -> TestResult.failed(test.id(), one, testContext.fuelSpent())
                         .inSchedule(testContext.schedule(), schedulesRun)
-                        .observing(seen -> seen.inWorkload(testContext.workload().isPresent())))
+                        .observing(seen -> seen.from(new Observations.Origin(
+                                testContext.workload().map(Check::id).orElse(""), testContext.failedPart().orElse("")))))
                 .orElseGet(() -> Finished.passed(test.id(), schedulesRun, testContext.fuelSpent()));
     }
 
     /** A failure with its small form. Whoever reads the sentence sees the small run, so the sentence is that run's. */
     private TestResult traced(Finished finished, TestContext testContext) throws IOException {
         Optional<FailedSchedule> traceable = testContext.failedSchedule()
-                .filter(failed -> order.withTraceOf(finished.testId())
-                        && finished.status() == Finished.Status.FAILED
-                        && finished.rule().equals(failed.violation().rule()));
+                .filter(failed -> finished.rule().equals(failed.violation().rule()));
         if (traceable.isPresent()) {
             channel.send(Working.TRACING);
         }
@@ -256,7 +288,8 @@ final class Examination {
     }
 
     /** A run that happens again. Without some of its nodes only what monitors and nodes find counts. */
-    private static TestResult repeated(Finished finished, Trial trial, ReplayOrder replay) {
+    private static TestResult repeated(Execution execution, Trial trial, ReplayOrder replay) {
+        Finished finished = execution.finished();
         boolean isTestsOwn =
                 finished.status() == Finished.Status.FAILED || finished.status() == Finished.Status.TROUBLE;
         Finished meant =
@@ -265,9 +298,13 @@ final class Examination {
             return new TestResult(meant, Optional.empty());
         }
         boolean hasFailed = meant.status() == Finished.Status.FAILED;
+        Violation violation = execution.context().violation()
+                .filter(thrown -> thrown.rule().equals(meant.rule()))
+                .map(thrown -> thrown.saying(meant.message()))
+                .orElseGet(() -> new Violation(meant.rule(), meant.message()));
         return new TestResult(meant, Tracer.frame(
                 meant.testId(),
-                hasFailed ? Optional.of(new Violation(meant.rule(), meant.message())) : Optional.empty(),
+                hasFailed ? Optional.of(violation) : Optional.empty(),
                 0,
                 trial.recording(),
                 replay));

@@ -137,7 +137,8 @@ public final class FrameCodec {
                 .text(finished.statement(), MOST_MESSAGE_CHARS)
                 .text(finished.hint(), MOST_MESSAGE_CHARS)
                 .number(finished.observations().elapsedNanos())
-                .flag(finished.observations().isInWorkload())
+                .text(finished.observations().origin().workload(), MOST_NAME_CHARS)
+                .text(finished.observations().origin().part(), MOST_NAME_CHARS)
                 .text(finished.observations().toleratedRace().orElse(""), MOST_MESSAGE_CHARS)
                 .texts(finished.observations().stubs(), Finished.MAX_STUBS, MOST_NAME_CHARS)
                 .count(finished.observations().passedCases())
@@ -287,7 +288,7 @@ public final class FrameCodec {
                 source.text(MOST_MESSAGE_CHARS),
                 new Observations(
                         source.number(),
-                        source.flag(),
+                        new Observations.Origin(source.text(MOST_NAME_CHARS), source.text(MOST_NAME_CHARS)),
                         Optional.of(source.text(MOST_MESSAGE_CHARS)).filter(race -> !race.isEmpty()),
                         source.texts(Finished.MAX_STUBS, MOST_NAME_CHARS),
                         source.count(),

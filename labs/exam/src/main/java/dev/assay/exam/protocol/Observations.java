@@ -9,7 +9,7 @@ import java.util.OptionalInt;
  * What was noticed while a test ran, apart from its verdict.
  *
  * @param elapsedNanos how long the test took on this machine; 0 where instructions are counted instead
- * @param isInWorkload whether the failure happened in the workload of a stress test that this test also runs
+ * @param origin where a failure belongs
  * @param toleratedRace the description of a data race that does not fail the test
  * @param stubs the {@linkplain Finished#stubId stubs} that a failed test has reached, in that order; never to be shown
  * @param passedCases for a JUnit test that has passed, the number of its cases, such as sets of parameters; otherwise 0
@@ -22,7 +22,7 @@ import java.util.OptionalInt;
  */
 public record Observations(
         long elapsedNanos,
-        boolean isInWorkload,
+        Origin origin,
         Optional<String> toleratedRace,
         List<String> stubs,
         int passedCases,
@@ -35,7 +35,7 @@ public record Observations(
     /** Nothing was noticed. */
     public static final Observations NONE = new Observations(
             0,
-            false,
+            new Origin("", ""),
             Optional.empty(),
             List.of(),
             0,
@@ -45,6 +45,14 @@ public record Observations(
             new BitSet(),
             Reach.NONE,
             List.of());
+
+    /**
+     * Where a failure belongs.
+     *
+     * @param workload the id of the stress test whose workload a graded test was running; empty if there is none
+     * @param part the id of the part or graded test to which a stress test assigns the failure; empty if there is none
+     */
+    public record Origin(String workload, String part) {}
 
     /** Copies the collections. */
     public Observations {
@@ -56,7 +64,7 @@ public record Observations(
     public Observations lasting(long nanos) {
         return new Observations(
                 nanos,
-                isInWorkload,
+                origin,
                 toleratedRace,
                 stubs,
                 passedCases,
@@ -68,10 +76,10 @@ public record Observations(
                 series);
     }
 
-    public Observations inWorkload(boolean isIn) {
+    public Observations from(Origin other) {
         return new Observations(
                 elapsedNanos,
-                isIn,
+                other,
                 toleratedRace,
                 stubs,
                 passedCases,
@@ -86,7 +94,7 @@ public record Observations(
     public Observations tolerating(Optional<String> race) {
         return new Observations(
                 elapsedNanos,
-                isInWorkload,
+                origin,
                 race,
                 stubs,
                 passedCases,
@@ -101,7 +109,7 @@ public record Observations(
     public Observations reaching(List<String> reached) {
         return new Observations(
                 elapsedNanos,
-                isInWorkload,
+                origin,
                 toleratedRace,
                 reached,
                 passedCases,
@@ -116,7 +124,7 @@ public record Observations(
     public Observations passing(int cases) {
         return new Observations(
                 elapsedNanos,
-                isInWorkload,
+                origin,
                 toleratedRace,
                 stubs,
                 cases,
@@ -131,7 +139,7 @@ public record Observations(
     public Observations usingOfTimeout(OptionalInt percent) {
         return new Observations(
                 elapsedNanos,
-                isInWorkload,
+                origin,
                 toleratedRace,
                 stubs,
                 passedCases,
@@ -146,7 +154,7 @@ public record Observations(
     public Observations printing(TestOutput printed) {
         return new Observations(
                 elapsedNanos,
-                isInWorkload,
+                origin,
                 toleratedRace,
                 stubs,
                 passedCases,
@@ -161,7 +169,7 @@ public record Observations(
     public Observations measuring(Optional<Measurement> counts) {
         return new Observations(
                 elapsedNanos,
-                isInWorkload,
+                origin,
                 toleratedRace,
                 stubs,
                 passedCases,
@@ -176,7 +184,7 @@ public record Observations(
     public Observations covering(BitSet reached) {
         return new Observations(
                 elapsedNanos,
-                isInWorkload,
+                origin,
                 toleratedRace,
                 stubs,
                 passedCases,
@@ -191,7 +199,7 @@ public record Observations(
     public Observations exploring(Reach explored) {
         return new Observations(
                 elapsedNanos,
-                isInWorkload,
+                origin,
                 toleratedRace,
                 stubs,
                 passedCases,
@@ -206,7 +214,7 @@ public record Observations(
     public Observations plotting(List<Series> measured) {
         return new Observations(
                 elapsedNanos,
-                isInWorkload,
+                origin,
                 toleratedRace,
                 stubs,
                 passedCases,
@@ -216,5 +224,10 @@ public record Observations(
                 probes,
                 reach,
                 measured);
+    }
+
+    /** Whether the failure happened in the workload of a stress test that this test also runs. */
+    public boolean isInWorkload() {
+        return !origin.workload().isEmpty();
     }
 }

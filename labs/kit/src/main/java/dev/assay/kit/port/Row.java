@@ -5,7 +5,7 @@ package dev.assay.kit.port;
  *
  * @param <V> what its value is
  * @param id what it is found by
- * @param value a copy of its value
+ * @param value a copy of its value. Its lists, sets and maps are unmodifiable, so copy one before you change it
  * @param version 1 when it was inserted, and one more with every write; a row that was deleted and inserted again
  *     starts at 1
  */

@@ -19,6 +19,7 @@ public final class CostProfile {
     private final Hotspot[] samples = new Hotspot[SAMPLES];
 
     private long gap;
+    private long floor;
     private int next;
     private long nextPoint;
 
@@ -29,7 +30,21 @@ public final class CostProfile {
      * @param callee what the innermost one was calling, such as {@code ArrayList.contains}; empty for nothing
      * @param percent from 1 to 100
      */
-    public record Hotspot(List<StackTraceElement> calls, String callee, int percent) {}
+    public record Hotspot(List<StackTraceElement> calls, String callee, int percent) {
+        /** A sentence and the calls, each after a line break. {@code whole} names what was sampled. */
+        public String describe(String whole) {
+            String inside = callee.matches("StringBuilder\\.(append|toString)")
+                    ? callee + ", which + and += on strings also call"
+                    : callee;
+            return "\nYour most expensive line is %s, with about %d%% of %s%s.%s"
+                    .formatted(
+                            CallPath.place(calls.getFirst()),
+                            percent,
+                            whole,
+                            inside.isEmpty() ? "" : ", mainly in " + inside,
+                            new CallPath(_ -> true).of(calls.toArray(StackTraceElement[]::new)));
+        }
+    }
 
     /** What student code was doing in the second half of its instruction budget. */
     public enum Ending {
@@ -45,8 +60,20 @@ public final class CostProfile {
 
     /** Begins the profile of what remains of a budget. */
     void restart(long remaining) {
+        floor = 0;
         gap = Math.max(0, remaining) / 2 / SAMPLES;
         moveTo(SAMPLES - 1);
+    }
+
+    /** Spreads the samples over the next {@code span} units of what remains. */
+    void focus(long remaining, long span) {
+        floor = Math.max(0, remaining - span) + 1;
+        gap = Math.min(span, remaining) / SAMPLES;
+        moveTo(SAMPLES - 1);
+    }
+
+    boolean isFocused() {
+        return floor > 0;
     }
 
     /** Takes the samples that are due. A charge that passes several points counts that many times. */
@@ -108,6 +135,6 @@ public final class CostProfile {
 
     /** Even gaps could fall on the same instruction of a loop every time. */
     private long point(int index) {
-        return gap == 0 ? 0 : gap * index + Math.floorMod(index * 0x9E3779B97F4A7C15L, gap);
+        return gap == 0 ? floor : floor + gap * index + Math.floorMod(index * 0x9E3779B97F4A7C15L, gap);
     }
 }

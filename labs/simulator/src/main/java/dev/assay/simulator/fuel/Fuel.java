@@ -302,6 +302,19 @@ public final class Fuel {
         return isOverdrawn() ? (cause() == Kind.FUEL ? STEPS : BYTES).hotspot() : Optional.empty();
     }
 
+    /** Runs work that is known to take so many steps, and finds the student's most expensive line in it. For the grader only. */
+    public static Optional<CostProfile.Hotspot> profile(long steps, Runnable work) {
+        STEPS.focus(left + held, steps);
+        watch = null;
+        holdSteps(left + held);
+        work.run();
+        check();
+        STEPS.advance(0);
+        Optional<CostProfile.Hotspot> found = STEPS.hotspot();
+        restartSteps(left + held);
+        return found;
+    }
+
     /** Whether the last steps went into one call to student code or into many. */
     public static CostProfile.Ending ending() {
         return watch == null ? CostProfile.Ending.UNKNOWN : watch.ending();
@@ -436,7 +449,7 @@ public final class Fuel {
             if (STEPS.due() < CostProfile.SAMPLES && steps >= 0 && SAMPLING.getTarget() == NOT_YET) {
                 SAMPLING.setTarget(MethodHandles.zero(void.class));
             }
-            if (WATCHES_CALLS && STEPS.due() < CostProfile.SAMPLES && steps >= 0) {
+            if (WATCHES_CALLS && !STEPS.isFocused() && STEPS.due() < CostProfile.SAMPLES && steps >= 0) {
                 watch = watch == null ? new CallWatch() : watch;
                 watch = STEPS.due() < CostProfile.SAMPLES / 8 ? watch.lastStage() : watch;
                 watch.charged(steps, depth, checks);

@@ -33,6 +33,7 @@ final class Chronicle {
     void begins(Task task) {
         if (!isOff()) {
             task.event = recording.requested(now(), task.name(), task.what());
+            recording.running(task.event, task::places);
         }
     }
 
@@ -169,6 +170,12 @@ final class Chronicle {
     void writes(Task task, String place, String id) {
         if (!isOff()) {
             recording.wrote(eventAtService(task), place + "/" + id, Map.of());
+        }
+    }
+
+    void attempts(Task task, String place, String id, boolean isAccepted) {
+        if (!isOff()) {
+            recording.attempted(eventAtService(task), place + "/" + id, isAccepted);
         }
     }
 

@@ -33,6 +33,8 @@ public final class Request<R> {
     private long endedNanos = -1;
     private R result;
     private RuntimeException failure;
+    /** What runs it; null once it has ended. */
+    Task task;
 
     Request(String what, long beganNanos) {
         this.what = what;
@@ -78,7 +80,7 @@ public final class Request<R> {
             };
             throw Violation.of("answer", statement, "A request (" + what + ") should have returned a result by now, but "
                     + switch (state) {
-                case RUNNING -> "it is still running.";
+                case RUNNING -> "it is still running." + task.path();
                 case LOST -> "its process has crashed.";
                 default -> "it failed with " + failure.getClass().getSimpleName() + reason() + ".";
             });
@@ -135,6 +137,7 @@ public final class Request<R> {
             throw new IllegalStateException("the request " + what + " ends a second time");
         }
         state = end;
+        task = null;
         endedNanos = nowNanos;
         whenEnded.forEach(Statics::runInTest);
         whenEnded.clear();

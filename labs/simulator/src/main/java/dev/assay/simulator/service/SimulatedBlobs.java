@@ -197,6 +197,7 @@ public final class SimulatedBlobs implements Blobs {
         return call("deleteIf " + key + " " + generation, () -> {
             Blob blob = blobs.get(key);
             if (blob == null || blob.generation() != generation) {
+                world.attemptsWrite(service.name(), key, false);
                 return false;
             }
             blobs.remove(key);

@@ -169,6 +169,12 @@ public final class SimulatedStore implements Store {
         return cast(table, id, version);
     }
 
+    /** Notes a refused write for traces, and returns false. */
+    boolean refuses(String table, String id) {
+        world.attemptsWrite(table, id, false);
+        return false;
+    }
+
     void reads(Table<?> table, String id) {
         world.reads(table.name(), id);
     }

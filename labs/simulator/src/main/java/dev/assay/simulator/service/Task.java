@@ -4,6 +4,8 @@ import dev.assay.simulator.Lease;
 import dev.assay.simulator.fiber.Fiber;
 import dev.assay.simulator.fuel.CallPath;
 import dev.assay.simulator.fuel.Statics;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** One request while it runs on a fiber. It ends when its instance crashes. */
 final class Task {
@@ -65,5 +67,16 @@ final class Task {
     /** The student's calls that led to where it waits. */
     String path() {
         return new CallPath(CallPath::isSubmitted).of(fiber.stack());
+    }
+
+    /** The student's lines that it waits in, innermost first; none if it has ended. */
+    List<String> places() {
+        return request.state() != Request.State.RUNNING
+                ? List.of()
+                : Stream.of(fiber.stack())
+                        .filter(frame -> CallPath.isSubmitted(frame) && frame.getLineNumber() > 0)
+                        .map(CallPath::place)
+                        .distinct()
+                        .toList();
     }
 }

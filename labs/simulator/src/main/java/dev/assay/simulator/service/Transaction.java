@@ -180,7 +180,7 @@ final class Transaction {
         Transaction other = store.locks().owner(key);
         boolean isBeingWritten = other != null && other != this && other.writes.containsKey(key);
         if (look(relation, key) != null && !isBeingWritten) {
-            return false; // a row that is only locked stays what it is: nothing to wait for
+            return store.refuses(table.name(), id); // a row that is only locked stays what it is: nothing to wait for
         }
         boolean isMine = held.contains(key);
         acquire(relation, key);
@@ -188,7 +188,7 @@ final class Transaction {
             if (!isMine) {
                 store.locks().release(this, key);
             }
-            return false;
+            return store.refuses(table.name(), id);
         }
         writes.put(key, new Relation.Version(value, 1));
         return true;
@@ -197,7 +197,7 @@ final class Transaction {
     boolean replace(Table<?> table, String id, long version, Record value) {
         Relation.Version before = lockExisting(table, id);
         if (before == null || before.number() != version) {
-            return false;
+            return store.refuses(table.name(), id);
         }
         writes.put(new RowLocks.Key(table.name(), id), new Relation.Version(value, version + 1));
         return true;
@@ -205,7 +205,7 @@ final class Transaction {
 
     boolean delete(Table<?> table, String id) {
         if (lockExisting(table, id) == null) {
-            return false;
+            return store.refuses(table.name(), id);
         }
         writes.put(new RowLocks.Key(table.name(), id), null);
         return true;
@@ -234,7 +234,7 @@ final class Transaction {
         for (Check check : checks) {
             Relation.Version there = store.relation(check.table()).get(check.id());
             if ((there == null ? 0 : there.number()) != check.version()) {
-                return false;
+                return store.refuses(check.table().name(), check.id());
             }
         }
         for (Write write : all) {
@@ -300,6 +300,7 @@ final class Transaction {
 
     private void require(Relation relation, RowLocks.Key key, Writers by) {
         if (relation.isWrittenAfter(snapshot, key.id(), by)) {
+            store.refuses(key.table(), key.id());
             throw new SerializationFailure(key.toString());
         }
     }

@@ -292,13 +292,14 @@ public final class World {
                 if (controls != null) {
                     controls.beforeStep();
                 }
-                step(queue.removeNext(setup.chooser()));
+                StepQueue.Step next = queue.removeNext(setup.chooser());
+                step(next);
                 if (++steps > MOST_STEPS) {
                     throw Violation.of(
                             "livelock",
                             "The service keeps making calls and never becomes idle.",
                             "The service was still making calls after " + MOST_STEPS + " steps. Look for a loop that retries"
-                                    + " or polls without end.");
+                                    + " or polls without end." + (next.task() == null ? "" : next.task().path()));
                 }
             }
         } finally {
@@ -356,6 +357,7 @@ public final class World {
                 end = thrown; // such as a failed check in a callback of the test, which would vanish with the fiber
             }
         });
+        request.task = task;
         instance.began(request);
         queue.add(nowNanos, task, null);
         return request;
@@ -541,6 +543,14 @@ public final class World {
     /** Like {@link #writes(String, String, Object, Object)}, for state whose contents a trace cannot show. */
     public void writes(String place, String id) {
         chronicle.writes(current, place, id);
+    }
+
+    /**
+     * A service has accepted or refused a conditional write. A trace that shows the row keeps the last writes of both kinds.
+     * A service that calls {@link #writes} only needs to report refusals.
+     */
+    public void attemptsWrite(String place, String id, boolean isAccepted) {
+        chronicle.attempts(current, place, id, isAccepted);
     }
 
     /** While this runs, student code that it calls may call no port. */

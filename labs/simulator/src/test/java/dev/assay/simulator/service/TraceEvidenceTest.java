@@ -1,6 +1,7 @@
 package dev.assay.simulator.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.kit.port.Money;
@@ -8,15 +9,18 @@ import dev.assay.kit.port.PspCreate;
 import dev.assay.kit.port.Table;
 import dev.assay.kit.port.TransferStatus;
 import dev.assay.kit.port.Tx;
+import dev.assay.simulator.Blame;
 import dev.assay.simulator.FinalState;
 import dev.assay.simulator.Recording;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Trace;
+import dev.assay.simulator.TraceNotes;
 import dev.assay.simulator.Trial;
 import dev.assay.simulator.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -187,5 +191,56 @@ class TraceEvidenceTest {
 
     private static List<String> items() {
         return IntStream.range(0, 100).mapToObj(i -> "item " + i).toList();
+    }
+
+    @Test
+    void pollsWithAnAnswerAreFoldedAndTheWritesBeforeThemAreKept() {
+        request("insert", () -> store.insert(COUNTS, "door", new Count(1)));
+        request("stale", () -> store.replace(COUNTS, "door", 7, new Count(2)));
+        request("poll", () -> {
+            IntStream.range(0, 100).forEach(_ -> store.get(COUNTS, "door"));
+            return null;
+        });
+        Violation violation = new Violation("rule", "Stuck.");
+
+        assertEquals(1, shownCalls("Stuck.", "store.insert"));
+        assertEquals(1, shownCalls("Stuck.", "store.replace"));
+        assertEquals(3, shownCalls("Stuck.", "store.get"));
+        assertTrue(notes(violation).lines().containsValue("repeated 99 times"));
+    }
+
+    @Test
+    void aViolationThatAMonitorKeepsMarksItsCommit() {
+        List<Violation> kept = new ArrayList<>();
+        store.onCommit(_ -> kept.add(Violation.of("rule", "Oversold.")));
+        writeRows("room");
+        Violation first = kept.getFirst().during("faults", "none");
+
+        assertEquals(1, trial.recording().eventOf(first).orElseThrow());
+        assertTrue(Trace.of(trial.recording(), first, 4).events().stream().anyMatch(event -> event.id() == 1));
+    }
+
+    @Test
+    void overlappingRequestsOfOneInstanceHaveTheirOwnLabels() {
+        instance.begin("hold", () -> store.insert(COUNTS, "r1", new Count(1)));
+        request("hold", () -> store.insert(COUNTS, "r1", new Count(1)));
+
+        assertEquals(
+                Set.of("a.1", "a.2"),
+                Set.copyOf(notes(new Violation("rule", "r1 is wrong.")).labels().values()));
+    }
+
+    private TraceNotes notes(Violation violation) {
+        return TraceNotes.of(trial.recording(), Trace.of(trial.recording(), violation, 40), violation);
+    }
+
+    @Test
+    void aChangeToTheCollectionOfARowIsExplained() {
+        Table<Order> orders = new Table<>("orders", Order.class);
+        store.seed(orders, "o", new Order(items(), "", ""));
+        List<String> read = store.committed(orders, "o").value().items();
+
+        String text = Blame.describe(assertThrows(UnsupportedOperationException.class, read::clear), "student");
+        assertTrue(text.contains("unmodifiable. Change a copy"), text);
     }
 }

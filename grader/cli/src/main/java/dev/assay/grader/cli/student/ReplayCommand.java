@@ -80,7 +80,7 @@ public final class ReplayCommand extends LabCommand {
 
     @Option(
             names = "--steps",
-            description = "Print the run step by step. If you omit PATH, Assay prints the recorded steps without"
+            description = "Print the run step by step, even if it passes. If you omit PATH, Assay prints the recorded steps without"
                     + " running any code.")
     private boolean steps;
 
@@ -228,6 +228,8 @@ public final class ReplayCommand extends LabCommand {
                     terminal.out().println();
                     answer.run().ifPresentOrElse(
                             this::print, () -> terminal.out().println("This run is too long to print."));
+                } else if (!answer.answer().rule().isEmpty()) {
+                    answer.run().ifPresent(run -> terminal.out().print("\n" + TraceText.render(run, style())));
                 }
                 if (!answer.output().isEmpty() && (!steps || debug || answer.run().isEmpty())) {
                     terminal.out().println();

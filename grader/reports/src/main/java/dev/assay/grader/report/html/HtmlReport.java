@@ -93,9 +93,11 @@ public final class HtmlReport {
             findings.refusals().ifPresent(main::add);
         } else {
             Tests tests = new Tests(card, excerpt, new FailureSections(traces, Optional.empty(), excerpt, card)::of);
-            main.add(masthead.parts());
-            StepsSection.of(card).ifPresent(main::add);
             tests.toMend().ifPresent(main::add);
+            main.add(masthead.parts());
+            // Steps that are all named after parts would only repeat the table of parts.
+            List<String> parts = card.parts().stream().map(Scorecard.PartScore::id).toList();
+            StepsSection.of(card).filter(_ -> card.steps().stream().anyMatch(step -> !parts.contains(step.id()))).ifPresent(main::add);
             tests.notRun().ifPresent(main::add);
             tests.notStarted().ifPresent(main::add);
             GoalSections goals = new GoalSections(card, excerpt);

@@ -70,7 +70,7 @@ final class ReportHeader {
             return Advice.NO_TESTS;
         }
         if (passed == run.size() && passed != 1) {
-            return "All %d tests passed.".formatted(run.size());
+            return Advice.allPassed(card, run.size());
         }
         String sentence = "%d of %d tests passed.".formatted(passed, run.size());
         return Advice.of(card).map(advice -> sentence + " " + advice).orElse(sentence);

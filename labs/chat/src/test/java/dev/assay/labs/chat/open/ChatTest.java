@@ -212,17 +212,21 @@ final class ChatTest {
             hintFor = "estimate")
     void estimates(ChatSolution solution) {
         Estimates estimates = solution.estimates();
-        double[] answers = {
-            estimates.averageMessagesPerSecond(), estimates.peakMessagesPerSecond(),
-            estimates.terabytesPerDay(), estimates.petabytesPerMonth(),
-            estimates.connectionServers(), estimates.heartbeatsPerSecond(),
-            estimates.inboxRowsPerMessage(), estimates.inboxTransactionsPerMessage(),
-            estimates.cursorRowsPerMessage(), estimates.encryptionsPerMessage()
-        };
-        Require.that(
-                "estimate",
-                Arrays.stream(answers).allMatch(answer -> answer > 0 && Double.isFinite(answer)),
-                "A capacity estimate is not a positive number.");
+        requirePositive("averageMessagesPerSecond()", estimates.averageMessagesPerSecond());
+        requirePositive("peakMessagesPerSecond()", estimates.peakMessagesPerSecond());
+        requirePositive("terabytesPerDay()", estimates.terabytesPerDay());
+        requirePositive("petabytesPerMonth()", estimates.petabytesPerMonth());
+        requirePositive("connectionServers()", estimates.connectionServers());
+        requirePositive("heartbeatsPerSecond()", estimates.heartbeatsPerSecond());
+        requirePositive("inboxRowsPerMessage()", estimates.inboxRowsPerMessage());
+        requirePositive("inboxTransactionsPerMessage()", estimates.inboxTransactionsPerMessage());
+        requirePositive("cursorRowsPerMessage()", estimates.cursorRowsPerMessage());
+        requirePositive("encryptionsPerMessage()", estimates.encryptionsPerMessage());
+    }
+
+    private static void requirePositive(String method, double answer) {
+        Require.that("estimate", answer > 0 && Double.isFinite(answer), "A capacity estimate is not a positive number.",
+                method + " must return a positive number, but returned " + answer + ".");
     }
 
     private static void exchangeEnvelopes(ChatSolution solution) {

@@ -5,6 +5,7 @@ import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.exam.Returned;
 import dev.assay.exam.Schedules;
+import dev.assay.exam.WorkloadPart;
 import dev.assay.labs.hashing.Hasher;
 import dev.assay.labs.hashing.HashingSolution;
 import dev.assay.labs.hashing.Ring;
@@ -40,35 +41,46 @@ final class RingStress {
     void costs(HashingSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Hasher hasher = Inputs.hasher(schedule);
-            for (int vnodes : List.of(0, -1 - schedule.stream("points").nextInt(100))) {
-                Require.refused(
-                        "A ring with fewer than 1 point per weight",
-                        "A ring with vnodesPerWeight " + vnodes,
-                        IllegalArgumentException.class,
-                        () -> solution.ring(hasher, vnodes));
-            }
-            Require.refused("A ring with a null hasher", NullPointerException.class, () -> solution.ring(null, 1));
+            WorkloadPart.run("B", () -> {
+                for (int vnodes : List.of(0, -1 - schedule.stream("points").nextInt(100))) {
+                    Require.refused(
+                            "A ring with fewer than 1 point per weight",
+                            "A ring with vnodesPerWeight " + vnodes,
+                            IllegalArgumentException.class,
+                            () -> solution.ring(hasher, vnodes));
+                }
+                Require.refused("A ring with a null hasher", NullPointerException.class, () -> solution.ring(null, 1));
+            });
             Ring ring = solution.ring(hasher, 100);
             List<String> nodes = Inputs.nodes(schedule, 20);
-            Require.refused("owner() on an empty ring", IllegalStateException.class, () -> ring.owner("key"));
+            WorkloadPart.run(
+                    "B",
+                    () -> Require.refused(
+                            "owner() on an empty ring", IllegalStateException.class, () -> ring.owner("key")));
             Require.refused("replicas() on an empty ring", IllegalStateException.class, () -> ring.replicas("key", 1));
             nodes.forEach(ring::add);
             for (int tooFew : List.of(0, -1, Integer.MIN_VALUE)) {
-                Require.refused("A weight below 1", IllegalArgumentException.class, () -> ring.add("new", tooFew));
+                WorkloadPart.run(
+                        "B",
+                        () -> Require.refused(
+                                "A weight below 1", IllegalArgumentException.class, () -> ring.add("new", tooFew)));
                 Require.refused("A count below 1", IllegalArgumentException.class, () -> ring.replicas("key", tooFew));
             }
-            Require.refused("Adding a node again", IllegalArgumentException.class, () -> ring.add(nodes.getFirst(), 4));
-            Require.refused("Removing an unknown node", NoSuchElementException.class, () -> ring.remove("new"));
-            Require.refused("Adding a null node", NullPointerException.class, () -> ring.add(null, 1));
-            Require.refused("Removing a null node", NullPointerException.class, () -> ring.remove(null));
-            Require.refused("owner(null)", NullPointerException.class, () -> ring.owner(null));
+            WorkloadPart.run("B", () -> {
+                Require.refused(
+                        "Adding a node again", IllegalArgumentException.class, () -> ring.add(nodes.getFirst(), 4));
+                Require.refused("Removing an unknown node", NoSuchElementException.class, () -> ring.remove("new"));
+                Require.refused("Adding a null node", NullPointerException.class, () -> ring.add(null, 1));
+                Require.refused("Removing a null node", NullPointerException.class, () -> ring.remove(null));
+                Require.refused("owner(null)", NullPointerException.class, () -> ring.owner(null));
+            });
             Require.refused("replicas(null, 1)", NullPointerException.class, () -> ring.replicas(null, 1));
             List<String> all = Returned.list("replicas()", String.class, ring.replicas("key", Integer.MAX_VALUE));
             Require.that(
                     "replicas",
                     all.size() == nodes.size() && all.getFirst().equals(ring.owner("key")),
                     "replicas(key, Integer.MAX_VALUE) did not return all nodes, starting with the key's owner.");
-            Costs.ofLookups(solution, hasher);
+            WorkloadPart.run("B", () -> Costs.ofLookups(solution, hasher));
             Costs.ofReplicas(solution, hasher);
         });
     }

@@ -21,13 +21,15 @@ public final class Costs {
         Counting hasher = new Counting(inner);
         Ring small = ring(solution, hasher, 8);
         Ring large = ring(solution, hasher, 128);
-        Require.that(
-                "hashes",
-                hasher.callsOf(() -> large.add("one-more")) <= POINTS,
+        hasher.requireCalls(
+                0,
+                POINTS,
+                () -> large.add("one-more"),
                 "add() called the hasher more often than the node has points. It may hash each point once.");
-        Require.that(
-                "hashes",
-                hasher.callsOf(() -> large.remove("one-more")) <= POINTS,
+        hasher.requireCalls(
+                0,
+                POINTS,
+                () -> large.remove("one-more"),
                 "remove() called the hasher more often than the node has points. It may hash each point once.");
         requireLogarithmic("owner()", hasher, small, large, Ring::owner);
     }
@@ -53,9 +55,10 @@ public final class Costs {
             String subject, Counting hasher, Ring small, Ring large, BiConsumer<Ring, String> call) {
         BiConsumer<Ring, Integer> calls =
                 (ring, count) -> IntStream.range(0, count).forEach(i -> call.accept(ring, "user:" + i));
-        Require.that(
-                "hashes",
-                hasher.callsOf(() -> calls.accept(large, 100)) == 100,
+        hasher.requireCalls(
+                100,
+                100,
+                () -> calls.accept(large, 100),
                 FixedText.of(subject, " must call the hasher exactly once, for the key, but did not."));
         calls.accept(small, 10); // whatever is built at the first lookup
         Work inSmall = Work.of(() -> calls.accept(small, 200));
@@ -78,7 +81,9 @@ public final class Costs {
         Require.that(
                 "cost",
                 many.bytes() - few.bytes() <= 64_000,
-                "bucket() allocated more memory with 2^31 - 1 buckets than with one. It needs none.");
+                "bucket() allocated more memory with 2^31 - 1 buckets than with one. It needs none.",
+                "1,000 calls of bucket() allocated " + many.bytes() + " bytes with 2^31 - 1 buckets, and " + few.bytes()
+                        + " with one. It needs no memory.");
     }
 
     private static void jumps(Jump jump, int buckets) {

@@ -1,11 +1,15 @@
 package dev.assay.labs.hashing.testbed;
 
+import dev.assay.exam.Require;
 import dev.assay.labs.hashing.Hasher;
+import dev.assay.simulator.fuel.Fuel;
 
 /** Counts how often a hasher is asked. */
 public final class Counting implements Hasher {
     private final Hasher inner;
     private long calls;
+    private long firstExcessCall = -1;
+    private String excessPlace = "";
 
     /** Passes every call on to another hasher. */
     public Counting(Hasher inner) {
@@ -14,7 +18,9 @@ public final class Counting implements Hasher {
 
     @Override
     public long hash(String text) {
-        calls++;
+        if (++calls == firstExcessCall) {
+            excessPlace = Fuel.hereInSubmission();
+        }
         return inner.hash(text);
     }
 
@@ -23,5 +29,16 @@ public final class Counting implements Hasher {
         long before = calls;
         work.run();
         return calls - before;
+    }
+
+    /** Requires that this work makes from {@code min} to {@code max} calls. */
+    void requireCalls(int min, int max, Runnable work, String statement) {
+        firstExcessCall = calls + max + 1;
+        excessPlace = "";
+        long made = callsOf(work);
+        firstExcessCall = -1;
+        Require.that("hashes", made >= min && made <= max, statement,
+                statement + " The test counted " + made + " hashes, and expected " + (min < max ? "at most " : "") + max + "."
+                        + (excessPlace.isEmpty() ? "" : " The first one over the limit came from " + excessPlace + "."));
     }
 }

@@ -7,12 +7,14 @@ import dev.assay.simulator.ClientOperation;
 import dev.assay.simulator.FinalState;
 import dev.assay.simulator.Recording;
 import dev.assay.simulator.Trace;
+import dev.assay.simulator.TraceNotes;
 import dev.assay.simulator.Violation;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -22,8 +24,9 @@ import java.util.stream.IntStream;
  *
  * @param recording the whole run
  * @param trace the part of it
+ * @param notes what is added to the recorded text
  */
-public record TraceExcerpt(Recording recording, Trace trace) {
+public record TraceExcerpt(Recording recording, Trace trace, TraceNotes notes) {
     private static final int MOST_MESSAGES = 200;
     private static final int MOST_LINES = 30;
     private static final int MOST_VALUES = 40;
@@ -33,19 +36,24 @@ public record TraceExcerpt(Recording recording, Trace trace) {
     private static final int MAX_FIELD_NAME_CHARS = 400;
     private static final int MOST_SENTENCE_CHARS = 2_000;
 
+    /** An excerpt without notes. */
+    public TraceExcerpt(Recording recording, Trace trace) {
+        this(recording, trace, TraceNotes.NONE);
+    }
+
     public Traced frame(String testId, Violation violation, int schedule, ReplayOrder replay) {
         Set<Integer> shown = new HashSet<>();
         trace.events().forEach(event -> shown.add(event.id()));
-        int failedAt = recording.unfinished().orElse(-1);
+        int failedAt = recording.eventOf(violation).orElse(-1);
         return new Traced(
                 testId,
                 violation.rule(),
-                cut(violation.sentence(), MOST_SENTENCE_CHARS),
+                cut(violation.sentence() + notes.busiestLine(), MOST_SENTENCE_CHARS),
                 schedule,
                 shown.contains(failedAt) ? failedAt : -1,
                 IntStream.range(0, trace.size()).mapToObj(this::lane).toList(),
                 messages(),
-                trace.events().stream().map(TraceExcerpt::event).toList(),
+                trace.events().stream().map(this::event).toList(),
                 trace.omitted(),
                 replay,
                 recording.events().size(),
@@ -137,12 +145,14 @@ public record TraceExcerpt(Recording recording, Trace trace) {
     }
 
     /** @param isTold whether the service that answers so is shown, and with it what it answers */
-    private static Traced.Message message(Recording.Message message, boolean isTold) {
+    private Traced.Message message(Recording.Message message, boolean isTold) {
+        int event = trace.events().stream().filter(one -> one.message() == message.id())
+                .map(Recording.Event::id).findFirst().orElse(message.sentBy());
         return new Traced.Message(
                 message.id(),
                 message.from(),
                 message.to(),
-                message.type(),
+                message.type() + label(event).map(name -> " " + name).orElse(""),
                 isTold ? List.of() : values(message.shown()),
                 message.sentBy(),
                 message.sentNanos(),
@@ -156,7 +166,18 @@ public record TraceExcerpt(Recording recording, Trace trace) {
                 message.isDoubled());
     }
 
-    private static Traced.Event event(Recording.Event event) {
+    private Optional<String> label(int event) {
+        return Optional.ofNullable(notes.labels().get(event)).map(name -> "(" + cut(name, MOST_NAME_CHARS) + ")");
+    }
+
+    private List<String> journal(Recording.Event event) {
+        List<String> journal = lines(event.actions().stream().map(one -> one.locate(cut(one.text(), MAX_ACTION_CHARS))).toList(), MOST_LINES);
+        label(event.id()).filter(_ -> event.kind() == Recording.Kind.TIMER).ifPresent(journal::addFirst);
+        Optional.ofNullable(notes.lines().get(event.id())).ifPresent(note -> journal.add(cut(note, MOST_CHARS)));
+        return journal;
+    }
+
+    private Traced.Event event(Recording.Event event) {
         return new Traced.Event(
                 event.id(),
                 event.timeNanos(),
@@ -169,9 +190,10 @@ public record TraceExcerpt(Recording recording, Trace trace) {
                     case CRASH -> Traced.EventKind.CRASH;
                     case FAULT -> Traced.EventKind.FAULT;
                 },
-                cut(event.what(), MOST_CHARS),
+                label(event.id()).filter(_ -> event.kind() == Recording.Kind.REQUEST).map(name -> name + " ").orElse("")
+                        + cut(event.what(), MOST_CHARS),
                 event.message(),
-                lines(event.actions().stream().map(one -> one.locate(cut(one.text(), MAX_ACTION_CHARS))).toList(), MOST_LINES),
+                journal(event),
                 event.remarks(),
                 values(event.changes().isEmpty() ? event.written() : event.changesWithin(MOST_CHARS / 2)),
                 event.isStruck());

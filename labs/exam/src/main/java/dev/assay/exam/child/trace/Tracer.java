@@ -10,6 +10,7 @@ import dev.assay.exam.protocol.Traced;
 import dev.assay.simulator.Recording;
 import dev.assay.simulator.Shrinker;
 import dev.assay.simulator.Trace;
+import dev.assay.simulator.TraceNotes;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.text.PrintLog;
 import java.util.HashMap;
@@ -101,8 +102,8 @@ public final class Tracer {
         for (int most = MOST_EVENTS; most > 0; most /= 2) {
             // In a run that passes no event explains more than another, so a short one is shown completely.
             boolean isWhole = violation.isEmpty() && recording.eventCount() <= 2 * most;
-            TraceExcerpt excerpt = new TraceExcerpt(
-                    recording, isWhole ? Trace.between(recording, 0, recording.eventCount()) : Trace.of(recording, broken, most));
+            Trace trace = isWhole ? Trace.between(recording, 0, recording.eventCount()) : Trace.of(recording, broken, most);
+            TraceExcerpt excerpt = new TraceExcerpt(recording, trace, TraceNotes.of(recording, trace, broken));
             Traced traced = excerpt.frame(testId, broken, schedule, replay);
             if (FrameCodec.size(traced) <= Traced.MOST_BYTES) {
                 return Optional.of(traced.folding(excerpt.folded()).endingIn(excerpt.finalState(broken)));

@@ -30,7 +30,8 @@ public final class BudgetReport {
         boolean hidesStop = Fuel.place().isEmpty()
                 || (hotspot.isPresent() && isFuel && Fuel.ending() == CostProfile.Ending.MANY_CALLS);
         String message = text.formatted(limit + (hidesStop ? "" : " and was stopped at " + Fuel.place()))
-                + hotspot.map(BudgetReport::describe).orElse("");
+                + hotspot.map(found -> found.describe("the budget's second half"))
+                        .orElse("");
         // Whether a verdict has a line affects the budgets of later tests, so the profile must not change that.
         String place = hotspot.filter(_ -> !Fuel.place().isEmpty())
                 .map(found -> CallPath.place(found.calls().getFirst()))
@@ -59,17 +60,5 @@ public final class BudgetReport {
                 + (PrintLog.writes() > Fuel.spent() / INSTRUCTIONS_PER_WRITE
                         ? " Your code also printed a lot, and printing counts too. Remove your debug output."
                         : "");
-    }
-
-    private static String describe(CostProfile.Hotspot hotspot) {
-        String callee = hotspot.callee().matches("StringBuilder\\.(append|toString)")
-                ? hotspot.callee() + ", which + and += on strings also call"
-                : hotspot.callee();
-        return "\nYour most expensive line is %s, with about %d%% of the budget's second half%s.%s"
-                .formatted(
-                        CallPath.place(hotspot.calls().getFirst()),
-                        hotspot.percent(),
-                        callee.isEmpty() ? "" : ", mainly in " + callee,
-                        new CallPath(_ -> true).of(hotspot.calls().toArray(StackTraceElement[]::new)));
     }
 }

@@ -5,19 +5,20 @@ import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.labs.filestorage.Estimates;
 import dev.assay.labs.filestorage.FileStorageSolution;
+import dev.assay.simulator.FixedText;
 import org.junit.jupiter.api.Test;
 
 /** Capacity questions, within their stated tolerances. */
 @Part(id = "Q", title = "Capacity questions")
 final class Questions {
-    private static void within(String question, double expected, double tolerance, double answer) {
+    private static void within(String method, String question, double expected, double tolerance, double answer) {
         Require.that("estimate", Math.abs(answer - expected) <= tolerance,
-                "The estimate was not within the tolerance that its Javadoc states.",
+                FixedText.of(method, " was not within the tolerance that its Javadoc states."),
                 question + ": " + answer + " is not right.");
     }
 
-    private static void percent(String question, double expected, double answer) {
-        within(question, expected, expected / 100, answer);
+    private static void percent(String method, String question, double expected, double answer) {
+        within(method, question, expected, expected / 100, answer);
     }
 
     @Test
@@ -29,8 +30,9 @@ final class Questions {
             hintFor = "estimate")
     void bytes(FileStorageSolution solution) {
         Estimates estimates = solution.estimates();
-        percent("100 million users with 100 files of 1 MB", 1e16, estimates.totalBytes(100_000_000, 100, 1_000_000));
+        percent("totalBytes()", "100 million users with 100 files of 1 MB", 1e16, estimates.totalBytes(100_000_000, 100, 1_000_000));
         percent(
+                "totalBytes()",
                 "10 billion users with 1,000 files of 1 GB",
                 1e22,
                 estimates.totalBytes(10_000_000_000L, 1_000, 1_000_000_000));
@@ -45,8 +47,8 @@ final class Questions {
             hintFor = "estimate")
     void writes(FileStorageSolution solution) {
         Estimates estimates = solution.estimates();
-        percent("1 million users with 100 edits a day", 1_157.4, estimates.metadataWritesPerSecond(1_000_000, 100));
-        percent("8,640 users with 5 edits a day", 0.5, estimates.metadataWritesPerSecond(8_640, 5));
+        percent("metadataWritesPerSecond()", "1 million users with 100 edits a day", 1_157.4, estimates.metadataWritesPerSecond(1_000_000, 100));
+        percent("metadataWritesPerSecond()", "8,640 users with 5 edits a day", 0.5, estimates.metadataWritesPerSecond(8_640, 5));
     }
 
     @Test
@@ -95,16 +97,19 @@ final class Questions {
     void struck(FileStorageSolution solution) {
         Estimates estimates = solution.estimates();
         within(
+                "expectedChunkHitByEdit()",
                 "The chunk that an edit strikes, at least 2,048 and a rest of 8,192",
                 16_793.6,
                 840,
                 estimates.expectedChunkHitByEdit(2_048, 8_192));
         within(
+                "expectedChunkHitByEdit()",
                 "The chunk that an edit strikes, of 0 and a rest of 1,000",
                 2_000,
                 100,
                 estimates.expectedChunkHitByEdit(0, 1_000));
         within(
+                "expectedChunkHitByEdit()",
                 "The chunk that an edit strikes, of 4,096 and a rest of 1",
                 4_097,
                 205,
@@ -120,8 +125,9 @@ final class Questions {
             hintFor = "estimate")
     void index(FileStorageSolution solution) {
         Estimates estimates = solution.estimates();
-        percent("10 PB in chunks of 8 KiB, 48 bytes an entry", 5.86e13, estimates.chunkIndexBytes(1e16, 8_192, 48));
+        percent("chunkIndexBytes()", "10 PB in chunks of 8 KiB, 48 bytes an entry", 5.86e13, estimates.chunkIndexBytes(1e16, 8_192, 48));
         percent(
+                "chunkIndexBytes()",
                 "10 PB in chunks of 4 MiB, 48 bytes an entry",
                 1.144e11,
                 estimates.chunkIndexBytes(1e16, 4_194_304, 48));
@@ -138,16 +144,19 @@ final class Questions {
     void collision(FileStorageSolution solution) {
         Estimates estimates = solution.estimates();
         within(
+                "log10CollisionProbability()",
                 "The logarithm for 10 PB in chunks of 8 KiB and 256 bits",
                 -53.19,
                 0.05,
                 estimates.log10CollisionProbability(1e16, 8_192, 256));
         within(
+                "log10CollisionProbability()",
                 "The logarithm for 10 PB in chunks of 8 KiB and 160 bits",
                 -24.29,
                 0.05,
                 estimates.log10CollisionProbability(1e16, 8_192, 160));
         within(
+                "log10CollisionProbability()",
                 "The logarithm for 10 PB in chunks of 8 KiB and 2,048 bits",
                 -592.6,
                 0.05,

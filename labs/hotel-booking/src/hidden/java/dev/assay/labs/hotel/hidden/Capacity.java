@@ -5,17 +5,18 @@ import dev.assay.exam.Part;
 import dev.assay.exam.Require;
 import dev.assay.labs.hotel.Estimates;
 import dev.assay.labs.hotel.HotelSolution;
+import dev.assay.simulator.FixedText;
 import org.junit.jupiter.api.Test;
 
 /** Capacity questions, within their stated tolerances. */
 @Part(id = "Q", title = "Capacity questions")
 final class Capacity {
-    private static void within(double expected, double tolerance, double answer, String sentence) {
+    private static void within(double expected, double tolerance, double answer, String method) {
         Require.that(
                 "estimate",
                 Math.abs(answer - expected) <= tolerance,
-                "An estimate is outside the tolerance that Estimates states for it.",
-                sentence);
+                FixedText.of(method, " is outside the tolerance that Estimates states for it."),
+                method + " is " + answer + ", which is outside its tolerance.");
     }
 
     @Test
@@ -27,10 +28,8 @@ final class Capacity {
             hintFor = "estimate")
     void bookings(HotelSolution solution) {
         Estimates estimates = solution.estimates();
-        within(700_000 / 3.0, 0.04 * 700_000 / 3, estimates.bookingsPerDay(),
-                "bookingsPerDay() is " + estimates.bookingsPerDay() + ", which is outside its tolerance.");
-        within(700_000 / 3.0 / 86_400, 70_000 / 3.0 / 86_400, estimates.bookingsPerSecond(),
-                "bookingsPerSecond() is " + estimates.bookingsPerSecond() + ", which is outside its tolerance.");
+        within(700_000 / 3.0, 0.04 * 700_000 / 3, estimates.bookingsPerDay(), "bookingsPerDay()");
+        within(700_000 / 3.0 / 86_400, 70_000 / 3.0 / 86_400, estimates.bookingsPerSecond(), "bookingsPerSecond()");
     }
 
     @Test
@@ -42,11 +41,8 @@ final class Capacity {
             hintFor = "estimate")
     void rows(HotelSolution solution) {
         Estimates estimates = solution.estimates();
-        within(73_000_000, 730_000, estimates.inventoryRows(),
-                "inventoryRows() is " + estimates.inventoryRows() + ", which is outside its tolerance.");
-        within(700_000, 35_000, estimates.nightRowsChangedPerDay(),
-                "nightRowsChangedPerDay() is " + estimates.nightRowsChangedPerDay() + ", which is outside its"
-                        + " tolerance.");
+        within(73_000_000, 730_000, estimates.inventoryRows(), "inventoryRows()");
+        within(700_000, 35_000, estimates.nightRowsChangedPerDay(), "nightRowsChangedPerDay()");
     }
 
     @Test
@@ -58,13 +54,9 @@ final class Capacity {
             hintFor = "estimate")
     void ready(HotelSolution solution) {
         Estimates estimates = solution.estimates();
-        within(21_465, 214.65, estimates.readyStaysPerRoomType(),
-                "readyStaysPerRoomType() is " + estimates.readyStaysPerRoomType() + ", which is outside its"
-                        + " tolerance.");
-        within(465, 1e-9, estimates.readyStaysPerNight(),
-                "readyStaysPerNight() is " + estimates.readyStaysPerNight() + ", which is outside its tolerance.");
-        within(1, 1e-9, estimates.roomsLostBySplitting(),
-                "roomsLostBySplitting() is " + estimates.roomsLostBySplitting() + ", which is outside its tolerance.");
+        within(21_465, 214.65, estimates.readyStaysPerRoomType(), "readyStaysPerRoomType()");
+        within(465, 1e-9, estimates.readyStaysPerNight(), "readyStaysPerNight()");
+        within(1, 1e-9, estimates.roomsLostBySplitting(), "roomsLostBySplitting()");
     }
 
     @Test
@@ -76,10 +68,7 @@ final class Capacity {
             hintFor = "estimate")
     void chances(HotelSolution solution) {
         Estimates estimates = solution.estimates();
-        within(0.13666, 0.01, estimates.probabilityOfAWalk(),
-                "probabilityOfAWalk() is " + estimates.probabilityOfAWalk() + ", which is outside its tolerance.");
-        within(3_645.8, 364.6, estimates.roomsBlockedByAbandonedHolds(),
-                "roomsBlockedByAbandonedHolds() is " + estimates.roomsBlockedByAbandonedHolds()
-                        + ", which is outside its tolerance.");
+        within(0.13666, 0.01, estimates.probabilityOfAWalk(), "probabilityOfAWalk()");
+        within(3_645.8, 364.6, estimates.roomsBlockedByAbandonedHolds(), "roomsBlockedByAbandonedHolds()");
     }
 }

@@ -34,7 +34,6 @@ import dev.assay.simulator.service.SimulatedPsp;
 import dev.assay.simulator.service.World;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -353,21 +352,20 @@ final class HotelBookingTest {
             hintFor = "estimate")
     void estimates(HotelSolution solution) {
         Estimates estimates = solution.estimates();
-        double[] answers = {
-            estimates.bookingsPerDay(),
-            estimates.bookingsPerSecond(),
-            estimates.inventoryRows(),
-            estimates.nightRowsChangedPerDay(),
-            estimates.readyStaysPerRoomType(),
-            estimates.readyStaysPerNight(),
-            estimates.roomsLostBySplitting(),
-            estimates.probabilityOfAWalk(),
-            estimates.roomsBlockedByAbandonedHolds()
-        };
-        Require.that(
-                "estimate",
-                Arrays.stream(answers).allMatch(answer -> answer > 0),
-                "Every method of Estimates must return a positive, finite number, but one did not.");
+        requirePositive("bookingsPerDay()", estimates.bookingsPerDay());
+        requirePositive("bookingsPerSecond()", estimates.bookingsPerSecond());
+        requirePositive("inventoryRows()", estimates.inventoryRows());
+        requirePositive("nightRowsChangedPerDay()", estimates.nightRowsChangedPerDay());
+        requirePositive("readyStaysPerRoomType()", estimates.readyStaysPerRoomType());
+        requirePositive("readyStaysPerNight()", estimates.readyStaysPerNight());
+        requirePositive("roomsLostBySplitting()", estimates.roomsLostBySplitting());
+        requirePositive("probabilityOfAWalk()", estimates.probabilityOfAWalk());
+        requirePositive("roomsBlockedByAbandonedHolds()", estimates.roomsBlockedByAbandonedHolds());
+    }
+
+    private static void requirePositive(String method, double answer) {
+        Require.that("estimate", answer > 0, "A capacity estimate is not a positive number.",
+                method + " must return a positive number, but returned " + answer + ".");
     }
 
     @Test

@@ -54,7 +54,10 @@ final class StoreCalls implements KeyValueServer {
 
     @Override
     public Versioned<String> get(String key) {
-        return call("get", key, () -> answer(server.get(key)));
+        return call("get", key, () -> {
+            world.reads("server", key);
+            return answer(server.get(key));
+        });
     }
 
     @Override
@@ -63,6 +66,7 @@ final class StoreCalls implements KeyValueServer {
         try {
             boolean isWritten = call("put", key + " over version " + version, () -> {
                 boolean written = server.put(key, value, version);
+                world.attemptsWrite("server", key, written);
                 mine.writes += written ? 1 : 0;
                 return written;
             });

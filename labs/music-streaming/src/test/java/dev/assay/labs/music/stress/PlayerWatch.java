@@ -34,9 +34,8 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
     private static final long TOLERANCE_MS = 150;
 
     /** How many events a failure lists. */
-    private static final int MAX_EVENTS = 6;
-
     private final RandomStream random;
+
     private final AbrConfig config;
     private final int failurePermille;
     private final int missingPermille;
@@ -45,7 +44,6 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
     private final Map<List<Integer>, Boolean> absent = new HashMap<>();
     private final Set<Integer> reportedMissing = new HashSet<>();
     private final List<Download> downloads = new ArrayList<>();
-    private final List<String> events = new ArrayList<>();
     private IntPredicate outage = _ -> false;
     private Player player;
     private Fetch current;
@@ -106,19 +104,17 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
                     device.mayBeLowest(rendition, segment),
                     "After abandon returned true, the player did not fetch the lowest rendition that exists.",
                     "After abandon returned true, the player must fetch segment " + segment + " at rendition "
-                            + lowest() + ", but fetched rendition " + rendition + "." + recentEvents());
+                            + lowest() + ", but fetched rendition " + rendition + ".");
         } else if (!hasAbandoned && failures < 2 && !followsChoice(rendition, segment)) {
             throw Violation.of(
                             "choice",
                             "The player did not fetch a segment at the rendition that choose returned for it.",
                             "The player fetched segment " + segment + " at rendition " + rendition + ", but choose "
-                                    + (choice < 0 ? "was not asked for it." : "returned " + choice + ".")
-                                    + recentEvents())
+                                    + (choice < 0 ? "was not asked for it." : "returned " + choice + "."))
                     .withHint("Call choose for each segment. Use another rendition only after NOT_FOUND, an abandoned"
                             + " fetch or two failures in a row, or the lowest right after a seek. A fetched segment or"
                             + " a seek resets the count of failures.");
         }
-        note("fetch of segment " + segment + " at rendition " + rendition);
         current = new Fetch(device.currentFetch(), rendition, segment, device.nowMs(), owesReplacement);
         askedMs = device.nowMs();
         owesReplacement = false;
@@ -140,17 +136,6 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
                 || !reportedMissing.isEmpty()
                 || device.wasNotFound(choice, segment)
                 || (isAfterSeek && device.mayBeLowest(rendition, segment));
-    }
-
-    private void note(String event) {
-        events.add(event + " (" + device.nowMs() + " ms)");
-        if (events.size() > MAX_EVENTS) {
-            events.removeFirst();
-        }
-    }
-
-    private String recentEvents() {
-        return events.isEmpty() ? "" : " The last events before that: " + String.join("; ", events) + ".";
     }
 
     private int lowest() {
@@ -209,7 +194,6 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
         if (!random.chance(abandonPermille)) {
             return false;
         }
-        note("abandon returns true");
         downloads.add(new Download(bytesDone, elapsedMs));
         current = null;
         hasAbandoned = true;
@@ -279,7 +263,6 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
     public void onFetched(long fetchId, SegmentData data) {
         Fetch fetch = current;
         if (ends(fetchId)) {
-            note("onFetched");
             downloads.add(new Download(data.bytes(), device.nowMs() - fetch.beganMs()));
             lastRendition = data.rendition();
             nextSegment(false);
@@ -291,7 +274,6 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
     public void onFetchFailed(long fetchId, FetchError error) {
         Fetch fetch = current;
         if (ends(fetchId)) {
-            note("onFetchFailed with " + error);
             if (error == FetchError.NOT_FOUND) {
                 reportedMissing.add(fetch.rendition());
             } else {
@@ -305,7 +287,6 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
 
     @Override
     public void onSeek(long positionMs) {
-        note("onSeek to " + positionMs);
         Situation.SEEK_DURING_BACKOFF.reachedIf(current == null && failures > 0);
         Situation.SEEK_DURING_REPLACEMENT.reachedIf(current != null && current.isReplacement());
         nextSegment(true);

@@ -92,6 +92,7 @@ public final class Device implements PlayerContext {
     private final Map<Integer, Set<Integer>> missing = new HashMap<>();
     /** The same for the whole track. After a seek, the player may remember these or try them again. */
     private final Map<Integer, Set<Integer>> everMissing = new HashMap<>();
+    private final RecentEvents recent = new RecentEvents();
     private long now;
     private long order;
     private int playerEvents;
@@ -163,6 +164,9 @@ public final class Device implements PlayerContext {
         offsetMs = positionMs - begin;
         endRow();
         missing.clear();
+        int target = next;
+        recent.addSeek(now, () -> "seek to " + positionMs + " ms, "
+                + (target < segments ? "in segment " + target : "at or after the end of the track"));
         player.onSeek(positionMs);
         if (!hasFailed && bufferedMs > 0) {
             throw Violation.of("flush",
@@ -177,6 +181,7 @@ public final class Device implements PlayerContext {
     public void pause() {
         advance();
         isPaused = true;
+        recent.add(now, () -> "pause");
         player.onPause();
         look();
     }
@@ -185,6 +190,7 @@ public final class Device implements PlayerContext {
     public void resume() {
         advance();
         isPaused = false;
+        recent.add(now, () -> "resume");
         player.onResume();
         look();
     }
@@ -201,7 +207,15 @@ public final class Device implements PlayerContext {
         return run(now + minMs, now + maxMs);
     }
 
-    private Device run(long minMs, long mostMs) {
+    private Device run(long minMs, long maxMs) {
+        try {
+            return play(minMs, maxMs);
+        } catch (Violation violation) {
+            throw recent.addedTo(violation);
+        }
+    }
+
+    private Device play(long minMs, long mostMs) {
         int events = 0;
         while ((now < minMs || !isOver()) && !queue.isEmpty() && queue.peek().atMs() <= mostMs) {
             Event event = queue.remove();
@@ -335,6 +349,7 @@ public final class Device implements PlayerContext {
 
     @Override
     public long fetch(int rendition, int segment) {
+        recent.add(now, () -> "the player fetches segment " + segment + " at rendition " + rendition);
         if (rendition < 0 || rendition >= renditions() || segment < 0 || segment >= segments) {
             throw new IllegalArgumentException("no segment " + segment + " at rendition " + rendition);
         }
@@ -439,6 +454,7 @@ public final class Device implements PlayerContext {
                 endRow();
             }
         }
+        recent.add(now, () -> "segment " + fetch.segment + " arrives" + (fetch.isStale ? " from an outdated fetch" : ""));
         player.onFetched(fetch.id, new SegmentData(fetch.segment, fetch.rendition, bytes(fetch.rendition,
                 fetch.segment), checksum(fetch.id)));
     }
@@ -454,6 +470,7 @@ public final class Device implements PlayerContext {
                 failedAtMs = now;
             }
         }
+        recent.add(now, () -> (fetch.isStale ? "an outdated" : "the") + " fetch of segment " + fetch.segment + " fails with " + error);
         player.onFetchFailed(fetch.id, error);
     }
 
@@ -464,6 +481,7 @@ public final class Device implements PlayerContext {
     @Override
     public void cancel(long fetchId) {
         if (inFlight != null && inFlight.id == fetchId) {
+            recent.add(now, () -> "the player cancels its fetch");
             inFlight.isStale = true;
             inFlight = null;
         }
@@ -499,6 +517,13 @@ public final class Device implements PlayerContext {
                     "The player appended the answer to a fetch that was cancelled or overtaken by a seek.",
                     "onFetched appended segment " + data.segment() + " from a fetch that began at " + fetch.beganMs
                             + " ms. That fetch was cancelled or followed by a seek, so its response must be ignored.");
+        }
+        if (next >= segments) {
+            throw Violation.of("order",
+                    "The player appended a segment although none was left.",
+                    "No segment was left to append, but the player appended segment " + data.segment() + ".")
+                    .withHint("Fetch nothing after the last segment, or after a seek to the end of the track or beyond."
+                            + " The last segment can be shorter than the others.");
         }
         if (data.segment() != next) {
             throw Violation.of("order",

@@ -3,18 +3,19 @@ package dev.assay.labs.payment.hidden;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.labs.payment.PaymentSolution;
+import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Violation;
 import org.junit.jupiter.api.Test;
 
 /** How big it has to be. */
 @Part(id = "Q", title = "Capacity")
 final class Capacity {
-    private static void near(String what, double expected, double tolerance, double answer) {
+    private static void near(String method, double expected, double tolerance, double answer) {
         if (!(Math.abs(answer - expected) <= expected * tolerance)) {
             throw Violation.of(
                     "estimate",
-                    "An estimate is outside the tolerance that Estimates states for it.",
-                    "Your answer, " + answer + " " + what + ", is off by more than " + Math.round(tolerance * 100)
+                    FixedText.of(method, " is outside the tolerance that Estimates states for it."),
+                    method + " is " + answer + ", which is off by more than " + Math.round(tolerance * 100)
                             + " %.");
         }
     }
@@ -27,7 +28,7 @@ final class Capacity {
             hint = "A day has 86,400 seconds.",
             hintFor = "estimate")
     void paymentsPerSecond(PaymentSolution solution) {
-        near("payments per second", 11.574, 0.15, solution.estimates().paymentsPerSecond());
+        near("paymentsPerSecond()", 11.574, 0.15, solution.estimates().paymentsPerSecond());
     }
 
     @Test
@@ -38,7 +39,7 @@ final class Capacity {
             hint = "Use Little's law: multiply the arrivals per second by the duration of a call in seconds.",
             hintFor = "estimate")
     void inFlight(PaymentSolution solution) {
-        near("calls in flight", 34.722, 0.10, solution.estimates().callsInFlightAtPeak());
+        near("callsInFlightAtPeak()", 34.722, 0.10, solution.estimates().callsInFlightAtPeak());
     }
 
     @Test
@@ -49,7 +50,7 @@ final class Capacity {
             hint = "Multiply the orders per day, the legs per order, the bytes per leg and the days.",
             hintFor = "estimate")
     void growth(PaymentSolution solution) {
-        near("GB a year", 170.82, 0.10, solution.estimates().journalGigabytesPerYear());
+        near("journalGigabytesPerYear()", 170.82, 0.10, solution.estimates().journalGigabytesPerYear());
     }
 
     @Test
@@ -60,6 +61,6 @@ final class Capacity {
             hint = "Six attempts have five waits between them.",
             hintFor = "estimate")
     void waiting(PaymentSolution solution) {
-        near("seconds", 31, 0.0, solution.estimates().secondsBeforeGivingUp());
+        near("secondsBeforeGivingUp()", 31, 0.0, solution.estimates().secondsBeforeGivingUp());
     }
 }

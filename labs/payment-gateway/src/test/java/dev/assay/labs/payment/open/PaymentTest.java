@@ -38,7 +38,6 @@ import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.PortCall;
 import dev.assay.simulator.service.SimulatedPsp;
 import dev.assay.simulator.service.Webhooks;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -339,16 +338,15 @@ final class PaymentTest {
             hintFor = "estimate")
     void estimates(PaymentSolution solution) {
         Estimates estimates = solution.estimates();
-        double[] answers = {
-            estimates.paymentsPerSecond(),
-            estimates.callsInFlightAtPeak(),
-            estimates.journalGigabytesPerYear(),
-            estimates.secondsBeforeGivingUp()
-        };
-        Require.that(
-                "estimate",
-                Arrays.stream(answers).allMatch(answer -> answer > 0),
-                "Every method of Estimates must return a positive, finite number, but one did not.");
+        requirePositive("paymentsPerSecond()", estimates.paymentsPerSecond());
+        requirePositive("callsInFlightAtPeak()", estimates.callsInFlightAtPeak());
+        requirePositive("journalGigabytesPerYear()", estimates.journalGigabytesPerYear());
+        requirePositive("secondsBeforeGivingUp()", estimates.secondsBeforeGivingUp());
+    }
+
+    private static void requirePositive(String method, double answer) {
+        Require.that("estimate", answer > 0, "A capacity estimate is not a positive number.",
+                method + " must return a positive number, but returned " + answer + ".");
     }
 
     @Test

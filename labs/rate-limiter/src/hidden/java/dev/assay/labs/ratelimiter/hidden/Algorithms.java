@@ -289,7 +289,9 @@ final class Algorithms {
         OptionalLong late = Footprint.slots(many);
         Require.that("memory", early.isEmpty() || late.orElse(0) <= 2 * early.getAsLong(),
                 "With a constant number of active keys, a keyed limiter used more than twice as much memory after 50"
-                        + " s as after 6 s. It must forget idle keys.");
+                        + " s as after 6 s. It must forget idle keys.",
+                "With a constant number of active keys, a keyed limiter stored " + early.orElse(0) + " values after 6 s and "
+                        + late.orElse(0) + " after 50 s. It must forget idle keys.");
         hotKeyStaysAndIdleKeyGoes(solution);
         clockStepsBack(solution);
         newKeyWhenClockStepsBack(solution);

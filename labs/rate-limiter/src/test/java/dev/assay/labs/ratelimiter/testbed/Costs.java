@@ -32,15 +32,19 @@ public final class Costs {
                         "memory",
                         slots <= 500,
                         "After 1,000 calls with long gaps between them, the limiter stored more than 500 values. Its"
-                                + " memory must not grow with the number of calls."));
+                                + " memory must not grow with the number of calls.",
+                        "After 1,000 calls with long gaps between them, the limiter may store 500 values, but it stored "
+                                + slots + "."));
     }
 
     /** GCRA keeps its parameters and two numbers. */
     public static void ofGcra(Limiter gcra) {
+        long slots = Footprint.slots(gcra).orElse(0);
         Require.that(
                 "memory",
-                Footprint.slots(gcra).orElse(0) <= 20,
-                "A GCRA limiter may store at most 20 values, including its parameters, but it stored more.");
+                slots <= 20,
+                "A GCRA limiter may store at most 20 values, including its parameters, but it stored more.",
+                "A GCRA limiter may store at most 20 values, including its parameters, but it stored " + slots + ".");
     }
 
     /** A sliding log pays only for what is in its window. */
@@ -59,7 +63,10 @@ public final class Costs {
                         slots -> Require.that(
                                 "memory",
                                 slots <= 2 * full.orElse(0) + 100,
-                                "After 40,000 calls of tryAcquire(), a sliding log used more than twice as much memory as when it was first full. It must remove the entries that have left the window."));
+                                "After 40,000 calls of tryAcquire(), a sliding log used more than twice as much memory as when it was first full. It must remove the entries that have left the window.",
+                                "A sliding log stored " + full.orElse(0) + " values when it was first full, and "
+                                        + slots
+                                        + " after 40,000 calls of tryAcquire(). It must remove the entries that have left the window."));
         long later = 40_000 * 7L + 2_000;
         Require.that(
                 "decision",

@@ -30,6 +30,7 @@ final class ConfigurationStore {
     boolean put(String key, String value, long version) {
         Versioned<String> before = get(key);
         if (before.version() != version) {
+            world.attemptsWrite(NAME, key, false);
             return false;
         }
         values.put(key, new Versioned<>(version + 1, value));

@@ -1,0 +1,124 @@
+package dev.assay.simulator;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * What a trace tells beyond the recorded text. Runs are not compared by it.
+ *
+ * @param lines by event, how often its step was repeated, and where its request still waits
+ * @param labels by event, a name such as {@code a.2} for its request, if the trace shows overlapping requests of that instance
+ * @param busiestLine for a limit on calls or messages, the line that made the most, after a line break; otherwise empty
+ */
+public record TraceNotes(Map<Integer, String> lines, Map<Integer, String> labels, String busiestLine) {
+    /** No notes. */
+    public static final TraceNotes NONE = new TraceNotes(Map.of(), Map.of(), "");
+
+    /** The rules with which a lab declares a limit on calls or messages. */
+    private static final Set<String> COST_RULES = Set.of("cost", "calls", "messages");
+
+    private static final int MAX_WAITING_REQUESTS = 4;
+    private static final int MAX_PLACES = 4;
+
+    /** The notes for a trace. The violation of a run that passed has an empty rule. */
+    public static TraceNotes of(Recording recording, Trace trace, Violation violation) {
+        String busiest = COST_RULES.contains(violation.rule()) ? findBusiestLine(recording) : "";
+        if (recording.running.isEmpty()) {
+            return new TraceNotes(Map.of(), Map.of(), busiest);
+        }
+        Map<Integer, String> lines = new HashMap<>();
+        for (List<Integer> loop : Repetition.loops(recording)) {
+            Recording.Event last = recording.events.get(loop.getLast());
+            if (recording.isOutside(last.node()) || last.isUnanswered()) {
+                loop.forEach(id -> lines.put(id, "repeated %d times".formatted(loop.size())));
+            }
+        }
+        lines.putAll(waits(recording, violation));
+        return new TraceNotes(lines, labelRequests(recording, trace), busiest);
+    }
+
+    /** Where the oldest unfinished requests wait, by their last event. Empty if a step failed, which interrupts them all. */
+    static Map<Integer, String> waits(Recording recording, Violation violation) {
+        if (violation.rule().isEmpty() || recording.eventOf(violation).isPresent()) {
+            return Map.of();
+        }
+        int[] starts = recording.requestStarts();
+        Map<Integer, Integer> lastEvents = new HashMap<>();
+        recording.events.stream()
+                .filter(event -> !recording.isOutside(event.node()))
+                .forEach(event -> lastEvents.put(starts[event.id()], event.id()));
+        Map<Integer, String> waits = new HashMap<>();
+        recording.running.forEach((start, stack) -> {
+            List<String> places = waits.size() < MAX_WAITING_REQUESTS ? stack.get() : List.of();
+            if (!places.isEmpty()) {
+                waits.put(
+                        lastEvents.getOrDefault(start, start),
+                        places.stream()
+                                .limit(MAX_PLACES)
+                                .collect(Collectors.joining(", called from ", "at the end, still waits at ", "")));
+            }
+        });
+        return waits;
+    }
+
+    private static Map<Integer, String> labelRequests(Recording recording, Trace trace) {
+        int[] starts = recording.requestStarts();
+        Map<Integer, List<Integer>> requestsByInstance = new HashMap<>();
+        Map<Integer, Integer> ends = new HashMap<>();
+        recording.events.forEach(event -> ends.put(starts[event.id()], event.id()));
+        trace.events().stream()
+                .map(event -> starts[event.id()])
+                .filter(recording.running::containsKey)
+                .distinct()
+                .sorted()
+                .forEach(start -> requestsByInstance
+                        .computeIfAbsent(recording.events.get(start).node(), _ -> new ArrayList<>())
+                        .add(start));
+        Map<Integer, String> labels = new HashMap<>();
+        requestsByInstance.forEach((instance, requests) -> {
+            if (IntStream.range(1, requests.size()).anyMatch(i -> requests.get(i) < ends.get(requests.get(i - 1)))) {
+                trace.events().stream()
+                        .map(Recording.Event::id)
+                        .filter(id -> requests.contains(starts[id]))
+                        .forEach(id ->
+                                labels.put(id, recording.name(instance) + "." + (requests.indexOf(starts[id]) + 1)));
+            }
+        });
+        return labels;
+    }
+
+    /** Looks at the calls since the test's previous count if it has just counted them, and otherwise at the whole run. */
+    private static String findBusiestLine(Recording recording) {
+        List<Recording.Message> counted =
+                recording.messages.stream().filter(recording::wasJustCounted).toList();
+        List<String> places = (counted.isEmpty() ? recording.messages : counted)
+                .stream()
+                        .map(Recording.Message::sentBy)
+                        .filter(id -> id >= 0)
+                        .distinct()
+                        .flatMap(id -> recording.events.get(id).actions.stream())
+                        .filter(action -> action.text().startsWith("calls #")
+                                || action.text().startsWith("send to "))
+                        .map(Recording.Action::place)
+                        .filter(place -> !place.isEmpty())
+                        .toList();
+        return places.stream()
+                .collect(Collectors.groupingBy(place -> place, LinkedHashMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .max(Map.Entry.comparingByValue())
+                .map(line -> "\nYour most expensive line is %s, with %d of your last %d %s."
+                        .formatted(
+                                line.getKey(),
+                                line.getValue(),
+                                places.size(),
+                                recording.running.isEmpty() ? "messages" : "port calls"))
+                .orElse("");
+    }
+}
