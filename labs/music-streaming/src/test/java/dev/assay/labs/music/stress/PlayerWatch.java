@@ -33,9 +33,7 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
     /** A timer that ticks now and then asks a little early or late. */
     private static final long TOLERANCE_MS = 150;
 
-    /** How many events a failure lists. */
     private final RandomStream random;
-
     private final AbrConfig config;
     private final int failurePermille;
     private final int missingPermille;
@@ -194,6 +192,7 @@ final class PlayerWatch implements Player, Abr, Device.Weather {
         if (!random.chance(abandonPermille)) {
             return false;
         }
+        device.note("abandon returns true");
         downloads.add(new Download(bytesDone, elapsedMs));
         current = null;
         hasAbandoned = true;

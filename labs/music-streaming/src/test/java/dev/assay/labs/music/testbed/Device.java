@@ -145,6 +145,11 @@ public final class Device implements PlayerContext {
         beforeEvent = listener;
     }
 
+    /** Adds to the last events, which a failure lists. */
+    public void note(String event) {
+        recent.add(now, () -> event);
+    }
+
     /** The listener does something later. */
     public void later(long delayMs, Runnable action) {
         queue.add(new Event(now + delayMs, order++, false, action));
