@@ -60,7 +60,9 @@ public final class ProjectReader {
         all.all(Field.JARS).stream()
                 .map(Jar::path)
                 .filter(path -> !Files.exists(path)
-                        && path.toString().matches("(?!.*(junit|hamcrest|opentest4j|apiguardian)[^/]*$).*\\.jar"))
+                        && path.toString()
+                                .matches(
+                                        "(?!.*(junit|hamcrest|opentest4j|apiguardian|assay-efficiency)[^/]*$).*\\.jar"))
                 .forEach(path -> found.add(Field.UNREAD, "%s, which does not exist (edit \"jars\")".formatted(path)));
         if (all.all(Field.MAIN_SOURCES).isEmpty()) {
             found.from("a module, because the project has only tests")
