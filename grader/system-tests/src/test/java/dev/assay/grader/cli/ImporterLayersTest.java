@@ -22,7 +22,7 @@ class ImporterLayersTest {
 
     /** The readers come last, so nothing that builds a lab can ask them. */
     private static final List<String> LAYERS =
-            List.of(".description", ".files", ".cases", ".assemble", ".trial", ".review", "", ".read");
+            List.of(".description", ".files", ".cases", ".assemble", ".trial", ".review", "", ".gradle", ".read");
 
     @Test
     void aLayerUsesOnlyEarlierLayers() {
@@ -33,7 +33,9 @@ class ImporterLayersTest {
 
     @Test
     void readersBuildNothing() {
-        assertUsesNone(".read", List.of(".assemble", ".trial", ".review", ""));
+        for (String readers : List.of(".gradle", ".read")) {
+            assertUsesNone(readers, List.of(".assemble", ".trial", ".review", ""));
+        }
     }
 
     @Test

@@ -17,6 +17,9 @@ import java.util.stream.Stream;
  * @param root the real path of the project, which is that folder or inside it
  */
 public record ProjectDescription(Path named, Path root, List<Entry<?>> entries) {
+    /** The origin of a value that follows from the usual name of a folder. */
+    public static final String CONVENTION = "convention";
+
     /**
      * One value of a field.
      *

@@ -6,6 +6,8 @@ import dev.assay.grader.importer.description.Coordinates;
 import dev.assay.grader.importer.description.Field;
 import dev.assay.grader.importer.description.Jar;
 import dev.assay.grader.importer.description.ProjectDescription;
+import dev.assay.grader.importer.description.SourceSets;
+import dev.assay.grader.importer.description.Unresolved;
 import dev.assay.grader.lab.InvalidLab;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 
 /** Describes what a project does not declare, from the usual names of folders. */
 final class PlainFolder {
-    static final String ORIGIN = "convention";
 
     /** Where Exercism keeps a solution. */
     private static final String EXERCISM_SOLUTION = ".meta/src/reference/java";
@@ -26,7 +25,7 @@ final class PlainFolder {
 
     /** The jars and resources that count in every project. */
     static ProjectDescription read(Path root) {
-        var found = new ProjectDescription.Builder(root, ORIGIN);
+        var found = new ProjectDescription.Builder(root, ProjectDescription.CONVENTION);
         existing(root, List.of("lib", "libs")).forEach(folder -> found.add(Field.JARS, new Jar(folder, false)));
         found.addAll(Field.RESOURCES, existing(root, ProjectFiles.RESOURCE_FOLDERS));
         return found.build();
@@ -35,7 +34,7 @@ final class PlainFolder {
     /** The description with the test folders and the solution that it lacks, and with the root module of a Gradle build. */
     static ProjectDescription complete(ProjectDescription known) throws IOException {
         Path root = known.root();
-        var found = new ProjectDescription.Builder(root, ORIGIN);
+        var found = new ProjectDescription.Builder(root, ProjectDescription.CONVENTION);
         if (known.all(Field.TEST_SOURCES).isEmpty()) {
             found.addAll(Field.TEST_SOURCES, existing(root, List.of("src/test", "test", "tests")));
         }

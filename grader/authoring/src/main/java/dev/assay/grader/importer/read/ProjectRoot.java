@@ -2,6 +2,7 @@ package dev.assay.grader.importer.read;
 
 import dev.assay.grader.importer.files.FileTree;
 import dev.assay.grader.importer.files.JavaFile;
+import dev.assay.grader.importer.gradle.GradleBuild;
 import dev.assay.grader.lab.InvalidLab;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,11 +1,13 @@
-package dev.assay.grader.importer.read;
+package dev.assay.grader.importer.gradle;
 
 import dev.assay.grader.importer.description.Coordinates;
 import dev.assay.grader.importer.description.Field;
 import dev.assay.grader.importer.description.ProjectDescription;
 import dev.assay.grader.importer.description.Setting;
+import dev.assay.grader.importer.description.SourceSets;
+import dev.assay.grader.importer.description.Unresolved;
 import dev.assay.grader.importer.files.FileTree;
-import dev.assay.grader.importer.read.GradleScript.Statement;
+import dev.assay.grader.importer.gradle.GradleScript.Statement;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.pack.JUnitSources;
 import java.io.IOException;
@@ -26,7 +28,7 @@ import org.tomlj.Toml;
 import org.tomlj.TomlParseResult;
 
 /** Reads what a Gradle build declares for one of its projects. Scripts are programs, so every statement that is not understood is reported. */
-final class GradleBuild {
+public final class GradleBuild {
     private static final Pattern SOURCE_FOLDER =
             Pattern.compile(".*sourceSets\\W+(\\w+)\\W+(?:(java|resources)\\W+)?(srcDirs?|setSrcDirs)\\b( *=)?(.*)");
     private static final Pattern RELEASE = Pattern.compile(
@@ -45,13 +47,13 @@ final class GradleBuild {
     private final Map<String, String> pluginVersions = new HashMap<>();
     private final Set<Path> seen = new HashSet<>();
 
-    static ProjectDescription read(Path project) throws IOException {
+    public static ProjectDescription read(Path project) throws IOException {
         GradleBuild reader = new GradleBuild(project);
         return reader.build.build().plus(reader.folders.describe()).plus(reader.libraries.describe(project));
     }
 
     /** The folders of all projects of the build that a folder belongs to. */
-    static Set<Path> projects(Path folder) throws IOException {
+    public static Set<Path> projects(Path folder) throws IOException {
         return Set.copyOf(new GradleBuild(folder).projects.values());
     }
 

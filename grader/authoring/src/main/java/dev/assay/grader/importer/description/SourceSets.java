@@ -1,7 +1,5 @@
-package dev.assay.grader.importer.read;
+package dev.assay.grader.importer.description;
 
-import dev.assay.grader.importer.description.Field;
-import dev.assay.grader.importer.description.ProjectDescription;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,19 +9,20 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The folders of a build by source set and kind, such as {@code test/java}. It starts with the standard layout. */
-final class SourceSets {
+public final class SourceSets {
     private record Folder(Path path, String origin) {}
 
     private final Path project;
     private final Map<String, List<Folder>> folders = new TreeMap<>();
 
-    SourceSets(Path project) {
+    public SourceSets(Path project) {
         this.project = project;
         Stream.of("main/java", "main/resources", "test/java", "test/resources", "testFixtures/resources")
-                .forEach(kind -> add(PlainFolder.ORIGIN, kind, List.of(project.resolve("src/" + kind)), true));
+                .forEach(kind ->
+                        add(ProjectDescription.CONVENTION, kind, List.of(project.resolve("src/" + kind)), true));
     }
 
-    void add(String origin, String kind, List<Path> paths, boolean replaces) {
+    public void add(String origin, String kind, List<Path> paths, boolean replaces) {
         if (replaces) {
             folders.remove(kind);
         }
@@ -32,15 +31,15 @@ final class SourceSets {
     }
 
     /** The folders that exist. */
-    ProjectDescription describe() {
-        var found = new ProjectDescription.Builder(project, PlainFolder.ORIGIN);
+    public ProjectDescription describe() {
+        var found = new ProjectDescription.Builder(project, ProjectDescription.CONVENTION);
         folders.forEach(
                 (kind, all) -> all.forEach(folder -> addTo(found.from(folder.origin()), kind, List.of(folder.path()))));
         return found.build();
     }
 
     /** Adds those folders of a kind that exist to a description. */
-    static void addTo(ProjectDescription.Builder found, String kind, List<Path> paths) {
+    public static void addTo(ProjectDescription.Builder found, String kind, List<Path> paths) {
         List<Path> existing = paths.stream().filter(Files::isDirectory).toList();
         if (kind.matches(".*/java|(main|test|testFixtures)/resources")) {
             found.addAll(field(kind), existing);

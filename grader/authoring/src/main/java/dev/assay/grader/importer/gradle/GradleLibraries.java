@@ -1,9 +1,10 @@
-package dev.assay.grader.importer.read;
+package dev.assay.grader.importer.gradle;
 
 import dev.assay.grader.importer.description.Coordinates;
 import dev.assay.grader.importer.description.Field;
 import dev.assay.grader.importer.description.Jar;
 import dev.assay.grader.importer.description.ProjectDescription;
+import dev.assay.grader.importer.description.Unresolved;
 import dev.assay.grader.importer.files.FileTree;
 import java.io.IOException;
 import java.nio.file.Path;

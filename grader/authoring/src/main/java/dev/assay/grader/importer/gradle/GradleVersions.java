@@ -1,18 +1,19 @@
-package dev.assay.grader.importer.read;
+package dev.assay.grader.importer.gradle;
 
 import dev.assay.grader.importer.description.Coordinates;
 import dev.assay.grader.importer.description.Field;
 import dev.assay.grader.importer.description.ProjectDescription;
+import dev.assay.grader.importer.description.Unresolved;
 import java.lang.module.ModuleDescriptor;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Chooses one version of each library as Gradle does for tests: a forced one, or else the highest that is requested. */
-final class GradleVersions {
+public final class GradleVersions {
     private GradleVersions() {}
 
-    static ProjectDescription resolve(ProjectDescription build) {
+    public static ProjectDescription resolve(ProjectDescription build) {
         var found = new ProjectDescription.Builder(build.root(), "the Gradle build");
         for (var declared : build.entries(Field.DEPENDENCIES)) {
             Coordinates library = declared.value();

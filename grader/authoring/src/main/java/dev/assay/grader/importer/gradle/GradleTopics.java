@@ -1,4 +1,4 @@
-package dev.assay.grader.importer.read;
+package dev.assay.grader.importer.gradle;
 
 import dev.assay.grader.importer.description.Field;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.assay.grader.importer.read;
+package dev.assay.grader.importer.gradle;
 
 import java.nio.file.Path;
 import java.util.ArrayList;

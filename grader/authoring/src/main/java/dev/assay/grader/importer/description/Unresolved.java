@@ -1,0 +1,23 @@
+package dev.assay.grader.importer.description;
+
+import java.nio.file.Path;
+import java.util.Set;
+
+/** Fields that exist only until a project and its modules have been combined. */
+public final class Unresolved {
+    /** The other projects of the build that this one depends on. */
+    public static final Field<Path> MODULES = new Field<>("modules", Path.class);
+
+    /** The dependencies that the main code does not compile against, but that users of the module need. */
+    public static final Field<Coordinates> EXPORTED = new Field<>("exported", Coordinates.class);
+
+    /** The resources that users of the module get. */
+    public static final Field<Path> EXPORTED_RESOURCES = new Field<>("exportedResources", Path.class);
+
+    public static final Field<Coordinates> MIN_VERSIONS = new Field<>("minVersions", Coordinates.class);
+    public static final Field<Coordinates> FORCED_VERSIONS = new Field<>("forcedVersions", Coordinates.class);
+    public static final Set<Field<?>> ALL =
+            Set.of(MODULES, EXPORTED, EXPORTED_RESOURCES, MIN_VERSIONS, FORCED_VERSIONS);
+
+    private Unresolved() {}
+}

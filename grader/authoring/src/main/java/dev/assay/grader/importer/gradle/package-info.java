@@ -1,0 +1,6 @@
+/**
+ * The reader for Gradle builds.
+ *
+ * <p>Internal: not part of the supported API.
+ */
+package dev.assay.grader.importer.gradle;
