@@ -22,6 +22,7 @@
     <module>labs/simulator</module>
     <module>labs/exam</module>
     <module>labs/efficiency</module>
+    <module>labs/cases</module>
     <module>labs/runner</module>
     <module>labs/raft-election</module>
     <module>labs/raft-log</module>

@@ -24,6 +24,11 @@
       <groupId>org.tomlj</groupId>
       <artifactId>tomlj</artifactId>
     </dependency>
+    <!-- Reads the settings of contest packages. -->
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+    </dependency>
     <!-- Tests run what they have rewritten. -->
     <dependency>
       <groupId>dev.assay</groupId>

@@ -71,6 +71,12 @@
     <!-- The test libraries of JUnit labs. They are copied to junit/, and are on no class path of the grader. -->
     <dependency>
       <groupId>dev.assay</groupId>
+      <artifactId>assay-cases</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.assay</groupId>
       <artifactId>assay-efficiency</artifactId>
       <version>${project.version}</version>
       <scope>provided</scope>
@@ -214,7 +220,8 @@
                 <copy todir="${next}/run">
                   <fileset dir="${labs}/runner/target/run"/>
                 </copy>
-                <!-- Poms name this jar by its path, which therefore has no version. -->
+                <!-- Poms name these jars by their paths, which therefore have no version. -->
+                <copy file="${dev.assay:assay-cases:jar}" tofile="${next}/junit/assay-cases.jar"/>
                 <copy file="${dev.assay:assay-efficiency:jar}" tofile="${next}/junit/assay-efficiency.jar"/>
                 <copy todir="${next}/junit" flatten="true">
                   <file file="${junit:junit:jar}"/>

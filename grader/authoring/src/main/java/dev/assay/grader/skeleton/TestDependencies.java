@@ -56,9 +56,9 @@ final class TestDependencies {
             if (group != null) {
                 xml.append(DEPENDENCY.formatted(
                         group, artifactAndVersion[0], artifactAndVersion[1], "<scope>test</scope>"));
-            } else if (jar.endsWith(TestLibraries.EFFICIENCY)) {
+            } else if (jar.endsWith(TestLibraries.EFFICIENCY) || jar.endsWith(TestLibraries.CASES)) {
                 String scope = "<scope>system</scope>\n      <systemPath>%s/%s/%s</systemPath>"
-                        .formatted(home, Installation.TEST_LIBRARIES, TestLibraries.EFFICIENCY);
+                        .formatted(home, Installation.TEST_LIBRARIES, jar.getFileName());
                 xml.append(DEPENDENCY.formatted("dev.assay", stem(jar), "1", scope));
             }
         }

@@ -265,6 +265,9 @@ public final class JUnitLinker {
                 .filter(name -> compiled.isGiven(name)
                         && setup.supplied().contains(compiled.sources().get(name)))
                 .forEach(name -> entries.put(ExaminationOrder.SUPPLIED_CLASS + name, new byte[0]));
+        compiled.bytes().keySet().stream()
+                .filter(name -> setup.project().allowsExit() && compiled.isGiven(name))
+                .forEach(name -> entries.put(ExaminationOrder.GIVEN_CLASS + name, new byte[0]));
         setup.project()
                 .properties()
                 .forEach((name, value) ->

@@ -55,6 +55,9 @@ public record JUnitBuild(
     /** Resources are sent to the test process with each submission. */
     public static final int MAX_RESOURCE_BYTES = 8 << 20;
 
+    /** The same limit in a lab with input and output cases. */
+    public static final int MAX_CASE_BYTES = 64 << 20;
+
     /**
      * Compiles a lab.
      *
@@ -107,7 +110,7 @@ public record JUnitBuild(
             open = open.with(forOpen);
             hidden = hidden.with(new TestJar(forHiddenOnly, forAll.sources(), forAll.resources()));
             TestJar all = open.with(hidden);
-            requireSmall(all.resources());
+            requireSmall(all.resources(), sources.setup().project().allowsExit() ? MAX_CASE_BYTES : MAX_RESOURCE_BYTES);
             TestJar contract = new TestJar(
                     new TreeMap<>(),
                     byPath(sources.given()),
@@ -319,14 +322,14 @@ public record JUnitBuild(
         };
     }
 
-    private static void requireSmall(Map<String, byte[]> resources) {
+    private static void requireSmall(Map<String, byte[]> resources, int maxBytes) {
         long bytes = resources.values().stream().mapToLong(one -> one.length).sum();
-        if (bytes > MAX_RESOURCE_BYTES) {
+        if (bytes > maxBytes) {
             throw new InvalidLab(List.of(
                     "the resources of the tests take %d KB, but the limit is %d KB; remove large files, such as %s"
                             .formatted(
                                     bytes >> 10,
-                                    MAX_RESOURCE_BYTES >> 10,
+                                    maxBytes >> 10,
                                     Collections.max(
                                             resources.keySet(),
                                             Comparator.comparingInt(path -> resources.get(path).length)))));

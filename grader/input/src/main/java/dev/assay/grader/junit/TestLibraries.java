@@ -31,6 +31,9 @@ public final class TestLibraries {
     /** The file name of the efficiency assertions. */
     public static final String EFFICIENCY = "assay-efficiency.jar";
 
+    /** The file name of the code that runs the cases of console labs. */
+    public static final String CASES = "assay-cases.jar";
+
     private static final Pattern JUNIT_5 = Pattern.compile("(junit-|opentest4j-|apiguardian-|jqwik-).*");
 
     /** Classes that run tests or change other classes. Student code may use only those that a lab lists by name. */
@@ -44,6 +47,8 @@ public final class TestLibraries {
             List.of("junit", "junit-vintage-engine", "hamcrest"),
             Pattern.compile("dev/assay/efficiency/.*"),
             List.of(EFFICIENCY),
+            Pattern.compile("dev/assay/cases/.*"),
+            List.of(CASES),
             Pattern.compile("org/hamcrest/.*"),
             List.of("hamcrest"),
             Pattern.compile("org/assertj/.*"),

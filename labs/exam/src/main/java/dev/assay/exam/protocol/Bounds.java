@@ -6,7 +6,7 @@ final class Bounds {
     static final int MOST_TITLE_CHARS = 2_000;
     static final int MOST_MESSAGE_CHARS = 8_000;
     static final int MOST_PATH_CHARS = 8_000;
-    static final int MOST_CLASS_BYTES = 8 << 20;
+    static final int MAX_ORDER_BYTES = 80 << 20;
     static final int MAX_PROBE_BYTES = 1 << 20;
     static final int MOST_TESTS = 5_000;
     static final int MOST_CLASSES = 5_000;

@@ -80,6 +80,9 @@ public record ExaminationOrder(
     /** In a JUnit lab, marks an empty entry with the name of a class that the course supplies. */
     public static final String SUPPLIED_CLASS = "supplied:";
 
+    /** In a console lab, the prefix of an empty entry for each class that the course wrote, and not the student. */
+    public static final String GIVEN_CLASS = "given:";
+
     /** In a JUnit lab, marks a test class that cannot be used with this submission. Its bytes say why, in UTF-8. */
     public static final String UNUSABLE_CLASS = "unusable:";
 

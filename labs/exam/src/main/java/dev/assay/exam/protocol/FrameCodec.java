@@ -21,7 +21,7 @@ import java.util.Optional;
  * all limits or in a {@link MalformedFrame}, and never takes more memory than the bytes that have really arrived.
  */
 public final class FrameCodec {
-    /** The longest frame, in bytes, its type included. */
+    /** The longest frame other than an order, in bytes, its type included. */
     public static final int MOST_BYTES = 16 << 20;
 
     private static final int ORDER = 1;
@@ -51,7 +51,8 @@ public final class FrameCodec {
      */
     public static void write(OutputStream out, Frame frame) throws IOException {
         ByteArrayOutputStream bytes = encoded(frame);
-        int most = frame instanceof Traced ? Traced.MOST_BYTES : MOST_BYTES;
+        int most = frame instanceof Traced ? Traced.MOST_BYTES
+                : frame instanceof ExaminationOrder ? Bounds.MAX_ORDER_BYTES : MOST_BYTES;
         if ((frame instanceof Traced traced ? size(traced.stored()) : bytes.size()) > most) {
             throw new IllegalArgumentException(
                     "a frame of %d bytes is too long; at most %d".formatted(bytes.size(), most));
@@ -195,7 +196,16 @@ public final class FrameCodec {
      * @throws IOException if the stream fails
      */
     public static Frame read(InputStream in) throws IOException {
-        FrameReader source = new FrameReader(readBytes(in));
+        return decoded(readBytes(in));
+    }
+
+    /** As {@link #read}, for the grader's orders, which are longer because they include a lab's cases. */
+    public static Frame readFromGrader(InputStream in) throws IOException {
+        return decoded(readBytes(in, Bounds.MAX_ORDER_BYTES));
+    }
+
+    private static Frame decoded(byte[] bytes) throws MalformedFrame {
+        FrameReader source = new FrameReader(bytes);
         Frame frame = frame(source);
         if (source.remaining() > 0) {
             throw new MalformedFrame("%d bytes follow the end of a frame".formatted(source.remaining()));
@@ -204,12 +214,16 @@ public final class FrameCodec {
     }
 
     static byte[] readBytes(InputStream in) throws IOException {
+        return readBytes(in, MOST_BYTES);
+    }
+
+    private static byte[] readBytes(InputStream in, int maxBytes) throws IOException {
         byte[] head = in.readNBytes(Integer.BYTES);
         if (head.length < Integer.BYTES) {
             throw new EOFException("the stream ends where a frame should begin");
         }
         int length = ByteBuffer.wrap(head).getInt();
-        if (length < 1 || length > MOST_BYTES) {
+        if (length < 1 || length > maxBytes) {
             throw new MalformedFrame("a frame claims to be %d bytes long".formatted(length));
         }
         byte[] bytes = in.readNBytes(length);

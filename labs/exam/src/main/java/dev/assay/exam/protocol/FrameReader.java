@@ -95,7 +95,7 @@ final class FrameReader {
     SortedMap<String, byte[]> classes() throws MalformedFrame {
         SortedMap<String, byte[]> classes = new TreeMap<>();
         for (int left = atMost(Bounds.MOST_CLASSES); left > 0; left--) {
-            classes.put(text(Bounds.MOST_NAME_CHARS), block(Bounds.MOST_CLASS_BYTES));
+            classes.put(text(Bounds.MOST_NAME_CHARS), block(Bounds.MAX_ORDER_BYTES));
         }
         return classes;
     }

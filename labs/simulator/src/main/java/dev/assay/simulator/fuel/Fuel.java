@@ -353,6 +353,15 @@ public final class Fuel {
         throw trip(TRAPPED);
     }
 
+    /** Lets code run again after {@link #forbidden}, with the steps that were left then. */
+    public static void leaveTrap() {
+        if (cause() == Kind.FORBIDDEN) {
+            tripped = null;
+            place = "";
+            restartSteps(budget - spentAtTrip);
+        }
+    }
+
     /** Records that this error has ended a thread of student code, unless a budget was already exceeded. */
     public static void exhaustedBy(Error error) {
         if (tripped == null) {

@@ -141,6 +141,28 @@ public final class Scheduler {
         active = stopped();
     }
 
+    /** Waits on the test's own thread until only daemon threads are left, as a JVM does after {@code main}. */
+    public static void joinUserThreads() {
+        Scheduler run = active;
+        while (true) {
+            Fuel.charge(run.alive.size());
+            Optional<ScheduledThread> next = run.alive.stream()
+                    .filter(one -> one != run.main && !one.object.isDaemon())
+                    .findFirst();
+            if (next.isEmpty()) {
+                return;
+            }
+            run.main.joined = next.get();
+            next.get().joiners.add(run.main);
+            run.block(ScheduledThread.Wait.JOIN, FOREVER);
+        }
+    }
+
+    /** Stops the active run, as the end of a JVM would. */
+    public static void stopOtherThreads() {
+        active.stop();
+    }
+
     /** No other thread runs after this. */
     public void stop() {
         if (!isStopped && !Fuel.tripped()) {

@@ -54,7 +54,7 @@ public final class Channel {
      * @throws EOFException when the grader has closed its end, because it wants no more of this child or is gone
      */
     public ExaminationOrder order() throws IOException {
-        Frame frame = FrameCodec.read(in);
+        Frame frame = FrameCodec.readFromGrader(in);
         if (frame instanceof ExaminationOrder order) {
             return order;
         }

@@ -9,6 +9,7 @@ import dev.assay.exam.protocol.Finished;
 import dev.assay.exam.timeouts.JupiterTimeouts;
 import dev.assay.exam.timeouts.TimeLimits;
 import dev.assay.simulator.fuel.Chance;
+import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.junit.CoverageProbes;
 import dev.assay.simulator.fuel.junit.RunningTest;
@@ -54,8 +55,11 @@ public final class JUnitTests {
     /** In the standard runtime, the counters only record that a trap was reached. */
     private static final long UNMETERED = Long.MAX_VALUE / 4;
 
-    /** A test with a budget of its own may allocate this many bytes for each instruction of it. */
+    /** A test may allocate this many bytes for each instruction of its budget. */
     private static final int BYTES_PER_INSTRUCTION = 16;
+
+    /** Filling the heap takes seconds. After this many tests have done so, the others get {@link #minBytes}. */
+    private static final int MAX_FULL_HEAPS = 3;
 
     /** What a project may set in {@code junit-platform.properties} besides timeouts. Other settings could start threads. */
     private static final List<String> PROJECT_SETTINGS =
@@ -70,6 +74,8 @@ public final class JUnitTests {
 
     /** What long timeouts may still add to the budgets, half of it to the next test. This bounds a grading's time. */
     private long extraFuel = 60_000_000_000L;
+
+    private int fullHeaps;
 
     /** The folder is present in the standard runtime. */
     public JUnitTests(ExaminationOrder order, Optional<PrivateFolder> folder) {
@@ -86,9 +92,33 @@ public final class JUnitTests {
 
     public Finished run(ExaminationOrder.Test test) {
         long fuel = budget(test);
-        Finished finished = run(test, fuel, order.rootSeedOf(test), () -> loader(test), () -> {});
+        long bytes = RunningTest.IS_ON_SOLUTION || fullHeaps >= MAX_FULL_HEAPS
+                ? minBytes(test)
+                : Math.max(minBytes(test), bytesFor(order.fuelPerTest()));
+        Finished finished = run(test, fuel, bytes, order.rootSeedOf(test), () -> loader(test), () -> {});
+        if (isOutOfMemory(finished) && finished.line() == 0 && bytes > minBytes(test)) {
+            // Unlike the heap, a smaller budget runs out at a reproducible line, which the student can be told.
+            fullHeaps++;
+            PrintLog.beginTest();
+            finished = run(test, fuel, order.rootSeedOf(test), () -> loader(test), () -> {});
+        }
         charge(finished, fuel);
-        return finished;
+        return ConsoleRun.described(finished);
+    }
+
+    private static boolean isOutOfMemory(Finished finished) {
+        return finished.status() == Finished.Status.SPENT && finished.rule().equals(Exhausted.Kind.MEMORY.name());
+    }
+
+    /** What a test may allocate whatever earlier tests have done. */
+    private long minBytes(ExaminationOrder.Test test) {
+        // Suspended threads keep their memory until the run is explained, so they must not be able to fill the heap.
+        long ownBytes = test.threads().isPresent() ? 0 : bytesFor(test.minFuel());
+        return folder.isPresent() ? UNMETERED : Math.max(Fuel.DEFAULT_BYTES, ownBytes);
+    }
+
+    private static long bytesFor(long fuel) {
+        return BYTES_PER_INSTRUCTION * Math.min(fuel, UNMETERED / BYTES_PER_INSTRUCTION);
     }
 
     /** The instructions that the next test may spend. */
@@ -115,9 +145,17 @@ public final class JUnitTests {
     /** Runs a test's whole lifecycle once, and calls {@code onDecided} as soon as its result is certain. */
     public Finished run(
             ExaminationOrder.Test test, long fuel, long seed, Supplier<JUnitLoader> loader, Runnable onDecided) {
-        // Suspended threads keep their memory until the run is explained, so they must not be able to fill the heap.
-        long ownBytes = test.threads().isPresent() ? 0 : BYTES_PER_INSTRUCTION * test.minFuel();
-        long bytes = folder.isPresent() ? UNMETERED : Math.max(Fuel.DEFAULT_BYTES, ownBytes);
+        return run(test, fuel, minBytes(test), seed, loader, onDecided);
+    }
+
+    private Finished run(
+            ExaminationOrder.Test test,
+            long fuel,
+            long bytes,
+            long seed,
+            Supplier<JUnitLoader> loader,
+            Runnable onDecided) {
+        ConsoleRun.begin(test, order.submission().keySet());
         JUnitListener listener = new JUnitListener(
                 test, new JUnitVerdicts(bytes, order.submission().keySet()), extraFuel / 2, () -> {
                     Fuel.refill(fuel, bytes);

@@ -152,6 +152,9 @@ final class JUnitVerdicts {
         }
         Throwable thrown =
                 causes.stream().filter(cause -> !isWrapper(cause)).findFirst().orElse(causes.getLast());
+        if (thrown instanceof ConsoleRun.Failure ofCase) {
+            return failure(FaultAttribution.ASSERTION, text(thrown), Optional.empty(), ofCase.statement);
+        }
         Optional<StackTraceElement> frame = FaultAttribution.studentFrame(thrown);
         String path = Blame.path(thrown, CallPath::isSubmitted);
         if (thrown instanceof AssertionError && !startsInSubmission(thrown)) {
@@ -208,6 +211,7 @@ final class JUnitVerdicts {
     /** The lines of the tests' sources on the stack, as a line of its own; empty if there are none. */
     private static String inTest(Throwable thrown) {
         return TestLines.of(thrown.getStackTrace())
+                .filter(_ -> !ConsoleRun.isCase())
                 .map("\n(test line: %s)"::formatted)
                 .orElse("");
     }

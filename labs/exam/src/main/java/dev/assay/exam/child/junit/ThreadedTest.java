@@ -220,7 +220,7 @@ public final class ThreadedTest {
             spent += result.fuelSpent();
             loader = scheduler.hasUsedStatics() || result.status() == Finished.Status.SPENT ? null : classes;
             return new Run(
-                    result,
+                    ConsoleRun.described(result),
                     plan.with(choices.deviations().orElse(FROM_SEED)),
                     scheduler.hasStartedThreads(),
                     scheduler.failure().orElse(null) instanceof ThreadFailure.WaitInInitializer,

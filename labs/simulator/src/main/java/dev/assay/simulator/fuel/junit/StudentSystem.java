@@ -18,7 +18,7 @@ public final class StudentSystem {
 
     private StudentSystem() {}
 
-    /** Ends a program. The tests that {@code new-lab --cases} generates recognize it by its class name. */
+    /** Ends a program that a test has called itself. The cases in packs of 0.4.0 recognize it by its class name. */
     private static final class Exit extends Error {
         private static final long serialVersionUID = 1;
 
@@ -29,6 +29,7 @@ public final class StudentSystem {
 
     /** Only a lab with {@code allowsExit} gets here. The output is closed first, so that finally blocks add nothing. */
     public static void exit(int status) {
+        ProgramExit.exit();
         Fuel.charge(EXIT_STEPS);
         System.out.close();
         throw new Exit(status);
