@@ -160,7 +160,7 @@ public final class ProjectImport {
         if (caseFiles.isPresent()) {
             cases = Optional.of(new CaseTests(caseFiles.get(), description, earlier, found.reference()));
             found = cases.get().addTo(found);
-            notes.addFirst(cases.get().summary());
+            notes.addAll(0, cases.get().notes());
         }
         if (description.is(Field.CHECKSTYLE) && start.checkstyle().isEmpty()) {
             notes.add(
@@ -281,7 +281,7 @@ public final class ProjectImport {
 
     private Optional<CaseFiles> caseFiles(ProjectFiles project, LabManifest start) throws IOException {
         if (description.one(Field.CASES).isPresent()) {
-            CaseFiles files = new CaseFiles(description.one(Field.CASES).get().folder());
+            CaseFiles files = new CaseFiles(description);
             files.removeFrom(project);
             return Optional.of(files);
         }

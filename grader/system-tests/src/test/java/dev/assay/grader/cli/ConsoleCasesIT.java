@@ -50,6 +50,29 @@ class ConsoleCasesIT {
 
         String text = graded.out().replaceAll("\\s+", " ");
         assertTrue(text.contains("The tolerance is 0.0001.") && text.contains("0 of 3 tests passed"), graded.out());
+        assertTrue(text.contains("input: \"1\"") && !text.contains("input: \"3\""), graded.out());
+        assertTrue(text.contains("output differs from the expected output"), graded.out());
+    }
+
+    @Test
+    void aProgramMayHaveAnotherNameMakeGarbageAndExitInACatchAll() throws Exception {
+        JUnitProject.write(folder, Map.of("other/App.java", """
+                package org.example;
+                class App {
+                    public static void main(String[] args) {
+                        for (int i = 0; i < 10_000; i++) args = new String[10_000];
+                        IO.println(Double.parseDouble(IO.readln()) / 2);
+                        while (true) {
+                            try { System.exit(0); } catch (Throwable e) { IO.println("caught"); }
+                        }
+                    }
+                }
+                """));
+
+        Program.Result graded =
+                new Program(folder).run("grade", "half", "other", "--labs", "pack", "--fail-under", "100");
+
+        assertEquals(0, graded.exitCode(), graded.out() + graded.err());
     }
 
     @Test

@@ -59,7 +59,8 @@ public final class SourceRoles {
         // The other sources of a contest package are wrong solutions and validators, not starter code.
         boolean isContest = description.one(Field.CASES).isPresent()
                 && solutionFolder
-                        .filter(folder -> folder.endsWith("submissions/accepted"))
+                        .filter(folder -> folder.endsWith("submissions/accepted")
+                                || !description.all(Field.VALIDATOR_FLAGS).isEmpty())
                         .isPresent();
         List<JavaFile> all = isContest ? List.of() : project.sources(apart);
         List<JavaFile> further = notDeclaredIn(all, project.otherSourceSets());

@@ -1,5 +1,8 @@
 package dev.assay.grader.importer.cases;
 
+import dev.assay.grader.importer.description.Field;
+import dev.assay.grader.importer.description.ProjectDescription;
+import dev.assay.grader.importer.description.Setting;
 import dev.assay.grader.importer.files.FileTree;
 import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.importer.files.ProjectFiles;
@@ -34,11 +37,15 @@ import java.util.stream.Stream;
 public final class CaseFiles {
     private static final Pattern CASE_FILE = Pattern.compile("(?is)(.+)\\.(in|args|out|ans|expected)");
     private static final Pattern HIDDEN_FOLDER = Pattern.compile("(?is)(.*/)?(secret|hidden)/.*");
+    private static final Pattern ROLE_FOLDER =
+            Pattern.compile("(?i)(?<=^|/)(in|inputs?|args|out|ans|answers?|expected|(expected[-_]?)?outputs?)/");
     private static final Pattern NOT_PORTABLE = Pattern.compile("[\\\\:*?\"<>|\\p{Cntrl}]");
     private static final Pattern ARGUMENT = Pattern.compile("(?:\"[^\"]*\"|[^\\s\"]++)++");
     private static final Pattern NUMBER = Pattern.compile("\\d+");
+    private static final String EXPECTED = "out|ans|expected";
     private static final int PADDED_DIGITS = 20;
 
+    private final ProjectDescription description;
     private final Path folder;
     private final List<Case> cases = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
@@ -52,11 +59,17 @@ public final class CaseFiles {
     /**
      * One case. All paths start in the folder of the cases, and have slashes.
      *
-     * @param name the path of its files without the extension
+     * @param name the path of its files without the extension, and without folders such as input and output
      * @param texts the contents of its files by path, with line feeds and without a byte order mark
+     * @param ofPackage the comparison that its contest package asks for
      */
     record Case(
-            String name, Optional<String> input, String expected, List<String> arguments, Map<String, String> texts) {
+            String name,
+            Optional<String> input,
+            String expected,
+            List<String> arguments,
+            Map<String, String> texts,
+            Optional<CaseComparison> ofPackage) {
         /** Empty at the top. */
         String folder() {
             return name.substring(0, Math.max(0, name.lastIndexOf('/')));
@@ -67,24 +80,36 @@ public final class CaseFiles {
         }
     }
 
-    /** Reads a folder. Throws {@link InvalidLab} if it has no cases, or lists the files that cannot be used. */
-    public CaseFiles(Path folder) throws IOException {
-        this.folder = folder;
+    /** Reads a project's cases. Throws {@link InvalidLab} if it has no cases, or lists the files that cannot be used. */
+    public CaseFiles(ProjectDescription description) throws IOException {
+        if (!description.all(Field.UNSUPPORTED).isEmpty()) {
+            throw new InvalidLab(List.of("Assay cannot grade this package as a contest would, because it needs:\n"
+                    + Notes.lines(description.all(Field.UNSUPPORTED)).indent(2)
+                    + "Write JUnit tests instead. To accept only the expected output, with equal points for all cases, delete"
+                    + " `unsupported` from the project's description, and import from that."));
+        }
+        this.description = description;
+        folder = description.one(Field.CASES).orElseThrow().folder();
+        List<String> excluded = description.all(Field.NOT_CASES);
         list();
         SortedMap<String, List<String>> byName =
                 new TreeMap<>(Comparator.comparing(CaseFiles::padded).thenComparing(Comparator.naturalOrder()));
         for (String path : files.keySet()) {
             Matcher file = CASE_FILE.matcher(path);
-            if (file.matches()) {
+            if (file.matches() && excluded.stream().noneMatch(one -> isWithin(path, one))) {
                 byName.computeIfAbsent(file.group(1), _ -> new ArrayList<>()).add(path);
             }
         }
         if (byName.isEmpty()) {
             throw new InvalidLab(List.of(
-                    "%s has no cases. Save each expected output as NAME.out, NAME.ans or NAME.expected, and its input as NAME.in."
-                            .formatted(folder)));
+                    "%s has no cases. Save each expected output as NAME.out, NAME.ans or NAME.expected, and its input as NAME.in.%s"
+                            .formatted(
+                                    folder,
+                                    unused().isEmpty() ? "" : " These files were not used: " + Notes.list(unused()))));
         }
         requireSmall(byName.values().stream().flatMap(List::stream).toList());
+        Set<String> stems = Set.copyOf(byName.keySet());
+        joinFolders(byName);
         Map<String, String> byLowerCase = new HashMap<>();
         for (Map.Entry<String, List<String>> one : byName.entrySet()) {
             String path = one.getValue().getFirst();
@@ -107,13 +132,51 @@ public final class CaseFiles {
         }
         for (Map.Entry<String, Path> file : files.entrySet()) {
             String path = file.getKey();
-            boolean isOfCase =
-                    byName.containsKey(path.replaceFirst("(?i)(\\.(in|args|out|ans|expected))?\\.[^./]*$", ""))
-                            || CASE_FILE.matcher(path).matches();
+            boolean isOfCase = stems.contains(path.replaceFirst("(?i)(\\.(in|args|out|ans|expected))?\\.[^./]*$", ""))
+                    || CASE_FILE.matcher(path).matches();
             if (!path.endsWith(".java") && (isOfCase || isInHiddenFolder(path))) {
                 owned.add(file.getValue().toRealPath());
             }
         }
+    }
+
+    /** If an input has no output beside it, joins files such as input/a.in and output/a.out. */
+    private static void joinFolders(SortedMap<String, List<String>> byName) {
+        if (byName.values().stream()
+                .noneMatch(paths -> withExtension(paths, EXPECTED).isEmpty())) {
+            return;
+        }
+        new TreeMap<>(byName).forEach((name, paths) -> {
+            String joined = ROLE_FOLDER.matcher(name).replaceAll("");
+            if (!joined.equals(name)
+                    && (withExtension(paths, "in").isEmpty()
+                            || withExtension(paths, EXPECTED).isEmpty())) {
+                byName.remove(name);
+                byName.computeIfAbsent(joined, _ -> new ArrayList<>()).addAll(paths);
+            }
+        });
+    }
+
+    private static boolean isWithin(String path, String outer) {
+        return outer.equals(".") || (path + "/").startsWith(outer + "/");
+    }
+
+    /** The last value of a field that applies to a case. */
+    private Optional<String> setting(Field<Setting> field, String name) {
+        return description.all(field).reversed().stream()
+                .filter(one -> isWithin(name, one.name()))
+                .map(Setting::value)
+                .findFirst();
+    }
+
+    /** The files that are in no case, apart from code and settings. Those named like a part of a case come first. */
+    List<String> unused() {
+        Set<String> used = new HashSet<>();
+        cases.forEach(one -> used.addAll(one.texts().keySet()));
+        return files.keySet().stream()
+                .filter(path -> !used.contains(path) && !path.matches("(?s).*\\.(java|class|yaml)"))
+                .sorted(Comparator.comparing(path -> !CASE_FILE.matcher(path).lookingAt()))
+                .toList();
     }
 
     /** The cases by name, where 2 comes before 10. */
@@ -186,21 +249,21 @@ public final class CaseFiles {
         Map<String, Long> sizes = new HashMap<>();
         paths.forEach(path -> sizes.put(path, files.get(path).toFile().length()));
         long bytes = sizes.values().stream().mapToLong(size -> size).sum();
-        if (bytes > JUnitBuild.MAX_RESOURCE_BYTES) {
+        if (bytes > JUnitBuild.MAX_CASE_BYTES) {
             List<String> largest = paths.stream()
                     .sorted(Comparator.comparingLong(path -> -sizes.get(path)))
                     .map(path -> "%s (%d KB)".formatted(path, sizes.get(path) >> 10))
                     .toList();
             throw new InvalidLab(List.of(
                     "The cases in %s take %d KB, but a lab's files may take %d KB. Remove or shorten the largest: %s"
-                            .formatted(folder, bytes >> 10, JUnitBuild.MAX_RESOURCE_BYTES >> 10, Notes.list(largest))));
+                            .formatted(folder, bytes >> 10, JUnitBuild.MAX_CASE_BYTES >> 10, Notes.list(largest))));
         }
     }
 
     private void add(String name, List<String> paths) throws IOException {
         List<String> inputs = withExtension(paths, "in");
         List<String> arguments = withExtension(paths, "args");
-        List<String> expected = withExtension(paths, "out|ans|expected");
+        List<String> expected = withExtension(paths, EXPECTED);
         for (List<String> same : List.of(inputs, arguments, expected)) {
             if (same.size() > 1) {
                 problem(same.getFirst(), "and %s are the same part of one case. Remove one.".formatted(same.get(1)));
@@ -211,6 +274,11 @@ public final class CaseFiles {
             problem(paths.getFirst(), "has no expected output. Add %s.out, or remove the file.".formatted(name));
             return;
         }
+        if (inputs.isEmpty() && files.containsKey(name + ".in.txt")) {
+            problem(
+                    name + ".in.txt",
+                    "would not be used, so its case would have no input. Rename it to %s.in.".formatted(name));
+        }
         Map<String, String> texts = new TreeMap<>();
         for (String path : paths) {
             texts.put(path, text(path));
@@ -219,8 +287,11 @@ public final class CaseFiles {
                 name,
                 inputs.stream().findFirst(),
                 expected.getFirst(),
-                arguments.isEmpty() ? List.of() : arguments(arguments.getFirst(), texts.get(arguments.getFirst())),
-                texts));
+                arguments.isEmpty()
+                        ? arguments(name, setting(Field.CASE_ARGUMENTS, name).orElse(""))
+                        : arguments(arguments.getFirst(), texts.get(arguments.getFirst())),
+                texts,
+                setting(Field.VALIDATOR_FLAGS, name).map(CaseComparison::ofFlags)));
     }
 
     private static List<String> withExtension(List<String> paths, String extensions) {

@@ -13,9 +13,6 @@ import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.pack.JUnitSources;
 import dev.assay.grader.pack.JUnitSources.Source;
 import dev.assay.grader.pack.JUnitSources.Tests;
-import java.io.IOException;
-import java.io.InputStream;
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,7 +29,7 @@ import java.util.stream.Stream;
 public final class CaseTests {
     private static final String FOLDER = JUnitSources.CASES;
 
-    private static final List<String> HELPERS = List.of("ConsoleCase", "OutputComparison", "CaseProcess");
+    private static final int MAX_LISTED_FILES = 100;
     private static final Pattern TEST_CLASS = Pattern.compile("cases\\.\\w*Cases(Hidden)?Test");
     private static final Pattern SEGMENT_START = Pattern.compile("(?<=^|/)[a-z]");
 
@@ -40,11 +37,11 @@ public final class CaseTests {
     private final String mainClass;
     private final List<Case> publicCases = new ArrayList<>();
     private final List<Case> hiddenCases = new ArrayList<>();
-    private final List<Source> helpers = new ArrayList<>();
+    private final List<String> unused;
 
     /** Throws {@link InvalidLab} if the class to run is unclear, or an update might publish a hidden case. */
-    public CaseTests(CaseFiles files, ProjectDescription description, EarlierImport earlier, List<Source> solution)
-            throws IOException {
+    public CaseTests(CaseFiles files, ProjectDescription description, EarlierImport earlier, List<Source> solution) {
+        unused = files.unused();
         options = description.one(Field.CASES).orElseThrow();
         mainClass = mainClass(JavaFile.of(solution));
         Globs hidden = new Globs("--hidden", description.all(Field.HIDDEN));
@@ -73,21 +70,11 @@ public final class CaseTests {
                     "The lab has hidden cases, and these new ones would become public: %s. Repeat the --hidden option, or add --public."
                             .formatted(Notes.list(added))));
         }
-        for (String helper : HELPERS) {
-            try (InputStream in = CaseTests.class.getResourceAsStream(helper + ".java.template")) {
-                helpers.add(source(helper, new String(in.readAllBytes(), StandardCharsets.UTF_8)));
-            }
-        }
     }
 
     /** Whether a binary name is that of a generated test class. */
     public static boolean isTestClass(String name) {
         return TEST_CLASS.matcher(name).matches();
-    }
-
-    /** Whether a path is that of the helper which runs only outside Assay. */
-    public static boolean runsOutsideAssay(String path) {
-        return path.equals(FOLDER + "CaseProcess.java");
     }
 
     private String mainClass(List<JavaFile> solution) {
@@ -117,12 +104,11 @@ public final class CaseTests {
         return runnable.getFirst();
     }
 
-    /** The lab with the tests of the cases, their helpers and their files. */
+    /** The lab with the tests of the cases and their files. */
     public JUnitSources addTo(JUnitSources lab) {
-        Tests own = withoutCases(lab.publicTests());
-        Tests open = new Tests(
-                Stream.concat(own.sources().stream(), helpers.stream()).toList(), own.resources());
-        return lab.with(with(open, publicCases, false), with(withoutCases(lab.hiddenTests()), hiddenCases, true))
+        return lab.with(
+                        with(withoutCases(lab.publicTests()), publicCases, false),
+                        with(withoutCases(lab.hiddenTests()), hiddenCases, true))
                 .with(lab.libraries(), lab.setup().with(lab.setup().project().allowingExit()));
     }
 
@@ -132,20 +118,38 @@ public final class CaseTests {
     }
 
     /** What the instructor should check. */
-    public String summary() {
-        return "%s and %s run %s. Output is compared with --compare %s%s%s."
+    public List<String> notes() {
+        List<Case> all =
+                Stream.concat(publicCases.stream(), hiddenCases.stream()).toList();
+        List<String> notes = new ArrayList<>();
+        notes.add("%s and %s run %s. Output is compared with %s."
                 .formatted(
                         Wording.count(publicCases.size(), "public case"),
                         Wording.count(hiddenCases.size(), "hidden case"),
                         mainClass,
-                        options.mode().word(),
-                        options.ignoresCase() ? " --ignore-case" : "",
-                        options.tolerance().isPresent()
-                                ? " --tolerance "
-                                        + BigDecimal.valueOf(options.tolerance().getAsDouble())
-                                                .stripTrailingZeros()
-                                                .toPlainString()
-                                : "");
+                        all.stream()
+                                .map(one -> comparison(one).text())
+                                .distinct()
+                                .collect(Collectors.joining(", or "))));
+        all.stream()
+                .flatMap(one -> one.ofPackage().stream())
+                .filter(asked -> !asked.equals(asked.with(options)))
+                .findFirst()
+                .ifPresent(asked -> notes.add(
+                        "Warning: your options override problem.yaml and the package's validator flags, which ask for %s. Omit the options to follow the package."
+                                .formatted(asked.text())));
+        if (!unused.isEmpty()) {
+            notes.add("Not used as a case (%s): %s%s"
+                    .formatted(
+                            Wording.count(unused.size(), "file"),
+                            unused.stream().limit(MAX_LISTED_FILES).collect(Collectors.joining(", ")),
+                            unused.size() > MAX_LISTED_FILES ? ", ..." : ""));
+        }
+        return notes;
+    }
+
+    private CaseComparison comparison(Case one) {
+        return one.ofPackage().orElse(CaseComparison.DEFAULT).with(options);
     }
 
     private Tests withoutCases(Tests tests) {
@@ -155,8 +159,6 @@ public final class CaseTests {
                 .forEach(path -> resources.remove(FOLDER + path));
         return new Tests(
                 tests.sources().stream()
-                        .filter(source ->
-                                helpers.stream().noneMatch(one -> one.path().equals(source.path())))
                         .filter(source ->
                                 !isTestClass(source.path().replace(".java", "").replace('/', '.')))
                         .toList(),
@@ -169,49 +171,51 @@ public final class CaseTests {
         Map<String, StringBuilder> methods = new LinkedHashMap<>();
         for (Case one : cases) {
             one.texts().forEach((path, text) -> resources.put(FOLDER + path, text.getBytes(StandardCharsets.UTF_8)));
-            methods.computeIfAbsent(one.folder(), _ -> new StringBuilder()).append(method(one));
+            methods.computeIfAbsent(one.folder(), _ -> new StringBuilder())
+                    .append(method(one, comparison(cases.getFirst())));
         }
         methods.forEach((folder, text) -> {
             String name = classPrefix(folder) + (isHidden ? "CasesHiddenTest" : "CasesTest");
             sources.add(source(name, """
             package cases;
 
+            import dev.assay.cases.ConsoleProgram;
+            import dev.assay.cases.OutputComparison;
             import org.junit.jupiter.api.DisplayName;
             import org.junit.jupiter.api.Test;
 
             /** Written by `assay new-lab --cases`. Each test names its input file, expected output and arguments. */
             @DisplayName(%s)
             class %s {
-                private final ConsoleCase program =
-                        new ConsoleCase(%s, new OutputComparison(%s, %s, %s), "src/%s/resources/cases/");
+                private final ConsoleProgram program =
+                        new ConsoleProgram(getClass(), %s, %s, "src/%s/resources/cases/");
             %s}
             """.formatted(
                             literal(folder.isEmpty() ? "Cases" : folder),
                             name,
                             literal(mainClass),
-                            literal(options.mode().word()),
-                            options.ignoresCase(),
-                            options.tolerance().isPresent()
-                                    ? String.valueOf(options.tolerance().getAsDouble())
-                                    : "null",
+                            comparison(cases.getFirst()).source(),
                             isHidden ? "hidden" : "test",
                             text)));
         });
         return new Tests(sources, resources);
     }
 
-    private static String method(Case one) {
+    private String method(Case one, CaseComparison usual) {
         String files = one.input().map(CaseTests::literal).orElse("null") + ", " + literal(one.expected());
         return """
 
                 @Test
                 @DisplayName(%s)
-                void case_%s() throws Throwable {
-                    program.check(%s);
+                void case_%s() throws Exception {
+                    program%s.check(%s);
                 }
             """.formatted(
                         literal(one.title()),
                         identifier(one.title(), one.title().matches("[A-Za-z0-9-]+")),
+                        comparison(one).equals(usual)
+                                ? ""
+                                : ".with(%s)".formatted(comparison(one).source()),
                         files
                                 + one.arguments().stream()
                                         .map(word -> ", " + literal(word))

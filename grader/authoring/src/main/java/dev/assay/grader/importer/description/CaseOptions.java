@@ -16,6 +16,8 @@ public record CaseOptions(
         Path folder, Optional<String> mainClass, Mode mode, boolean ignoresCase, OptionalDouble tolerance) {
     /** Which differences in white space are ignored. */
     public enum Mode {
+        /** As a contest package says, and otherwise {@code LINES}. */
+        DEFAULT,
         LINES,
         TOKENS,
         EXACT;

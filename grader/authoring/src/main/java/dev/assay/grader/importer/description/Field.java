@@ -35,6 +35,19 @@ public record Field<T>(String name, Class<T> type) {
     public static final Field<String> SUPPLIED = new Field<>("supplied", String.class);
     public static final Field<Surefire> SELECTION = new Field<>("selection", Surefire.class);
     public static final Field<CaseOptions> CASES = new Field<>("cases", CaseOptions.class);
+
+    /** A contest package's flags for comparing output, by the name of a case or its folder; "." for all cases. */
+    public static final Field<Setting> VALIDATOR_FLAGS = new Field<>("validatorFlags", Setting.class);
+
+    /** Arguments as in a file NAME.args, by the same names. */
+    public static final Field<Setting> CASE_ARGUMENTS = new Field<>("caseArguments", Setting.class);
+
+    /** Files and folders that only look like cases, by their paths from the folder of the cases. */
+    public static final Field<String> NOT_CASES = new Field<>("notCases", String.class);
+
+    /** What a contest package needs that Assay cannot do. Any value stops the import. */
+    public static final Field<String> UNSUPPORTED = new Field<>("unsupported", String.class);
+
     public static final Field<Coordinates> DEPENDENCIES = new Field<>("dependencies", Coordinates.class);
 
     /** Bills of materials, and parents outside the project. Only their versions are used. */

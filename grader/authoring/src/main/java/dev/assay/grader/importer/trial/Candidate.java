@@ -11,7 +11,6 @@ import dev.assay.grader.examine.ExaminationProgress;
 import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.importer.assemble.LibraryAccess;
 import dev.assay.grader.importer.assemble.TestList;
-import dev.assay.grader.importer.cases.CaseTests;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
@@ -146,9 +145,6 @@ public final class Candidate {
         refusals.forEach(refusal -> obstacles.add("%s%s. Use instead: %s."
                 .formatted(place(refusal.file(), refusal.line()), refusal.message(), refusal.instead())));
         linker.unsupportedPlaces(classes).forEach(found -> {
-            if (CaseTests.runsOutsideAssay(found.file())) {
-                return;
-            }
             obstacles.add(place(found.file(), found.line()) + found.message());
             unsupported.putIfAbsent(found.message(), obstacles.getLast());
         });

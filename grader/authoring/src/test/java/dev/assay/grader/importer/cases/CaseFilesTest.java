@@ -47,7 +47,7 @@ class CaseFilesTest {
         Files.writeString(root.resolve("2.args"), "-n \"two words\" \"\" x=\"a b\"\r\n");
         Files.writeString(root.resolve("2.in"), "\uFEFF1\r\n2");
 
-        List<CaseFiles.Case> cases = new CaseFiles(root).cases();
+        List<CaseFiles.Case> cases = read().cases();
 
         assertEquals(
                 List.of("2", "10", "more/a.b"),
@@ -63,6 +63,8 @@ class CaseFilesTest {
         "a.in b.out, a.in has no expected output. Add a.out",
         "a.args b.out, a.args has no expected output",
         "a.out a.ans, a.ans and a.out are the same part of one case",
+        "a.in.txt a.out, Rename it to a.in",
+        "input/a.in output/b.out, a.in has no expected output",
         "a.in A.out, only in upper and lower case"
     })
     void anIncompleteOrAmbiguousCaseIsRefused(String files, String message) throws IOException {
@@ -84,8 +86,8 @@ class CaseFilesTest {
         assertRefused("double quote that is not closed");
         Files.writeString(root.resolve("a.args"), "one\ntwo");
         assertRefused("has several lines");
-        Files.write(root.resolve("a.in"), new byte[JUnitBuild.MAX_RESOURCE_BYTES]);
-        assertRefused("shorten the largest: a.in (8192 KB)");
+        Files.write(root.resolve("a.in"), new byte[JUnitBuild.MAX_CASE_BYTES]);
+        assertRefused("shorten the largest: a.in (65536 KB)");
     }
 
     @Test
@@ -147,11 +149,75 @@ class CaseFilesTest {
                                 """).mainClasses());
     }
 
-    private JUnitSources lab(String folder, Optional<Path> solution, List<String> hidden, EarlierImport earlier)
+    @Test
+    void inputAndOutputFoldersAreJoinedAndOtherFilesAreListed() throws IOException {
+        write(
+                "input/a.in",
+                "output/a.out",
+                "output/b.out",
+                "secret/in/a.in",
+                "secret/expected/a.out",
+                "c.in.txt",
+                "a.md");
+
+        assertEquals(
+                List.of("a input/a.in", "b -", "secret/a secret/in/a.in"),
+                read().cases().stream()
+                        .map(one -> one.name() + " " + one.input().orElse("-"))
+                        .toList());
+        assertEquals(List.of("c.in.txt", "a.md"), read().unused());
+    }
+
+    @Test
+    void aContestPackageSetsComparisonsAndArguments() throws IOException {
+        write("data/sample/1.ans", "data/sample/1.out", "data/invalid_input/1.in", "data/valid_output/1.ans");
+        write("data/secret/g/1.ans", "data/secret/g/2.in", "data/secret/g/2.ans");
+        program("problem.yaml", "type: [pass-fail]\nvalidator_flags: float_absolute_tolerance 1e-2 # rounded");
+        program("data/secret/test_group.yaml", "output_validator_args: [case_sensitive]\nargs: [x]");
+        program("data/secret/g/2.yaml", "args: [010, no, two words]");
+
+        assertEquals(
+                List.of(
+                        "sample/1 [] new OutputComparison(\"tokens\", true).within(0.01, 0.0)",
+                        "secret/g/1 [x] new OutputComparison(\"tokens\", false).within(0.01, 0.0)",
+                        "secret/g/2 [010, no, two words] new OutputComparison(\"tokens\", false).within(0.01, 0.0)"),
+                read().cases().stream()
+                        .map(one -> one.name() + " " + one.arguments() + " "
+                                + one.ofPackage().orElseThrow().source())
+                        .toList());
+        assertEquals(List.of("invalid_input/1.in", "sample/1.out", "valid_output/1.ans"), read().unused());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "problem.yaml, validation: custom, its own output validator",
+        "problem.yaml, 'type: [pass-fail, interactive]', type: pass-fail interactive",
+        "problem.yaml, type: scoring, type: scoring",
+        "problem.yaml, problem_format_version: 2099-01, does not know",
+        "problem.yaml, validator_flags: fuzzy, fuzzy is not a flag",
+        "problem.yaml, validator_flags: float_tolerance, needs a number",
+        "problem.yaml, validator_flags: float_tolerance 1 space_change_sensitive, cannot combine",
+        "problem.yaml, name: [, Correct its YAML",
+        "output_validator/check.py, pass, its own output validator",
+        "include/java/Judge.java, class Judge {}, added to each submission",
+        "data/secret/1.files/table.txt, 1, input files"
+    })
+    void aContestPackageThatCannotBeHonoredIsRefused(String file, String text, String message) throws IOException {
+        write("data/secret/1.in", "data/secret/1.ans");
+        program("problem.yaml", "");
+        program(file, text);
+        assertRefused(message);
+    }
+
+    private CaseFiles read() throws IOException {
+        return new CaseFiles(describe("", Optional.empty(), List.of()));
+    }
+
+    private ProjectDescription describe(String folder, Optional<Path> solution, List<String> hidden)
             throws IOException {
         CaseOptions cases = new CaseOptions(
-                root.resolve(folder), Optional.empty(), CaseOptions.Mode.LINES, false, OptionalDouble.empty());
-        ProjectDescription description = ProjectReader.read(new ImportOptions(
+                root.resolve(folder), Optional.empty(), CaseOptions.Mode.DEFAULT, false, OptionalDouble.empty());
+        return ProjectReader.read(new ImportOptions(
                 root,
                 solution,
                 Optional.empty(),
@@ -165,8 +231,13 @@ class CaseFilesTest {
                 List.of(),
                 Optional.empty(),
                 Optional.of(cases)));
+    }
+
+    private JUnitSources lab(String folder, Optional<Path> solution, List<String> hidden, EarlierImport earlier)
+            throws IOException {
+        ProjectDescription description = describe(folder, solution, hidden);
         ProjectFiles project = new ProjectFiles(description);
-        CaseFiles files = new CaseFiles(cases.folder());
+        CaseFiles files = new CaseFiles(description);
         files.removeFrom(project);
         JUnitSources found = new SourceRoles(description, project, Surefire.ALL, earlier, new ArrayList<>()).sources();
         return new CaseTests(files, description, earlier, found.reference())
@@ -175,8 +246,7 @@ class CaseFilesTest {
     }
 
     private void assertRefused(String message) {
-        String refusal =
-                assertThrows(InvalidLab.class, () -> new CaseFiles(root)).getMessage();
+        String refusal = assertThrows(InvalidLab.class, this::read).getMessage();
         assertTrue(refusal.contains(message), refusal);
     }
 

@@ -118,7 +118,7 @@ final class ProjectOptions {
             description = "How the cases compare output. `lines`, the default, ignores white space at the end of a line"
                     + " and blank lines at the end. `tokens` treats all runs of white space alike. `exact` ignores"
                     + " only the kind of line ending.")
-    private String compare = CaseOptions.Mode.LINES.word();
+    private String compare = CaseOptions.Mode.DEFAULT.word();
 
     @Option(names = "--ignore-case", description = "Let the cases treat upper and lower case alike.")
     private boolean ignoresCase;
