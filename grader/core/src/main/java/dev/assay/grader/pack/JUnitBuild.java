@@ -55,7 +55,7 @@ public record JUnitBuild(
     /** Resources are sent to the test process with each submission. */
     public static final int MAX_RESOURCE_BYTES = 8 << 20;
 
-    /** The same limit in a lab with input and output cases. */
+    /** The limit on all resources, including input and output cases. */
     public static final int MAX_CASE_BYTES = 64 << 20;
 
     /**
@@ -110,7 +110,10 @@ public record JUnitBuild(
             open = open.with(forOpen);
             hidden = hidden.with(new TestJar(forHiddenOnly, forAll.sources(), forAll.resources()));
             TestJar all = open.with(hidden);
-            requireSmall(all.resources(), sources.setup().project().allowsExit() ? MAX_CASE_BYTES : MAX_RESOURCE_BYTES);
+            Map<String, byte[]> withoutCases = new TreeMap<>(all.resources());
+            withoutCases.keySet().removeIf(path -> path.startsWith(JUnitSources.CASES));
+            requireSmall(withoutCases, MAX_RESOURCE_BYTES);
+            requireSmall(all.resources(), MAX_CASE_BYTES);
             TestJar contract = new TestJar(
                     new TreeMap<>(),
                     byPath(sources.given()),

@@ -74,6 +74,9 @@ public final class Fuel {
     private static int checks;
     /** Null until the first sample of the steps. */
     private static CallWatch watch;
+    /** Null if only the budget limits memory. */
+    private static HeapLimit heapLimit;
+
     private static long spentAtTrip;
     private static long spentBefore;
     private static Exhausted tripped;
@@ -253,8 +256,15 @@ public final class Fuel {
     /** A fresh memory budget alone: what student code held so far has been dropped (a new schedule begins). */
     public static void refillMemory(long bytes) {
         byteBudget = bytes;
+        heapLimit = null;
         BYTES.restart(bytes);
         holdBytes(bytes);
+    }
+
+    /** Until the next refill, treats a heap above this limit as full. */
+    public static void limitHeap(HeapLimit limit) {
+        heapLimit = limit;
+        holdBytes(bytesLeft + bytesHeld);
     }
 
     /** How many steps have been spent since the last {@link #refill}. */
@@ -464,7 +474,7 @@ public final class Fuel {
                 watch.charged(steps, depth, checks);
             }
         }
-        if ((steps | bytes) < 0) {
+        if ((steps | bytes) < 0 || (heapLimit != null && !isPaused && heapLimit.isExceeded(allocated()))) {
             throw trip(steps < 0 ? OUT_OF_FUEL : OUT_OF_MEMORY);
         }
         holdSteps(steps);
@@ -483,7 +493,8 @@ public final class Fuel {
     }
 
     private static void holdBytes(long remaining) {
-        bytesHeld = isPaused ? 0 : BYTES.nextPoint();
+        long atHeapCheck = heapLimit == null ? 0 : byteBudget - heapLimit.nextCheckBytes;
+        bytesHeld = isPaused ? 0 : Math.max(BYTES.nextPoint(), atHeapCheck);
         bytesLeft = remaining - bytesHeld;
     }
 

@@ -11,6 +11,7 @@ import dev.assay.exam.timeouts.TimeLimits;
 import dev.assay.simulator.fuel.Chance;
 import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.HeapLimit;
 import dev.assay.simulator.fuel.junit.CoverageProbes;
 import dev.assay.simulator.fuel.junit.RunningTest;
 import dev.assay.simulator.text.PrintLog;
@@ -117,6 +118,12 @@ public final class JUnitTests {
         return folder.isPresent() ? UNMETERED : Math.max(Fuel.DEFAULT_BYTES, ownBytes);
     }
 
+    private long orderBytes() {
+        return order.submission().values().stream()
+                .mapToLong(entry -> entry.length)
+                .sum();
+    }
+
     private static long bytesFor(long fuel) {
         return BYTES_PER_INSTRUCTION * Math.min(fuel, UNMETERED / BYTES_PER_INSTRUCTION);
     }
@@ -159,6 +166,9 @@ public final class JUnitTests {
         JUnitListener listener = new JUnitListener(
                 test, new JUnitVerdicts(bytes, order.submission().keySet()), extraFuel / 2, () -> {
                     Fuel.refill(fuel, bytes);
+                    if (bytes > minBytes(test)) {
+                        Fuel.limitHeap(new HeapLimit(minBytes(test), Fuel.DEFAULT_BYTES + orderBytes()));
+                    }
                     Chance.restart(seed);
                 });
         listener.onDecided = onDecided;
