@@ -60,7 +60,12 @@ public final class SourceRoles {
         boolean isContest = description.one(Field.CASES).isPresent()
                 && solutionFolder
                         .filter(folder -> folder.endsWith("submissions/accepted")
-                                || !description.all(Field.VALIDATOR_FLAGS).isEmpty())
+                                || (!description.all(Field.VALIDATOR_FLAGS).isEmpty()
+                                        && description
+                                                .one(Field.CASES)
+                                                .orElseThrow()
+                                                .folder()
+                                                .startsWith(project.root().resolve("data"))))
                         .isPresent();
         List<JavaFile> all = isContest ? List.of() : project.sources(apart);
         List<JavaFile> further = notDeclaredIn(all, project.otherSourceSets());

@@ -161,12 +161,13 @@ public final class CaseFiles {
         return outer.equals(".") || (path + "/").startsWith(outer + "/");
     }
 
-    /** The last value of a field that applies to a case. */
+    /** The most specific value of a field that applies to a case. */
     private Optional<String> setting(Field<Setting> field, String name) {
-        return description.all(field).reversed().stream()
+        return description.all(field).stream()
                 .filter(one -> isWithin(name, one.name()))
-                .map(Setting::value)
-                .findFirst();
+                .max(Comparator.comparingInt(
+                        one -> one.name().equals(".") ? 0 : one.name().length()))
+                .map(Setting::value);
     }
 
     /** The files that are in no case, apart from code and settings. Those named like a part of a case come first. */

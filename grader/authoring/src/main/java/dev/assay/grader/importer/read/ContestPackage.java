@@ -72,7 +72,6 @@ final class ContestPackage {
         if (problem.get("limits") != null) {
             found.add(Field.IGNORED, "the limits in problem.yaml (cases get instruction budgets)");
         }
-        found.add(Field.VALIDATOR_FLAGS, new Setting(".", text(problem, "validator_flags")));
         require(
                 "problem_format_version",
                 "legacy(-icpc)?|(2023-07|2025-09)(-draft)?",
@@ -89,6 +88,7 @@ final class ContestPackage {
             refuse(top.resolve("include").resolve(language), "files that are added to each submission");
         }
         readGroup(data);
+        found.from(PROBLEM).add(Field.VALIDATOR_FLAGS, new Setting(".", text(problem, "validator_flags")));
         return found.build();
     }
 
@@ -106,10 +106,8 @@ final class ContestPackage {
         }
     }
 
-    /** Adds a folder's settings before those of its contents, which override them. */
+    /** Adds a folder's settings after those of its contents, because the first value of a name counts. */
     private void readGroup(Path folder) throws IOException {
-        readSettings(folder.resolve("testdata.yaml"), folder);
-        readSettings(folder.resolve("test_group.yaml"), folder);
         List<Path> children = children(folder);
         boolean hasFixedFolders = folder.equals(data) && children.stream().anyMatch(ContestPackage::isJudged);
         for (Path child : children) {
@@ -131,6 +129,8 @@ final class ContestPackage {
                 readSettings(folder.resolve(stem + ".yaml"), folder.resolve(stem));
             }
         }
+        readSettings(folder.resolve("test_group.yaml"), folder);
+        readSettings(folder.resolve("testdata.yaml"), folder);
     }
 
     private static boolean isJudged(Path folder) {

@@ -60,6 +60,10 @@ record DescriptionFormat(Path root) {
                 texts(Field.SUPPLIED),
                 one(Field.SELECTION, DescriptionFormat::selection, selection -> selection),
                 one(Field.CASES, this::cases, this::casesJson),
+                settings(Field.VALIDATOR_FLAGS, _ -> true),
+                settings(Field.CASE_ARGUMENTS, _ -> true),
+                texts(Field.NOT_CASES),
+                texts(Field.UNSUPPORTED),
                 list(Field.DEPENDENCIES, DescriptionFormat::dependency, DescriptionFormat::dependencyJson),
                 list(Field.PLATFORMS, DescriptionFormat::coordinates, Coordinates::toString),
                 list(
@@ -221,7 +225,7 @@ record DescriptionFormat(Path root) {
         CaseOptions.Mode mode = json.get("compare")
                 .optional()
                 .map(word -> word.oneOf(CaseOptions.Mode.values(), CaseOptions.Mode::word))
-                .orElse(CaseOptions.Mode.LINES);
+                .orElse(CaseOptions.Mode.DEFAULT);
         return new CaseOptions(
                 folder(json.get("folder")),
                 text(json, "main"),
