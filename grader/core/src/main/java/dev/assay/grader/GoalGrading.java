@@ -8,6 +8,7 @@ import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.lab.Goal;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.score.CoverageScope;
 import dev.assay.grader.score.GoalResult;
 import dev.assay.grader.score.GoalScorer;
 import dev.assay.grader.studenttests.StudentTestRuns;
@@ -32,7 +33,7 @@ record GoalGrading(List<GoalResult> results, List<Diagnostic> warnings) {
         LabManifest manifest = lab.manifest();
         GoalScorer scorer = new GoalScorer(
                 runs.run(lab, tests, program, Set.copyOf(manifest.bugs()), manifest.measuresCoverage()),
-                manifest.setup().supplied());
+                CoverageScope.of(lab, program));
         return new GoalGrading(
                 manifest.goals().stream()
                         .map(goal -> withheld(goal, scorer.score(goal), review))

@@ -26,6 +26,7 @@ import dev.assay.grader.importer.review.ImportReview;
 import dev.assay.grader.importer.review.KnownLimits;
 import dev.assay.grader.importer.trial.Candidate;
 import dev.assay.grader.importer.trial.Comparison;
+import dev.assay.grader.importer.trial.ModelTests;
 import dev.assay.grader.importer.trial.PlainResults;
 import dev.assay.grader.importer.trial.ProjectCopy;
 import dev.assay.grader.importer.trial.ReferenceRun;
@@ -41,6 +42,7 @@ import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.JUnitSettings;
 import dev.assay.grader.lab.JUnitSetup;
+import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.LabManifest.Test;
 import dev.assay.grader.pack.JUnitBuild;
@@ -250,6 +252,12 @@ public final class ProjectImport {
         if (lab.sources.isAllSupplied() && manifest.goals().isEmpty()) {
             manifest = lab.tests.updated(forTestingCourse(manifest), measured.classes());
         }
+        if (lab.sources.isAllSupplied()) {
+            new ModelTests(program, compiler, examiner)
+                    .requireAccepted(
+                            new Lab(manifest, lab.lab.folder()),
+                            cases.map(tests -> tests.removeFrom(lab.sources)).orElse(lab.sources));
+        }
         requireHiddenTestsKept(start, manifest);
         notes.addAll(limits);
         notes.addAll(causes);
@@ -271,7 +279,7 @@ public final class ProjectImport {
         int points = lab.tests().stream().mapToInt(Test::points).sum();
         notes.add(
                 ("The whole solution is supplied, so students write only tests. Your tests have no points, and the goal %s"
-                                + " has them for branch coverage. Edit studentTests in lab.json (docs/reference/student-tests.md).")
+                                + " has them for branch coverage. Edit studentTests in lab.json (docs/how-to/student-tests.md).")
                         .formatted(id));
         return lab.withTests(
                         lab.tests().stream().map(test -> test.withPoints(0)).toList())

@@ -6,6 +6,7 @@ import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.lab.Goal;
 import dev.assay.grader.lab.Lab;
+import dev.assay.grader.score.CoverageScope;
 import dev.assay.grader.score.GoalResult;
 import dev.assay.grader.score.GoalScorer;
 import dev.assay.grader.studenttests.StudentTestRuns;
@@ -70,6 +71,6 @@ record GoalCheck(Lab lab, StudentTestRuns runs, Compiled.Classes reference, Veri
                         reference,
                         Set.copyOf(lab.manifest().bugs()),
                         lab.manifest().measuresCoverage()),
-                lab.manifest().setup().supplied());
+                CoverageScope.of(lab, reference));
     }
 }

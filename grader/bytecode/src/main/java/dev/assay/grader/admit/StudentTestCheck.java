@@ -179,7 +179,7 @@ public final class StudentTestCheck {
             if (!findings.isFatal()) {
                 trapped.put(
                         ClassNameForms.internal(name),
-                        traps.keepingDeclarations().write(writer, false));
+                        TestParameters.guarded(traps.keepingDeclarations().write(writer, false), writer));
             }
         });
         return findings.isFatal()

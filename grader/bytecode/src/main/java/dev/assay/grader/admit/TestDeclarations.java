@@ -20,7 +20,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -29,15 +28,6 @@ import java.util.stream.Stream;
  * loses its annotations instead, and its method or the constructors of its class become traps.
  */
 final class TestDeclarations {
-    private static final String METHOD_SOURCE = "Lorg/junit/jupiter/params/provider/MethodSource;";
-
-    /** JUnit passes a string to any constructor that takes one, which in a PrintStream or a Formatter opens a file. */
-    private static final Pattern PARAMETER_TYPE = Pattern.compile("java\\.lang\\.(Object|String|CharSequence|Number"
-            + "|Boolean|Character|Byte|Short|Integer|Long|Float|Double|Comparable|Iterable|Runnable)"
-            + "|java\\.util\\.(Collection|List|Set|Map|Queue|Deque|Optional|Comparator|function\\.\\w+)"
-            + "|java\\.math\\.Big\\w+|java\\.time\\.(Duration|Instant|Local\\w+|DayOfWeek|Month)"
-            + "|org\\.junit\\.jupiter\\.api\\.(TestInfo|RepetitionInfo|function\\.\\w+)");
-
     private final VisibleClasses world;
     private final AllowList allowed;
     private final Set<String> testClasses;
@@ -45,6 +35,8 @@ final class TestDeclarations {
 
     /** The names of all methods that a test class inherits from outside the tests. */
     private final Set<String> inheritedNames = new HashSet<>();
+
+    private final Set<String> inheritedFields = new HashSet<>();
 
     /** Prepares for the classes with these binary names. */
     TestDeclarations(VisibleClasses world, AllowList allowed, Set<String> testClasses, RefusalCollector findings) {
@@ -58,6 +50,7 @@ final class TestDeclarations {
             world.shape(next.pop()).ifPresent(type -> {
                 if (!testClasses.contains(type.name())) {
                     type.methods().keySet().forEach(key -> inheritedNames.add(key.substring(0, key.indexOf('('))));
+                    inheritedFields.addAll(type.fields().keySet());
                 }
                 Stream.concat(type.superclass().stream(), type.interfaces().stream())
                         .filter(seen::add)
@@ -137,17 +130,11 @@ final class TestDeclarations {
 
     private Stream<Problem> problems(MethodModel method) {
         String name = method.methodName().stringValue();
-        // An annotation of the student's own can stand for @ParameterizedTest.
-        boolean mayConvert =
-                annotations(method).map(one -> nameOf(one.classSymbol())).anyMatch(one -> !one.startsWith("java."));
-        Stream<Problem> ofParameters = method.methodTypeSymbol().parameterList().stream()
-                .flatMap(type -> ClassNameForms.classOf(type).stream())
-                .filter(type -> mayConvert
-                        && world.origin(type) != VisibleClasses.Origin.STUDENT
-                        && !PARAMETER_TYPE.matcher(type).matches())
+        Stream<Problem> ofParameters = new TestParameters(world, allowed)
+                .refusedIn(method)
                 .map(type -> new Problem(
                         "a test may not have a parameter of type " + ClassNameForms.shown(type),
-                        "a number, a string, a collection or one of your own classes"));
+                        "a number, a string, a List, a Class<? extends Exception> or one of your own classes"));
         Stream<Problem> onParameters = method.findAttribute(Attributes.runtimeVisibleParameterAnnotations()).stream()
                 .flatMap(all -> all.parameterAnnotations().stream())
                 .flatMap(List::stream)
@@ -160,7 +147,11 @@ final class TestDeclarations {
         return annotations(element).flatMap(one -> problem(one, method).stream());
     }
 
-    private static Stream<Annotation> annotations(AttributedElement element) {
+    static boolean namesFactory(Annotation annotation) {
+        return annotation.className().stringValue().matches("Lorg/junit/jupiter/params/provider/(Method|Field)Source;");
+    }
+
+    static Stream<Annotation> annotations(AttributedElement element) {
         return element.findAttribute(Attributes.runtimeVisibleAnnotations()).stream()
                 .flatMap(all -> all.annotations().stream());
     }
@@ -177,18 +168,20 @@ final class TestDeclarations {
                             .formatted(ClassNameForms.shown(nameOf(annotation.classSymbol()))),
                     "plain or parameterized tests, without extensions and files"));
         }
-        if (annotation.className().equalsString(METHOD_SOURCE)) {
+        if (namesFactory(annotation)) {
             Stream<String> factories = values.isEmpty()
                     ? Stream.of("")
                     : values.stream().map(value -> ((AnnotationValue.OfString) value).stringValue());
+            Set<String> inherited =
+                    annotation.classSymbol().displayName().equals("FieldSource") ? inheritedFields : inheritedNames;
             return factories
                     .map(factory -> factory.isBlank() ? method : factory)
-                    .filter(factory -> method.isEmpty() || !isOwnFactory(factory))
+                    .filter(factory -> method.isEmpty() || !isOwnFactory(factory, inherited))
                     .findFirst()
                     .map(factory -> new Problem(
-                            "@MethodSource may not name \"%s\": it can name only methods of your tests"
-                                    .formatted(factory),
-                            "a static method of the test class, with a name that no inherited method has"));
+                            "@%s may not name \"%s\": it can name only members of your tests"
+                                    .formatted(annotation.classSymbol().displayName(), factory),
+                            "a static member of the test class, with a name that no inherited member has"));
         }
         return values.stream()
                 .flatMap(value -> switch (value) {
@@ -204,12 +197,12 @@ final class TestDeclarations {
                 .findFirst();
     }
 
-    private boolean isOwnFactory(String factory) {
+    private boolean isOwnFactory(String factory, Set<String> inherited) {
         int hash = factory.indexOf('#');
         String name = factory.substring(hash + 1).replaceFirst("\\(\\)$", "");
         return (hash < 0 || testClasses.contains(factory.substring(0, hash)))
                 && name.chars().allMatch(c -> Character.isLetterOrDigit(c) || c == '_')
-                && !inheritedNames.contains(name);
+                && !inherited.contains(name);
     }
 
     private boolean isListed(ClassDesc type) {

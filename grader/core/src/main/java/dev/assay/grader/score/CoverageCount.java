@@ -1,12 +1,12 @@
 package dev.assay.grader.score;
 
-import dev.assay.grader.lab.CodeName;
 import dev.assay.grader.lab.Goal;
 import dev.assay.grader.score.Scorecard.MissedLine;
 import dev.assay.grader.studenttests.TestFindings.ClassCoverage;
 import dev.assay.grader.studenttests.TestFindings.Line;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -20,15 +20,11 @@ import java.util.stream.Collectors;
 record CoverageCount(boolean countsBranches, int covered, int total, List<MissedLine> missed) {
     private static final int MAX_LISTED_LINES = 20;
 
-    /** @param supplied the paths of the course's files, which count only if the goal names them or there are no others */
-    static CoverageCount of(Goal.Coverage goal, List<ClassCoverage> classes, List<String> supplied) {
-        boolean isAllSupplied = classes.stream().allMatch(type -> supplied.contains(type.file()));
+    static CoverageCount of(Goal.Coverage goal, List<ClassCoverage> classes, CoverageScope scope) {
+        Set<String> measured = scope.measuredBy(goal);
         SortedMap<String, SortedMap<Integer, Line>> files = new TreeMap<>();
         for (ClassCoverage type : classes) {
-            boolean isMeasured = goal.in().isEmpty()
-                    ? isAllSupplied || !supplied.contains(type.file())
-                    : goal.in().stream().anyMatch(name -> includes(name, type.name()));
-            if (isMeasured) {
+            if (measured.contains(type.name())) {
                 SortedMap<Integer, Line> lines = files.computeIfAbsent(type.file(), _ -> new TreeMap<>());
                 type.lines().forEach(line -> lines.merge(line.number(), line, CoverageCount::merged));
             }
@@ -47,11 +43,6 @@ record CoverageCount(boolean countsBranches, int covered, int total, List<Missed
                 ? new CoverageCount(
                         true, all.stream().mapToInt(Line::coveredBranches).sum(), branches, missed)
                 : new CoverageCount(false, all.size() - missed.size(), all.size(), missed);
-    }
-
-    private static boolean includes(CodeName name, String binaryName) {
-        int nested = binaryName.lastIndexOf('$');
-        return name.isOf(binaryName) || (nested > 0 && includes(name, binaryName.substring(0, nested)));
     }
 
     /** A nested class can share a line with its outer class. As in JaCoCo's reports, the line counts once. */

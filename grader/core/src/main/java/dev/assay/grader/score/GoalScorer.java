@@ -18,11 +18,9 @@ import java.util.function.Function;
 /**
  * Awards the points of goals, and explains them. The statement of a bug goal has only counts and the names of the
  * student's own tests, because anything else that a run on a solution produces could reveal that solution.
- *
- * @param supplied the paths of the files that the course supplies
  */
-public record GoalScorer(TestFindings findings, List<String> supplied) {
-    private static final int MAX_LISTED = 5;
+public record GoalScorer(TestFindings findings, CoverageScope scope) {
+    private static final int MAX_ERRORS = 5;
     private static final int MAX_TEXT_CHARS = 200;
     private static final int MAX_WARNINGS = 50;
 
@@ -31,7 +29,10 @@ public record GoalScorer(TestFindings findings, List<String> supplied) {
         Report report = new Report(goal);
         if (!findings.errors().isEmpty()) {
             report.add("Your tests could not be run:");
-            report.addSome(findings.errors(), GoalScorer::describe, GoalScorer::describe);
+            findings.errors().stream().limit(MAX_ERRORS).forEach(error -> report.add(describe(error)));
+            if (findings.errors().size() > MAX_ERRORS) {
+                report.add("and %d more".formatted(findings.errors().size() - MAX_ERRORS));
+            }
             return report.result(0, 1, List.of());
         }
         if (findings.tests().stream().allMatch(test -> test.notRun().isPresent())) {
@@ -87,12 +88,15 @@ public record GoalScorer(TestFindings findings, List<String> supplied) {
     }
 
     private GoalResult coverage(Goal goal, Goal.Coverage coverage, Report report) {
-        CoverageCount count = CoverageCount.of(coverage, findings.coverage().orElseThrow(), supplied);
+        CoverageCount count = CoverageCount.of(coverage, findings.coverage().orElseThrow(), scope);
         if (count.total() == 0) {
             report.add("The classes that this goal measures have no code yet.");
             return report.result(0, 1, List.of());
         }
         report.add(count.describe(goal.atLeast()));
+        if (count.covered() > 0 && 100L * count.covered() < (long) goal.atLeast() * count.total()) {
+            report.add("A line or branch can also count as missed if an exception interrupts it.");
+        }
         boolean isForfeited = addInvalid(goal, report, Test::onProgram, "your program");
         addNotRun(report, false);
         return report.result(
@@ -107,15 +111,24 @@ public record GoalScorer(TestFindings findings, List<String> supplied) {
         if (invalid.isEmpty()) {
             return false;
         }
-        Function<Test, String> name = test -> "%s fails on %s".formatted(text(test.name()), subject);
-        // The cause is left out of the statement too: a test could choose it to pass on what it has seen of a solution.
-        report.addSome(
-                invalid,
-                test -> name.apply(test) + ".",
-                test -> name.apply(test) + ": "
-                        + text(failure.apply(test).orElseThrow().message()));
+        boolean hasValidCases = false;
+        for (Test test : invalid) {
+            Failure why = failure.apply(test).orElseThrow();
+            hasValidCases |= why.validCases() > 0;
+            String fails = "%s fails on %s%s"
+                    .formatted(
+                            text(test.name()),
+                            subject,
+                            why.validCases() > 0
+                                    ? " (%s passed)".formatted(Wording.count(why.validCases(), "other case"))
+                                    : "");
+            // The statement omits the cause too: a test could choose it to pass on what it has seen of a solution.
+            report.add(fails + ".", fails + ": " + text(why.message()));
+        }
         if (goal.isStrict()) {
             report.addFirst("This goal earns no points until all of your tests pass on %s.".formatted(subject));
+        } else if (hasValidCases) {
+            report.add("Only the tests and cases that pass count.");
         } else {
             report.add(invalid.size() == 1 ? "That test does not count." : "These tests do not count.");
         }
@@ -163,8 +176,12 @@ public record GoalScorer(TestFindings findings, List<String> supplied) {
         }
 
         void add(String line) {
-            statement.add(line);
-            message.add(line);
+            add(line, line);
+        }
+
+        void add(String brief, String detailed) {
+            statement.add(brief);
+            message.add(detailed);
         }
 
         void addFirst(String line) {
@@ -174,16 +191,6 @@ public record GoalScorer(TestFindings findings, List<String> supplied) {
 
         void addDetail(String line) {
             message.add(line);
-        }
-
-        <T> void addSome(List<T> items, Function<T, String> brief, Function<T, String> detailed) {
-            items.stream().limit(MAX_LISTED).forEach(item -> {
-                statement.add(brief.apply(item));
-                message.add(detailed.apply(item));
-            });
-            if (items.size() > MAX_LISTED) {
-                add("and %d more".formatted(items.size() - MAX_LISTED));
-            }
         }
 
         GoalResult result(long reached, long needed, List<Scorecard.MissedLine> missed) {

@@ -17,6 +17,8 @@ import org.jacoco.core.data.ExecutionDataStore;
 import org.jacoco.core.instr.Instrumenter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /** Measures one program with JaCoCo. No other class uses JaCoCo, which only packages with coverage goals contain. */
 final class JacocoCoverage {
@@ -39,9 +41,10 @@ final class JacocoCoverage {
 
     /** Adds probes to the program's classes, given by internal name, whose forbidden calls are traps by now. */
     Map<String, byte[]> instrument(Map<String, byte[]> classes) {
-        instrumented.putAll(classes);
+        ThrowingCalls calls = new ThrowingCalls(program.bytes().values());
+        classes.forEach((name, bytes) -> instrumented.put(name, calls.marked(bytes)));
         Instrumenter instrumenter = new Instrumenter(this::loadProbes);
-        Map<String, byte[]> probed = new TreeMap<>(classes);
+        Map<String, byte[]> probed = new TreeMap<>(instrumented);
         probed.replaceAll((name, bytes) -> {
             try {
                 return instrumenter.instrument(bytes, name);
@@ -67,12 +70,15 @@ final class JacocoCoverage {
     /** The coverage of each class that has code, by tests that have reached these probes. */
     List<TestFindings.ClassCoverage> coverage(BitSet reached) {
         ExecutionDataStore executed = new ExecutionDataStore();
-        probesById.forEach((id, probes) -> {
+        probesById.values().forEach(probes -> {
             boolean[] hits = new boolean[probes.count()];
             for (int i = 0; i < hits.length; i++) {
                 hits[i] = reached.get(probes.first() + i);
             }
-            executed.put(new ExecutionData(id, probes.name(), hits));
+            // JaCoCo finds a class's data by the checksum of the bytes that it analyzes.
+            for (IClassCoverage type : analyze(new ExecutionDataStore(), instrumented.get(probes.name()))) {
+                executed.put(new ExecutionData(type.getId(), probes.name(), hits));
+            }
         });
         List<TestFindings.ClassCoverage> classes = new ArrayList<>();
         instrumented.forEach((internal, trapped) -> {
@@ -107,11 +113,26 @@ final class JacocoCoverage {
         return lines;
     }
 
+    /** JaCoCo skips code with an annotation such as {@code Generated}. Only the course's files may use that. */
+    private byte[] unfiltered(byte[] classFile) {
+        ClassNode type = ClassTrees.read(classFile);
+        if (program.isGiven(type.name.replace('/', '.'))) {
+            return classFile;
+        }
+        type.visibleAnnotations = null;
+        type.invisibleAnnotations = null;
+        for (MethodNode method : type.methods) {
+            method.visibleAnnotations = null;
+            method.invisibleAnnotations = null;
+        }
+        return ClassTrees.write(type);
+    }
+
     /** The result is empty for a synthetic class. */
-    private static List<IClassCoverage> analyze(ExecutionDataStore executed, byte[] classFile) {
+    private List<IClassCoverage> analyze(ExecutionDataStore executed, byte[] classFile) {
         List<IClassCoverage> found = new ArrayList<>();
         try {
-            new Analyzer(executed, found::add).analyzeClass(classFile, "a class of the program");
+            new Analyzer(executed, found::add).analyzeClass(unfiltered(classFile), "a class of the program");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

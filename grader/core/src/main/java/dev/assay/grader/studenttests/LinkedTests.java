@@ -1,6 +1,5 @@
 package dev.assay.grader.studenttests;
 
-import dev.assay.grader.admit.Admission;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Outcome;
@@ -17,17 +16,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.function.Function;
 
 /**
  * A student's tests together with one program, ready to run.
  *
+ * @param classes the entries for the test process
  * @param blocked the methods that have a forbidden declaration, as {@code pkg.Type#name}
  * @param examiner runs a request in a test process
  */
 record LinkedTests(
         Lab lab,
-        Admission.Admitted admitted,
+        SortedMap<String, byte[]> classes,
         Set<String> blocked,
         Function<ExaminationRequest, ExaminationResult> examiner) {
     /** The rule of a test that has reached a trap. */
@@ -44,7 +45,7 @@ record LinkedTests(
     /**
      * Runs all tests, and returns why some have not passed.
      *
-     * @param reached gets the coverage probes that the others have reached
+     * @param reached gets the coverage probes that the passing tests and cases have reached
      */
     Map<TestMethod, Failure> failures(List<TestMethod> tests, BitSet reached) throws Trouble {
         Map<TestMethod, Failure> failures = new HashMap<>();
@@ -56,10 +57,15 @@ record LinkedTests(
         List<Outcome> outcomes = waiting.isEmpty() ? List.of() : run(waiting, false);
         for (int i = 0; i < outcomes.size(); i++) {
             Outcome outcome = outcomes.get(i);
-            if (outcome.hasPassed()) {
-                reached.or(outcome.observations().probes());
-            } else {
-                failures.put(waiting.get(i), failure(outcome));
+            reached.or(outcome.observations().probes());
+            if (!outcome.hasPassed()) {
+                Failure first = failure(outcome);
+                failures.put(
+                        waiting.get(i),
+                        new Failure(
+                                first.cause(),
+                                first.message(),
+                                outcome.observations().passedCases()));
             }
         }
         return failures;
@@ -97,8 +103,7 @@ record LinkedTests(
                             : List.of(),
                     test.method()));
         }
-        return switch (examiner.apply(
-                ExaminationRequest.of(lab, admitted.classes()).withTests(entries))) {
+        return switch (examiner.apply(ExaminationRequest.of(lab, classes).withTests(entries))) {
             case ExaminationResult.Outcomes all -> all.outcomes();
             case ExaminationResult.Trouble trouble -> throw new Trouble(trouble.message());
         };

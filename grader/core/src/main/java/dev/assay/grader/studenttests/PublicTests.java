@@ -4,16 +4,19 @@ import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.junit.TestJar;
 import dev.assay.grader.junit.TestMethod;
 import dev.assay.grader.junit.TestMethods;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/** Recognizes the lab's public tests among a student's, whatever their comments and white space. */
+/** Recognizes the lab's public test files among a student's, whatever their comments and white space. */
 final class PublicTests {
     /** Comments, literals, words and single characters. Possessive, so that a long literal needs no deep stack. */
     private static final Pattern TOKEN = Pattern.compile(
@@ -23,22 +26,45 @@ final class PublicTests {
 
     private final TestJar jar;
     private final Map<List<String>, String> pathsByTokens = new HashMap<>();
-    private final Map<String, Set<List<String>>> methods = new HashMap<>();
 
     PublicTests(TestJar jar) {
         this.jar = jar;
-        jar.sources().forEach((path, text) -> {
-            List<String> tokens = tokens(text);
-            pathsByTokens.put(tokens, path);
-            methods(tokens)
-                    .forEach((name, texts) ->
-                            methods.computeIfAbsent(name, _ -> new HashSet<>()).addAll(texts));
-        });
+        jar.sources().forEach((path, text) -> pathsByTokens.put(tokens(text), path));
     }
 
-    /** Whether a source is an unchanged copy of a public one. */
-    boolean isCopy(SourceFile source) {
-        return pathsByTokens.containsKey(tokens(source.text()));
+    /**
+     * The sources that are copies of public ones and use no public source that the student has changed. A superclass or
+     * a factory of cases in another file changes what a test does.
+     */
+    List<SourceFile> unchangedAmong(List<SourceFile> sources) {
+        Set<String> publicNames =
+                jar.sources().keySet().stream().map(PublicTests::className).collect(Collectors.toSet());
+        Map<SourceFile, String> copies = new LinkedHashMap<>();
+        Deque<SourceFile> changed = new ArrayDeque<>();
+        for (SourceFile source : sources) {
+            List<String> tokens = tokens(source.text());
+            if (pathsByTokens.containsKey(tokens)) {
+                copies.put(source, String.join(" ", tokens));
+            } else if (publicNames.contains(className(source.path()))) {
+                changed.add(source);
+            }
+        }
+        while (!changed.isEmpty()) {
+            // This searches the text, because @MethodSource names a class in a string.
+            Pattern use = Pattern.compile(
+                    "(?U)\\b" + Pattern.quote(className(changed.pop().path())) + "\\b");
+            for (SourceFile copy : List.copyOf(copies.keySet())) {
+                if (use.matcher(copies.get(copy)).find()) {
+                    copies.remove(copy);
+                    changed.add(copy);
+                }
+            }
+        }
+        return List.copyOf(copies.keySet());
+    }
+
+    private static String className(String path) {
+        return path.replaceAll(".*/|\\.java$", "");
     }
 
     /** The tests in such a copy. */
@@ -49,64 +75,6 @@ final class PublicTests {
                         .filter(name -> jar.sourceOf(name).equals(path))
                         .toList(),
                 jar.classes());
-    }
-
-    /** Whether a test is a public one that its source, given by {@link #methods(SourceFile)}, repeats or inherits. */
-    boolean contains(TestMethod test, Map<String, Set<List<String>>> declared) {
-        return methods.containsKey(test.name())
-                && methods.get(test.name()).containsAll(declared.getOrDefault(test.name(), Set.of()));
-    }
-
-    /** The tokens of each method that has a body, from its name to its closing brace, by that name. */
-    static Map<String, Set<List<String>>> methods(SourceFile source) {
-        return methods(tokens(source.text()));
-    }
-
-    private static Map<String, Set<List<String>>> methods(List<String> tokens) {
-        Map<String, Set<List<String>>> found = new HashMap<>();
-        for (int name = 1; name + 1 < tokens.size(); name++) {
-            // A test returns nothing, or the stream or collection of a test factory.
-            if (Set.of("void", ">").contains(tokens.get(name - 1))
-                    && tokens.get(name + 1).equals("(")) {
-                int open = end(tokens, name + 1, "(", ")");
-                while (open < tokens.size() && !Set.of("{", ";", ")").contains(tokens.get(open))) {
-                    open++;
-                }
-                if (open < tokens.size() && tokens.get(open).equals("{")) {
-                    int end = end(tokens, open, "{", "}");
-                    found.computeIfAbsent(tokens.get(name), _ -> new HashSet<>())
-                            .add(tokens.subList(start(tokens, name), end));
-                }
-            }
-        }
-        return found;
-    }
-
-    /** A parameterized test starts with its cases, which are part of what it tests. */
-    private static int start(List<String> tokens, int name) {
-        if (name + 2 < tokens.size() && tokens.get(name + 2).equals(")")) {
-            return name;
-        }
-        int start = name;
-        for (int depth = 0; start > 0; start--) {
-            String before = tokens.get(start - 1);
-            if (depth == 0 && Set.of("{", "}", ";").contains(before)) {
-                break;
-            }
-            depth += before.equals(")") ? 1 : before.equals("(") ? -1 : 0;
-        }
-        return start;
-    }
-
-    /** The index after the bracket that closes the one at {@code open}. */
-    private static int end(List<String> tokens, int open, String left, String right) {
-        int at = open;
-        int depth = 0;
-        do {
-            depth += tokens.get(at).equals(left) ? 1 : tokens.get(at).equals(right) ? -1 : 0;
-            at++;
-        } while (depth > 0 && at < tokens.size());
-        return at;
     }
 
     private static List<String> tokens(String text) {

@@ -1,5 +1,6 @@
 package dev.assay.grader.studenttests;
 
+import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.grader.admit.Admission;
 import dev.assay.grader.admit.AdmissionCheck;
 import dev.assay.grader.admit.ClassDeclarations;
@@ -137,9 +138,13 @@ public final class StudentTestRuns {
         private List<SourceFile> ownSources = List.of();
         private Compiled.Classes compiled = new Compiled.Classes(new TreeMap<>(), Map.of(), List.of());
 
+        /** The program's classes that the tests were compiled against. */
+        private SortedMap<String, byte[]> declarations;
+
         Run(Lab lab, Compiled.Classes program, Set<String> bugs) throws Trouble {
             this.lab = lab;
             this.program = program;
+            this.declarations = program.bytes();
             this.bugs = new TreeSet<>(bugs);
             this.versions = bugs.isEmpty() ? new SolutionVersions(new TreeMap<>()) : SolutionVersions.of(lab);
             this.check = new StudentTestCheck(lab, installation, compiler);
@@ -156,7 +161,7 @@ public final class StudentTestRuns {
             List<TestMethod> tests = submitted.keySet().stream()
                     .filter(test -> submitted.get(test).isEmpty())
                     .toList();
-            StudentTestCheck.Checked checked = checked(program.bytes());
+            StudentTestCheck.Checked checked = checked(compiled, program.bytes());
             Optional<List<ClassCoverage>> coverage =
                     measuresCoverage ? Optional.of(coverage(checked, tests)) : Optional.empty();
             Map<String, String> caught = new HashMap<>();
@@ -186,8 +191,9 @@ public final class StudentTestRuns {
         private void compile(List<SourceFile> sources) throws Unusable {
             PublicTests published = new PublicTests(countsPublicTests ? TestJar.EMPTY : TestJar.read(lab.publicJar()));
             Map<String, SourceFile> own = new TreeMap<>();
+            List<SourceFile> unchanged = published.unchangedAmong(sources);
             for (SourceFile source : sources) {
-                if (published.isCopy(source)) {
+                if (unchanged.contains(source)) {
                     published.in(source).forEach(test -> submitted.put(test, Optional.of(NotRun.PUBLIC)));
                 } else {
                     own.put(source.path(), source);
@@ -206,7 +212,6 @@ public final class StudentTestRuns {
             };
             Map<String, byte[]> classes = new TreeMap<>();
             compiled.bytes().forEach((name, bytes) -> classes.put(name.replace('.', '/'), bytes));
-            Map<String, Map<String, Set<List<String>>>> methodsByPath = new HashMap<>();
             Map<String, Boolean> orderedByPath = new HashMap<>();
             int count = 0;
             for (TestMethod test : TestMethods.withEachOverload(classes)) {
@@ -217,9 +222,6 @@ public final class StudentTestRuns {
                 Optional<NotRun> notRun = Optional.empty();
                 if (test.isDisabled()) {
                     notRun = Optional.of(NotRun.DISABLED);
-                } else if (published.contains(
-                        test, methodsByPath.computeIfAbsent(source.path(), _ -> PublicTests.methods(source)))) {
-                    notRun = Optional.of(NotRun.PUBLIC);
                 } else if (++count > MAX_TESTS) {
                     notRun = Optional.of(NotRun.OVER_LIMIT);
                 }
@@ -242,26 +244,33 @@ public final class StudentTestRuns {
             SortedMap<String, byte[]> known = new TreeMap<>(program.bytes());
             known.putAll(versions.classes().get(SolutionVersions.REFERENCE));
             known.keySet().removeAll(compiled.bytes().keySet());
-            if (!(check.compile(ownSources, new Compiled.Classes(known, Map.of(), List.of()))
-                            instanceof Compiled.Classes fitted)
-                    || fitted.bytes().entrySet().stream()
-                            .allMatch(one -> Arrays.equals(
-                                    one.getValue(), compiled.bytes().get(one.getKey())))) {
+            Compiled.Classes fitted = recompiled(known);
+            if (fitted.bytes().entrySet().stream()
+                    .allMatch(one ->
+                            Arrays.equals(one.getValue(), compiled.bytes().get(one.getKey())))) {
                 return false;
             }
             compiled = fitted;
+            declarations = known;
             checks.clear();
             return true;
+        }
+
+        /** The tests compiled against other classes, or as they are if that fails. */
+        private Compiled.Classes recompiled(SortedMap<String, byte[]> known) {
+            return check.compile(ownSources, new Compiled.Classes(known, Map.of(), List.of()))
+                            instanceof Compiled.Classes fitted
+                    ? fitted
+                    : compiled;
         }
 
         private List<ClassCoverage> coverage(StudentTestCheck.Checked checked, List<TestMethod> tests)
                 throws Trouble, Unusable {
             JacocoCoverage jacoco = new JacocoCoverage(program);
+            SortedMap<String, byte[]> classes = new TreeMap<>(link(checked, program, jacoco::instrument));
+            classes.put(ExaminationOrder.MEASURES_COVERAGE, new byte[0]);
             LinkedTests linked = new LinkedTests(
-                    lab,
-                    link(checked, program, jacoco::instrument),
-                    checked.blocked(),
-                    request -> examiner.examine(request, ExaminationProgress.NONE));
+                    lab, classes, checked.blocked(), request -> examiner.examine(request, ExaminationProgress.NONE));
             BitSet reached = new BitSet();
             onProgram.putAll(linked.failures(tests, reached));
             return jacoco.coverage(reached);
@@ -291,12 +300,15 @@ public final class StudentTestRuns {
         }
 
         private LinkedTests onSolution(String version, long fuelPerTest) throws Trouble, Unusable {
-            Compiled.Classes solution =
-                    versions.program(version, compiled.bytes().keySet());
+            Compiled.Classes tests = InlinedConstants.replaced(
+                            declarations, versions.classes().get(version))
+                    .map(this::recompiled)
+                    .orElse(compiled);
+            Compiled.Classes solution = versions.program(version, tests.bytes().keySet());
             // A class that only the student has stays known, so that the linker reports it as missing.
             Map<String, byte[]> known = new HashMap<>(program.bytes());
             known.putAll(solution.bytes());
-            StudentTestCheck.Checked checked = checked(known);
+            StudentTestCheck.Checked checked = checked(tests, known);
             return new LinkedTests(
                     lab,
                     link(checked, solution, UnaryOperator.identity()),
@@ -304,22 +316,23 @@ public final class StudentTestRuns {
                     request -> examiner.examineOnSolution(request, fuelPerTest));
         }
 
-        private StudentTestCheck.Checked checked(Map<String, byte[]> classes) throws Unusable {
+        /** Declarations include the values of constants, so they determine how the tests were compiled. */
+        private StudentTestCheck.Checked checked(Compiled.Classes tests, Map<String, byte[]> classes) throws Unusable {
             StudentTestCheck.Checked checked =
-                    checks.computeIfAbsent(new ClassDeclarations(classes), known -> check.check(compiled, known));
+                    checks.computeIfAbsent(new ClassDeclarations(classes), known -> check.check(tests, known));
             if (checked.isRefused()) {
                 throw Unusable.refusing(checked.refusals());
             }
             return checked;
         }
 
-        private Admission.Admitted link(
+        private SortedMap<String, byte[]> link(
                 StudentTestCheck.Checked tests,
                 Compiled.Classes classes,
                 UnaryOperator<Map<String, byte[]>> instrumentation)
                 throws Trouble, Unusable {
             return switch (check.link(tests, classes, instrumentation)) {
-                case Admission.Admitted admitted -> admitted;
+                case Admission.Admitted admitted -> admitted.classes();
                 case Admission.Refused(List<Refusal> refusals)
                 when refusals.stream()
                         .allMatch(one ->

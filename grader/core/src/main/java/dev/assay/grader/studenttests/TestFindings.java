@@ -53,7 +53,7 @@ public record TestFindings(
     public enum NotRun {
         /** It has {@code @Disabled} or {@code @Ignore}. */
         DISABLED,
-        /** It is one of the lab's public tests, unchanged. */
+        /** It is in an unchanged file of the lab's public tests. */
         PUBLIC,
         /** It comes after the first {@link StudentTestRuns#MAX_TESTS} tests. */
         OVER_LIMIT
@@ -63,8 +63,14 @@ public record TestFindings(
      * Why a test did not pass.
      *
      * @param message printable text; on a correct solution, it can contain values that the solution returned
+     * @param validCases how many of its cases count for coverage although others fail; always 0 on a solution
      */
-    public record Failure(Cause cause, String message) {}
+    public record Failure(Cause cause, String message, int validCases) {
+        /** The failure of a whole test. */
+        public Failure(Cause cause, String message) {
+            this(cause, message, 0);
+        }
+    }
 
     /** The kinds of failure. */
     public enum Cause {

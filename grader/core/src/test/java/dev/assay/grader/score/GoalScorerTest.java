@@ -14,11 +14,26 @@ import dev.assay.grader.studenttests.TestFindings.Line;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class GoalScorerTest {
     private static final Goal.Bugs BUGS = new Goal.Bugs(List.of("Loses", "Wraps", "Leaks"));
+    private static final Map<String, List<String>> USES = Map.of(
+            "d.Deque",
+            List.of("d.Helper", "d.Given", "java.lang.Object"),
+            "d.Deque$1",
+            List.of(),
+            "d.Helper",
+            List.of("d.Deque"),
+            "d.Given",
+            List.of(),
+            "Main",
+            List.of("d.Deque"),
+            "decoy.Deque",
+            List.of());
     private static final GoalScorer SCORER = new GoalScorer(
             new TestFindings(
                     List.of(),
@@ -39,7 +54,7 @@ class GoalScorerTest {
                             new ClassCoverage(
                                     "d.Deque$1", "d/Deque.java", List.of(line(3, false), new Line(9, true, 4, 4))),
                             new ClassCoverage("d.Given", "d/Given.java", List.of(line(1, true), line(2, false)))))),
-            List.of("d/Given.java"));
+            new CoverageScope(Set.of("d.Deque"), Set.of("d.Given"), USES));
 
     private static Line line(int number, boolean isCovered) {
         return new Line(number, isCovered, 0, 0);
@@ -92,10 +107,41 @@ class GoalScorerTest {
     @Test
     void coverageCountsNestedClassesAndSharedLinesOnceAndLeavesOutSuppliedFiles() {
         assertEquals(
-                "2 of 3 lines (66%); 67% needed. Missed: d/Deque.java:4",
+                "2 of 3 lines (66%); 67% needed. Missed: d/Deque.java:4\n"
+                        + "A line or branch can also count as missed if an exception interrupts it.",
                 score(coverage(false), 67, false, false).outcome().message());
         assertEquals(0, score(coverage(false), 67, false, false).points());
         assertEquals(9_25, score(coverage(true, "Deque"), 90, true, false).points());
+    }
+
+    @Test
+    void anAddedClassIsMeasuredOnlyIfTheStudentsMeasuredCodeUsesIt() {
+        Set<String> used = Set.of("d.Deque", "d.Deque$1", "d.Helper");
+        assertEquals(used, SCORER.scope().measuredBy(coverage(true)));
+        assertEquals(used, SCORER.scope().measuredBy(coverage(true, "Deque")));
+        assertEquals(
+                Set.of("d.Deque", "d.Deque$1", "d.Given"),
+                new CoverageScope(Set.of(), Set.of("d.Deque", "d.Given"), USES).measuredBy(coverage(true)));
+    }
+
+    @Test
+    void everyInvalidTestIsNamed() {
+        List<TestFindings.Test> tests = IntStream.range(0, 200)
+                .mapToObj(i -> new TestFindings.Test(
+                        "T.t" + i,
+                        Optional.empty(),
+                        Optional.of(new Failure(Cause.FAILED, "why")),
+                        Optional.empty(),
+                        false))
+                .toList();
+        GoalResult result = new GoalScorer(
+                        new TestFindings(List.of(), tests, List.of(), Map.of(), Optional.empty()), SCORER.scope())
+                .score(new Goal("T1", BUGS, 1, false, false, "", "", "A", 100));
+
+        for (TestFindings.Test test : tests) {
+            assertTrue(result.outcome().statement().contains(test.name() + " fails on a correct solution."));
+            assertTrue(result.outcome().message().contains(test.name() + " fails on a correct solution: why"));
+        }
     }
 
     @Test

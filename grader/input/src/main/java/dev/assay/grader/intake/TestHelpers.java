@@ -1,6 +1,7 @@
 package dev.assay.grader.intake;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
@@ -15,10 +16,11 @@ import java.util.stream.Collectors;
 /** Finds the helpers of a student's tests in a submission without Maven's folders, where they lie among the program. */
 final class TestHelpers {
     private static final Pattern WORD = Pattern.compile("\\p{javaJavaIdentifierPart}+");
+    private static final Pattern PARENT = Pattern.compile("\\b(?:extends|implements)\\s++(" + WORD.pattern() + ")");
 
     private TestHelpers() {}
 
-    /** The files, with those moved to the tests that the tests name and the lab's classes do not, even indirectly. */
+    /** The files, with the helpers and subclasses of tests moved to the tests, unless the lab's classes use them. */
     static List<SourceFile> separated(List<SourceFile> files, Set<String> labClasses) {
         Map<String, SourceOutline> outlines = new HashMap<>();
         files.forEach(file -> outlines.put(file.path(), SourceOutline.of(file.path(), file.text())));
@@ -28,7 +30,27 @@ final class TestHelpers {
         List<SourceFile> ofLab = program.stream()
                 .filter(file -> !Collections.disjoint(outlines.get(file.path()).qualifiedTypes(), labClasses))
                 .toList();
-        Set<String> helpers = named(byIsTest.get(true), program, outlines);
+        List<SourceFile> tests = new ArrayList<>(byIsTest.get(true));
+        Set<String> helpers = new HashSet<>();
+        // A class that only inherits its tests does not import JUnit.
+        Map<String, Set<String>> parents = new HashMap<>();
+        program.forEach(file -> parents.put(
+                file.path(),
+                PARENT.matcher(file.text())
+                        .results()
+                        .map(found -> found.group(1))
+                        .collect(Collectors.toSet())));
+        for (int i = 0; i < tests.size(); i++) {
+            for (SourceFile file : program) {
+                if (!Collections.disjoint(
+                                parents.get(file.path()),
+                                outlines.get(tests.get(i).path()).types())
+                        && helpers.add(file.path())) {
+                    tests.add(file);
+                }
+            }
+        }
+        helpers.addAll(named(tests, program, outlines));
         helpers.removeAll(named(ofLab, program, outlines));
         ofLab.forEach(file -> helpers.remove(file.path()));
         Set<String> taken = files.stream().map(SourceFile::path).collect(Collectors.toCollection(HashSet::new));

@@ -67,7 +67,8 @@ public record Goal(
     /**
      * The tests execute the lines or the branches of the student's program.
      *
-     * @param in the measured classes, with their nested classes; if empty, all that the course does not supply
+     * @param in the measured classes, with their nested classes; if empty, the lab's classes that are not
+     *     supplied, or all if every class is
      */
     public record Coverage(boolean countsBranches, List<CodeName> in) implements Target {
         /** Copies the list. */

@@ -15,9 +15,9 @@ final class GoalText {
 
                 ## Your tests
 
-                Write your own JUnit tests in `src/test/java`, and include them in your submission. The tests that came with the
-                lab do not count. `assay check` measures coverage exactly as grading does, and reports calls that tests may
-                not make. Only grading tries your tests against bugs.
+                Write your own JUnit tests in `src/test/java`, and include them in your submission. The lab's test files count only
+                if you change them. `assay check` measures coverage exactly as grading does, and reports calls that tests may
+                not make. Mockito and jqwik are not allowed. Only grading tries your tests against bugs.
 
                 Each test runs alone, with fresh static fields, so it cannot build on an earlier test. Keep test data in the
                 tests' sources, because other files are not submitted.

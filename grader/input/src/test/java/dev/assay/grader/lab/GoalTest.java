@@ -137,6 +137,15 @@ class GoalTest {
     }
 
     @Test
+    void aLooseSubclassOfATestIsATest() throws Exception {
+        write("flat/Deque.java", PROGRAM);
+        write("flat/MyTest.java", TEST);
+        write("flat/Heir.java", "package d; class Heir extends MyTest {}");
+
+        assertEquals(2, read(GOALS, "flat").tests().size());
+    }
+
+    @Test
     void testsAloneAreASubmissionAndAnUnreadableOneIsLeftOut() throws Exception {
         write("work/src/test/java/d/MyTest.java", TEST);
         Files.write(folder.resolve("work/src/test/java/d/Bad.java"), new byte[] {(byte) 0xE9, 'x'});

@@ -233,6 +233,35 @@ class GoalsIT {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
+    void modelTestsThatStudentsCouldNotSubmitFailTheImport() throws Exception {
+        JUnitProject.write(
+                folder.resolve("property"),
+                Map.of(
+                        "src/main/java/Sign.java",
+                        PROGRAM,
+                        "src/test/java/SignTest.java",
+                        "class SignTest { @net.jqwik.api.Example boolean zero() { return Sign.of(0) == 0; } }"));
+
+        Program.Result result = new Program(folder)
+                .run(
+                        "new-lab",
+                        "refused",
+                        "--from",
+                        "property",
+                        "--dir",
+                        "other",
+                        "--supplied",
+                        "**",
+                        "--runtime",
+                        "standard");
+
+        assertEquals(1, result.exitCode(), result.err());
+        assertTrue(result.err().replaceAll("\\s+", " ").contains("They use jqwik"), result.err());
+        assertFalse(Files.exists(folder.resolve("other/labs/refused/lab.json")));
+    }
+
+    @Test
     void studentsGetNeitherTheSolutionsNorTheNamesOfTheBugs() throws IOException {
         Bundle bundle = new Bundle();
         new ProgramFiles(bundle, "").addPublic(lab);

@@ -119,15 +119,24 @@ class StudentTestRunsIT {
 
     @Test
     void worthlessTestsCatchAndCoverNothing() throws Exception {
-        String edited = files.get("project/src/test/java/stack/StackTest.java").replace("class StackTest {", """
-                class StackTest {
+        String own = IMPORTS + """
+                class Own {
                     @Test void empty() {}
                     @Test void fails() { new Stack().push(1); assertEquals(1, 2); }
                     @Test void loops() { while (true) new Stack().size(); }
                     @Test void slow() { for (long i = 0; i < 60_000_000; i++) {} }
                     @Test @org.junit.jupiter.api.Disabled void disabled() { new Stack().push(1); }
-                """);
-        TestFindings found = run(Map.of("stack/StackTest.java", edited), List.of(), Set.of("PopKeeps"), true);
+                }
+                """;
+        TestFindings found = run(
+                Map.of(
+                        "stack/Own.java",
+                        own,
+                        "stack/StackTest.java",
+                        files.get("project/src/test/java/stack/StackTest.java")),
+                List.of(),
+                Set.of("PopKeeps"),
+                true);
 
         assertEquals(Map.of(), found.caught());
         assertEquals(0, lines(found).filter(TestFindings.Line::isCovered).count());
@@ -155,6 +164,92 @@ class StudentTestRunsIT {
                     Set.of(false),
                     lines(found).map(TestFindings.Line::isCovered).collect(Collectors.toSet()));
         }
+    }
+
+    @Test
+    void editedAndInheritedPublicTestsCount() throws Exception {
+        String copy = files.get("project/src/test/java/stack/StackTest.java");
+        for (Map<String, String> tests : List.of(
+                Map.of("stack/StackTest.java", copy.replace("class StackTest {", "class StackTest { int added;")),
+                Map.of("stack/Heir.java", IMPORTS + "class Heir extends StackTest {}"))) {
+            assertEquals(
+                    List.of(Optional.empty()),
+                    run(tests, List.of(), Set.of(), false).tests().stream()
+                            .map(TestFindings.Test::notRun)
+                            .toList());
+        }
+    }
+
+    @Test
+    void onlyThePassingCasesCoverAndNeitherAnAnnotationNorAThrowingHelperHidesALine() throws Exception {
+        TestFindings found = run(
+                JUnitProject.files("//// stack/Rows.java\n" + IMPORTS + """
+                import java.util.List;
+                import org.junit.jupiter.params.ParameterizedTest;
+                import org.junit.jupiter.params.provider.*;
+                import org.junit.runners.Parameterized;
+                public class Rows {
+                    static boolean wasCleared;
+                    @ParameterizedTest @ValueSource(ints = {0, 1, 2, 3, 4, 5}) void rows(int row) {
+                        Stack stack = new Stack();
+                        if (row == 0) { stack.clear(); wasCleared = true; fail(); }
+                        if (row == 1) { stack.clear(); try { new java.io.File("a"); } catch (Throwable ignored) {} }
+                        if (row == 2) { stack.clear(); assertTrue(wasCleared); }
+                        if (row == 3) { stack.clear(); rows(row); }
+                        assertThrows(Stack.Empty.class, stack::pop);
+                    }
+                    @TestFactory DynamicNode dynamic() {
+                        return DynamicContainer.dynamicContainer("all", List.of(
+                                DynamicTest.dynamicTest("endless", () -> { while (true) {} }),
+                                DynamicTest.dynamicTest("right", () -> new Stack().size())));
+                    }
+                    @Nested class Inner {
+                        static List<Arguments> typed() { return List.of(Arguments.of(null, null), Arguments.of(new int[0], new java.util.ArrayList<>())); }
+                        @ParameterizedTest @MethodSource void typed(int[] array, java.util.ArrayList<?> list) { list.size(); }
+                        @RepeatedTest(2) void never() { new Stack().clear(); fail(); }
+                    }
+                    @org.junit.runner.RunWith(Parameterized.class) public static class Four {
+                        @Parameterized.Parameters public static List<Integer> all() { return List.of(0, 1); }
+                        @Parameterized.Parameter public int row;
+                        @org.junit.Test public void four() { assertEquals(1, row); }
+                    }
+                }
+                """),
+                List.of(
+                        "int START = 2 => int START = Math.abs(2)",
+                        "throw new Empty() => reject()",
+                        "public static class => static void reject() { throw new Empty(); } public static class",
+                        "public void clear => @interface Generated {} @Generated public void clear"),
+                Set.of(),
+                true);
+
+        assertEquals(
+                Map.of("rows", 2, "dynamic", 1, "typed", 1, "never", 0, "four", 1),
+                byMethod(found, test -> test.onProgram().map(TestFindings.Failure::validCases)),
+                found.toString());
+        Map<Integer, Boolean> covered = lines(found)
+                .collect(Collectors.toMap(TestFindings.Line::number, TestFindings.Line::isCovered, Boolean::logicalOr));
+        assertTrue(covered.get(9), "the static initializer, which a failing case ran first");
+        assertTrue(covered.get(28), "size()");
+        assertFalse(covered.get(41), "clear()");
+        assertTrue(covered.get(50), "the call of reject()");
+    }
+
+    @Test
+    void testsSeeTheConstantsOfEachSolution() throws Exception {
+        TestFindings found = run(
+                JUnitProject.files("//// stack/Start.java\n" + IMPORTS + """
+                class Start {
+                    @Test void own() { assertEquals(7, Stack.START); }
+                    @Test void specified() { assertEquals(2, Stack.START); }
+                }
+                """),
+                List.of("START = 2 => START = 7"),
+                Set.of("DropsSign", "PopKeeps"),
+                false);
+
+        assertEquals(Map.of("own", Cause.FAILED), invalid(found));
+        assertEquals(Map.of("DropsSign", "Start.specified"), found.caught());
     }
 
     @Test
@@ -209,6 +304,20 @@ class StudentTestRunsIT {
                     }
                     @ParameterizedTest @CsvSource("1, a") void csv(int number, String word) {}
                     @TestFactory Stream<DynamicTest> dynamic() { return Stream.of(DynamicTest.dynamicTest("a", () -> {})); }
+                    static List<Arguments> kinds = List.of(Arguments.argumentSet("a", new ArrayList<>(), new TreeMap<>(),
+                            Stack.Empty.class, Stream.of(1), new StringBuilder(), new IllegalStateException(), Map.entry(1, 2)));
+                    @ParameterizedTest @FieldSource void kinds(ArrayList<?> list, TreeMap<?, ?> map, Class<? extends Exception> type,
+                            Stream<?> stream, StringBuilder text, Exception thrown, Map.Entry<?, ?> entry) {
+                        assertThrows(type, new Stack()::pop);
+                        assertThat(list).size().isZero();
+                        assertThat(0.5).isEqualTo(0.4, withPrecision(0.2));
+                        assertThat(Map.of(1, 2)).containsExactlyInAnyOrderEntriesOf(Map.of(1, 2)).extractingByKey(1).isEqualTo(2);
+                        assertThat(Optional.of("a")).get().returns(1, String::length).asString().containsPattern("a");
+                        assertThat(1).is(new org.assertj.core.api.Condition<>(n -> n > 0, "positive"));
+                    }
+                    @ParameterizedTest @CsvSource("a, UP, 2020-01, 1.5, java.lang.Error") void converted(Character letter,
+                            java.math.RoundingMode mode, java.time.YearMonth month, java.math.BigDecimal number, Class<Error> type) {}
+                    @TestFactory DynamicNode grouped() { return DynamicContainer.dynamicContainer("a", dynamic()); }
                     @Test @Timeout(1) void console() {
                         ByteArrayOutputStream out = new ByteArrayOutputStream();
                         System.setOut(new PrintStream(out));

@@ -77,6 +77,9 @@ public record ExaminationOrder(
     /** In a JUnit lab, an empty entry that says that the submission is the reference solution of an import. */
     public static final String IS_REFERENCE = "reference:";
 
+    /** In a JUnit lab, an empty entry that asks for the coverage of the passing cases of each test that fails. */
+    public static final String MEASURES_COVERAGE = "coverage:";
+
     /** In a JUnit lab, marks an empty entry with the name of a class that the course supplies. */
     public static final String SUPPLIED_CLASS = "supplied:";
 

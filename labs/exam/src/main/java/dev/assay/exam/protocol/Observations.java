@@ -12,11 +12,11 @@ import java.util.OptionalInt;
  * @param origin where a failure belongs
  * @param toleratedRace the description of a data race that does not fail the test
  * @param stubs the {@linkplain Finished#stubId stubs} that a failed test has reached, in that order; never to be shown
- * @param passedCases for a JUnit test that has passed, the number of its cases, such as sets of parameters; otherwise 0
+ * @param passedCases how many cases of a JUnit test have passed; 0 for a failed test, unless coverage is measured
  * @param timeoutPercent the largest part of a declared timeout that the test has used; it may exceed 100
  * @param measurement the counts with which an efficiency assertion has failed
  * @param output what the reported run has printed; for a test that has passed, only on request
- * @param probes the coverage probes that a test has reached, if it passed and the program has probes
+ * @param probes the coverage probes that those cases have reached, if the program has probes
  * @param reach how much a test of a lab with a contract has explored
  * @param series what a public test has measured for its plots, if the order asks for them
  */

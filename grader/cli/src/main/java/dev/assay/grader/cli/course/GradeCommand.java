@@ -60,7 +60,8 @@ import picocli.CommandLine.TypeConversionException;
             "Grade one submission.",
             "It prints the scorecard and writes score.json and report.html.",
             "Only the Java sources under src/main/java are graded. If that folder does not exist, Assay looks for them"
-                    + " in the rest of the submission. Submitted build files, tests and class files are ignored."
+                    + " in the rest of the submission. Submitted tests count only in a lab with goals for students'"
+                    + " tests. Build files and class files are ignored."
         },
         exitCodeList = {
             "0:The submission was graded, whatever its score.",

@@ -26,6 +26,8 @@ public final class JUnitListener implements TestExecutionListener {
     /** Runs before a failure is explained, which can call student code. */
     Runnable onDecided = () -> {};
 
+    final PassingCases cases;
+
     private final boolean runsWithClass;
     private final int timeoutFactor;
     private final boolean hasThreads;
@@ -55,7 +57,9 @@ public final class JUnitListener implements TestExecutionListener {
     private Optional<Verdict> verdict = Optional.of(JUnitVerdicts.unexplained());
 
     /** The listener runs {@code refill} to give a test method its budgets, to which timeouts may add the extra. */
-    JUnitListener(ExaminationOrder.Test test, JUnitVerdicts verdicts, long extraFuel, Runnable refill) {
+    JUnitListener(
+            ExaminationOrder.Test test, JUnitVerdicts verdicts, PassingCases cases, long extraFuel, Runnable refill) {
+        this.cases = cases;
         // With threads, the budget is that of each of many schedules, and the scheduler sets its clock by it.
         this.extraFuel = test.threads().isPresent() ? 0 : extraFuel;
         this.runsWithClass = test.runsWithClass();
@@ -95,6 +99,10 @@ public final class JUnitListener implements TestExecutionListener {
     @Override
     public void executionFinished(TestIdentifier node, TestExecutionResult result) {
         unconfirmedResults++;
+        if (node.isTest() && !invocation(node).isEmpty() && cases.drops(node, result)) {
+            unconfirmedResults--;
+            return;
+        }
         boolean isOtherTest = running != null && !method(running).orElseThrow().equals(wanted);
         if (!isOtherTest) {
             // JUnit 4 reports a parameterized class without cases as a test that has passed.

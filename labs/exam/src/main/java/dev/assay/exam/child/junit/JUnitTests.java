@@ -19,6 +19,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
@@ -96,7 +97,10 @@ public final class JUnitTests {
         long bytes = RunningTest.IS_ON_SOLUTION || fullHeaps >= MAX_FULL_HEAPS
                 ? minBytes(test)
                 : Math.max(minBytes(test), bytesFor(order.fuelPerTest()));
-        Finished finished = run(test, fuel, bytes, order.rootSeedOf(test), () -> loader(test), () -> {});
+        PassingCases cases = new PassingCases();
+        Supplier<Finished> once =
+                () -> run(test, fuel, bytes, order.rootSeedOf(test), () -> loader(test), () -> {}, cases);
+        Finished finished = once.get();
         if (isOutOfMemory(finished) && finished.line() == 0 && bytes > minBytes(test)) {
             // Unlike the heap, a smaller budget runs out at a reproducible line, which the student can be told.
             fullHeaps++;
@@ -104,7 +108,22 @@ public final class JUnitTests {
             finished = run(test, fuel, order.rootSeedOf(test), () -> loader(test), () -> {});
         }
         charge(finished, fuel);
-        return ConsoleRun.described(finished);
+        Finished result = ConsoleRun.described(finished);
+        return order.submission().containsKey(ExaminationOrder.MEASURES_COVERAGE)
+                ? cases.addedTo(result, fuel, () -> resetFolder(test) ? once.get() : result)
+                : result;
+    }
+
+    /** Returns false if the test has left files that cannot be deleted. The next test's reset reports that. */
+    private boolean resetFolder(ExaminationOrder.Test test) {
+        try {
+            if (folder.isPresent()) {
+                folder.get().reset(order.submission(), test.isHidden());
+            }
+            return true;
+        } catch (IOException | UncheckedIOException e) {
+            return false;
+        }
     }
 
     private static boolean isOutOfMemory(Finished finished) {
@@ -152,7 +171,7 @@ public final class JUnitTests {
     /** Runs a test's whole lifecycle once, and calls {@code onDecided} as soon as its result is certain. */
     public Finished run(
             ExaminationOrder.Test test, long fuel, long seed, Supplier<JUnitLoader> loader, Runnable onDecided) {
-        return run(test, fuel, minBytes(test), seed, loader, onDecided);
+        return run(test, fuel, minBytes(test), seed, loader, onDecided, new PassingCases());
     }
 
     private Finished run(
@@ -161,10 +180,11 @@ public final class JUnitTests {
             long bytes,
             long seed,
             Supplier<JUnitLoader> loader,
-            Runnable onDecided) {
+            Runnable onDecided,
+            PassingCases cases) {
         ConsoleRun.begin(test, order.submission().keySet());
         JUnitListener listener = new JUnitListener(
-                test, new JUnitVerdicts(bytes, order.submission().keySet()), extraFuel / 2, () -> {
+                test, new JUnitVerdicts(bytes, order.submission().keySet()), cases, extraFuel / 2, () -> {
                     Fuel.refill(fuel, bytes);
                     if (bytes > minBytes(test)) {
                         Fuel.limitHeap(new HeapLimit(minBytes(test), Fuel.DEFAULT_BYTES + orderBytes()));
@@ -248,7 +268,10 @@ public final class JUnitTests {
         }
         launcher(isProperty ? JQWIK : methods.isEmpty() ? VINTAGE : JUPITER)
                 .execute(
-                        request(test, selectors(test, isProperty ? List.of() : types, type, methods, typesAndName[1])),
+                        request(
+                                test,
+                                listener.cases.among(selectors(
+                                        test, isProperty ? List.of() : types, type, methods, typesAndName[1]))),
                         listener);
     }
 
