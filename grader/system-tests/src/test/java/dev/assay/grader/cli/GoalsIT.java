@@ -239,7 +239,7 @@ class GoalsIT {
                 folder.resolve("property"),
                 Map.of(
                         "src/main/java/Sign.java",
-                        PROGRAM,
+                        PROGRAM.replaceAll("//.*", ""),
                         "src/test/java/SignTest.java",
                         "class SignTest { @net.jqwik.api.Example boolean zero() { return Sign.of(0) == 0; } }"));
 

@@ -10,6 +10,9 @@ import java.util.stream.Collectors;
 
 /** What a student's tests have reached, and the lines of the program that they miss. */
 record GoalSections(Scorecard card, Excerpt excerpt) {
+    /** Enough to explain every invalid test. */
+    static final int MAX_MESSAGE_CHARS = 100_000;
+
     /** Keeps the page small enough to be sent by mail. */
     private static final int MAX_LINES = 200;
 
@@ -22,7 +25,7 @@ record GoalSections(Scorecard card, Excerpt excerpt) {
                         .text(" " + goal.title())
                         .add(Element.of("p", "quiet")
                                 .add(Element.of("bdi", "said")
-                                        .lines(goal.message().orElseThrow()))))
+                                        .lines(goal.message().orElseThrow(), MAX_MESSAGE_CHARS))))
                 .toList();
         return Tests.section(
                 "reached_goals",

@@ -56,7 +56,9 @@ final class Tests {
         Status status = Status.of(test);
         Element body = Element.of("dl", "facts");
         test.message().ifPresentOrElse(
-                message -> fact(body, "Why", Element.of("bdi", "said").lines(message)),
+                message -> fact(body, "Why", test.isGoal()
+                        ? Element.of("bdi", "said").lines(message, GoalSections.MAX_MESSAGE_CHARS)
+                        : Element.of("bdi", "said").lines(message)),
                 () -> fact(body, "Why",
                         Element.of("span", "quiet").text(
                                 "This hidden test failed. Its title and hint describe what it checks.")));
