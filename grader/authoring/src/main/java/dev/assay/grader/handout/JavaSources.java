@@ -25,6 +25,7 @@ import javax.tools.ToolProvider;
 /** The declarations and Javadoc of source files. It only parses them, which is fast and needs no class path. */
 public final class JavaSources {
     private final Map<String, Type> types = new LinkedHashMap<>();
+    private final Map<Path, CompilationUnitTree> units = new LinkedHashMap<>();
     private final DocTrees trees;
 
     /**
@@ -59,6 +60,7 @@ public final class JavaSources {
         trees = DocTrees.instance(task);
         for (CompilationUnitTree unit : sources.isEmpty() ? List.<CompilationUnitTree>of() : task.parse()) {
             JavaFileObject file = unit.getSourceFile();
+            units.put(Path.of(file.toUri()), unit);
             for (Tree declaration : unit.getTypeDecls()) {
                 if (declaration instanceof ClassTree type) {
                     String name = packagePrefix(unit) + type.getSimpleName();
@@ -96,6 +98,13 @@ public final class JavaSources {
     /** The Javadoc of a declaration in a type's file. */
     public Optional<DocCommentTree> javadoc(Type type, Tree declaration) {
         return Optional.ofNullable(trees.getDocCommentTree(new TreePath(new TreePath(type.unit()), declaration)));
+    }
+
+    /** The Javadoc of a type's package. */
+    public Optional<DocCommentTree> packageJavadoc(Type type) {
+        return Optional.ofNullable(units.get(type.file().resolveSibling("package-info.java")))
+                .filter(unit -> unit.getPackage() != null)
+                .map(unit -> trees.getDocCommentTree(new TreePath(new TreePath(unit), unit.getPackage())));
     }
 
     /** A declaration on one line, without its comments, annotations and body. */

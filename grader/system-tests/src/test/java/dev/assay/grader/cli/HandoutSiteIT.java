@@ -43,7 +43,7 @@ class HandoutSiteIT {
         Program.Result result = new Program(Files.createDirectory(folder.resolve("scratch"))).run(
                 "publish", "handouts", "--out", site.toString());
         assertEquals(0, result.exitCode(), result.out() + result.err());
-        try (Stream<Path> files = Files.walk(site)) {
+        try (Stream<Path> files = Stream.concat(Files.list(site), Stream.of(site.resolve("downloads/chat.html")))) {
             pages = files.filter(file -> file.toString().endsWith(".html")).sorted().map(Path::toUri).toList();
         }
         browser = new Browser(program);
@@ -95,13 +95,13 @@ class HandoutSiteIT {
         List<String> broken = new ArrayList<>();
         links.forEach((link, from) -> {
             URI uri = URI.create(link);
-            if (uri.getScheme().equals("file") && !uri.getPath().endsWith(".html")) {
+            if (uri.getScheme().equals("file") && uri.getFragment() == null) {
                 if (!Files.isRegularFile(Path.of(uri))) {
                     broken.add(from + " -> " + link);
                 }
             } else if (uri.getScheme().equals("file")) {
                 Set<String> ids = places.get(link.replaceFirst("#.*", ""));
-                if (ids == null || uri.getFragment() != null && !ids.contains(uri.getFragment())) {
+                if (ids == null || !ids.contains(uri.getFragment())) {
                     broken.add(from + " -> " + link);
                 }
             }

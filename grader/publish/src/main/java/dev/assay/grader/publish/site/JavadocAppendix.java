@@ -22,6 +22,7 @@ import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import dev.assay.grader.handout.JavaSources;
 import dev.assay.grader.handout.JavaSources.Type;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -67,16 +68,22 @@ final class JavadocAppendix {
         if (included.isEmpty()) {
             return;
         }
+        body.appendElement("h2").id("_javadoc").text("Javadoc");
+        Set<Path> packages = new HashSet<>();
         Map<String, Element> sections = new TreeMap<>();
         // Describing a type includes further ones.
         for (int i = 0; i < included.size(); i++) {
             Type type = included.get(i);
+            if (packages.add(type.file().getParent())) {
+                sources.packageJavadoc(type)
+                        .ifPresent(
+                                javadoc -> addJavadoc(body.appendElement("div").addClass("api"), type, javadoc));
+            }
             Element section = new Element("section").addClass("type");
             section.appendElement("h3").id("_" + type.name()).text(type.simpleName());
             describe(section, type, type.tree());
             sections.put(type.simpleName() + " " + type.name(), section);
         }
-        body.appendElement("h2").id("_javadoc").text("Javadoc");
         Element index = body.appendElement("p").addClass("type-index");
         Element api = body.appendElement("div").addClass("api").appendChildren(sections.values());
         api.select("h3")
@@ -85,7 +92,7 @@ final class JavadocAppendix {
                         .text(name.text())
                         .after(" "));
         // An inherited member or a record's component has no entry of its own.
-        api.select("a[href^=#_]").stream()
+        body.select(".api a[href^=#_]").stream()
                 .filter(link -> !ids.contains(link.attr("href").substring(1)))
                 .forEach(link -> link.attr("href", link.attr("href").replaceFirst(":.*", "")));
     }

@@ -81,7 +81,8 @@ class OfflineHandoutTest {
                 List.of("Tests P1 Points"),
                 page.select("details.step:not([open]) > ul").eachText());
         assertEquals(
-                List.of("A rule", "Another rule"), page.select(".text > div > ul").eachText());
+                List.of("A rule", "Another rule"),
+                page.select(".text > div > ul").eachText());
     }
 
     @Test
@@ -90,6 +91,7 @@ class OfflineHandoutTest {
                 "labs/kit/src/main/java/kit/Time.java",
                 "package kit;\n/// Is *virtual*.\npublic interface Time { long now(); }");
         write("labs/kit/src/main/java/kit/Queue.java", "package kit; public interface Queue {}");
+        write("labs/clocks/src/main/java/clocks/package-info.java", "/** Never null. */ package clocks;");
         write("labs/clocks/src/main/java/clocks/Clock.java", """
                 package clocks;
                 import java.util.Queue;
@@ -119,6 +121,7 @@ class OfflineHandoutTest {
                 page.select(".api a").eachAttr("href"));
         assertEquals(
                 "#" + page.expectFirst("h3").id(), page.expectFirst(".text a").attr("href"));
+        assertEquals("Never null.", page.select("#_javadoc + .api").text());
         assertFalse(page.html().contains("secret"));
     }
 }

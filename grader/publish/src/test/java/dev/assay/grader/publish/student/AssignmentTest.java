@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.handout.Hours;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
@@ -19,6 +20,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -137,6 +139,42 @@ class AssignmentTest {
                             : Files.exists(handout.resolveSibling(target.replaceFirst("#.*", ""))),
                     name + ": " + target);
             assertFalse(target.matches("[\\w-]+\\.md#.*"), "a course may omit this section: " + target);
+        }
+    }
+
+    @Test
+    void the_suggested_courses_fill_twelve_weeks_with_valid_selections_and_their_hours() throws IOException {
+        List<String> courses = found("(?m)((?:^\\|.*\n)+)", read("docs/how-to/plan-a-course.md"));
+        assertEquals(2, courses.size());
+        for (String table : courses) {
+            int week = 0;
+            List<Hours> hours = new ArrayList<>();
+            for (String row : found("(?m)^\\| (\\d.*) \\|$", table)) {
+                String[] cells = row.split(" \\| ", -1);
+                List<String> weeks = found("(\\d+)", cells[0]);
+                assertEquals(week + 1, Integer.parseInt(weeks.getFirst()), row);
+                week = Integer.parseInt(weeks.getLast());
+                String id = found("handouts/(.*)\\.md", cells[1]).getFirst();
+                Lab lab = cells[2].equals("all")
+                        ? stock(id)
+                        : lab(id, "'steps': ['%s']".formatted(cells[2].replace(", ", "', '")));
+                lab.overrides()
+                        .ifPresent(_ -> assertEquals(
+                                found("(\\w+)", cells[2]),
+                                lab.manifest().guidance().steps().stream()
+                                        .map(Step::id)
+                                        .toList(),
+                                row));
+                hours.add(Hours.sum(
+                                read("handouts/" + id + ".md"),
+                                lab.manifest().guidance().omitted())
+                        .orElseThrow());
+                assertEquals(hours.getLast().words(), cells[3] + " hours", row);
+            }
+            assertEquals(12, week);
+            assertEquals(
+                    hours.stream().reduce(Hours::plus).orElseThrow().words(),
+                    found("Total[ |]+([^|]+)", table).getFirst() + "hours");
         }
     }
 
