@@ -16,8 +16,8 @@ final class HashSlots implements Slots {
 
     @Override
     public int slot(String key) {
-        // TODO Return the CRC-16 of the key's tag modulo COUNT. If the key has no tag, or an empty one, use
-        // the whole key.
+        // TODO Return crc16 of the UTF-8 bytes of the key's tag, modulo COUNT. If the key has no tag, or an
+        // empty one, use the whole key.
         throw new UnsupportedOperationException("HashSlots.slot");
     }
 
@@ -56,5 +56,18 @@ final class HashSlots implements Slots {
     public Map<String, Integer> sizes() {
         // TODO Return a copy of the map from each node to its number of slots.
         throw new UnsupportedOperationException("HashSlots.sizes");
+    }
+
+    /** CRC-16/XMODEM, the checksum that Redis Cluster uses as its hash: 0 to 65,535. This method is finished. */
+    private static int crc16(byte[] bytes) {
+        int crc = 0;
+        for (byte one : bytes) {
+            crc ^= (one & 0xff) << 8;
+            for (int bit = 0; bit < 8; bit++) {
+                crc = (crc & 0x8000) != 0 ? (crc << 1) ^ 0x1021 : crc << 1;
+            }
+            crc &= 0xffff;
+        }
+        return crc;
     }
 }

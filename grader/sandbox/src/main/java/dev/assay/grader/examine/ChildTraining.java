@@ -5,6 +5,7 @@ import dev.assay.exam.protocol.Done;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Frame;
 import dev.assay.exam.protocol.FrameCodec;
+import dev.assay.exam.protocol.Tracing;
 import dev.assay.grader.admit.Admission;
 import dev.assay.grader.admit.AdmissionCheck;
 import dev.assay.grader.aot.TrainingRun;
@@ -35,7 +36,7 @@ record ChildTraining(Installation stage, Lab lab) implements TrainingRun {
         SortedMap<String, byte[]> reference = reference();
         // What a course keeps to itself has no place in a file that stays.
         Lab asStated = new Lab(lab.stated(), lab.folder());
-        run(process, ExaminationRequest.of(asStated, reference).withReference(reference).tracing().order());
+        run(process, ExaminationRequest.of(asStated, reference).withReference(reference).tracing(Tracing.FAILURES_AND_PLOTS).order());
     }
 
     /** Gives a process one order, waits for the results, and lets it end. */

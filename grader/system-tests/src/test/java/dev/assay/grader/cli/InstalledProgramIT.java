@@ -143,7 +143,10 @@ class InstalledProgramIT {
         }
 
         solve(name -> name.compareTo("H") >= 0);
-        assertSays(0, "All 23 public tests passed", student("check"));
+        Run checked = student("check");
+        assertSays(0, "All 23 public tests passed", checked);
+        assertSays(0, "fixed window: rises to 20", checked);
+        assertTrue(Files.readString(folder.resolve("rate-limiter/assay-out/check.html")).contains("sliding log: rises to 10"));
         Run graded = assay("grade", "rate-limiter", "rate-limiter", "--fail-under", "100");
         assertSays(0, "100", graded);
         assertFalse(graded.output().contains("another edition"), graded.output());

@@ -16,7 +16,7 @@ final class SeriesPlot {
     private static final int WIDTH = 340;
     private static final int RIGHT = 316;
     private static final int CHAR_WIDTH = 7;
-    private static final int NAME_HEIGHT = 22;
+    private static final int NAME_HEIGHT = 30;
 
     private final PlotTable table;
     private final Series.Chart chart;
@@ -71,7 +71,7 @@ final class SeriesPlot {
         Element numbers = Element.of("dl");
         int bottom = 0;
         for (Series series : table.series()) {
-            bottom += NAME_HEIGHT + panelHeight + (hasCurves ? 6 : 0);
+            bottom += NAME_HEIGHT + panelHeight;
             svg.add(panel(series).with("transform", "translate(0 %d)".formatted(bottom)));
             numbers.text("dt", "", series.name()).add(listed(series.points()));
         }

@@ -22,7 +22,7 @@ final class Comparison {
     private static final int KEYS = 1_000;
     private static final List<String> NODES = List.of("A", "B", "C", "D", "E");
     private static final Hasher HASHER = new Hash64();
-    private static final Plot LOAD = Plot.values("Load of each of five nodes", "% of 1,000 keys")
+    private static final Plot LOAD = Plot.values("Load of five nodes (V = virtual nodes each)", "% of 1,000 keys")
             .against("an equal share", points -> points.add(20));
     private static final Plot MOVED = Plot.values("Keys that move when a fifth node joins", "% of 1,000 keys")
             .against("the new node's equal share", points -> points.add(20));
