@@ -46,7 +46,8 @@ public final class Plot {
      * Adds a series, unless the plot has one of that name. The measurement runs only in {@code assay check}, after the
      * test has its verdict, and with its own budget of 50 million instructions. It should create the objects that it
      * measures. If it reaches a stub or adds no point, the series is left out. If it throws or exceeds a limit, the
-     * report says so. Call this before the test's assertions, so that a failing test has its plot too.
+     * report says so. Measurements run in the order of these calls. Make them before the test's assertions, so that a
+     * failing test has its plot too.
      *
      * @throws IllegalStateException if the test has already added 16 series
      */

@@ -19,12 +19,12 @@ import java.util.function.Supplier;
 
 /** Gives each algorithm the same nodes and keys, for the plots in check.html. Nothing here can fail a test. */
 final class Comparison {
-    private static final int KEYS = 1_000;
+    private static final int KEYS = 500;
     private static final List<String> NODES = List.of("A", "B", "C", "D", "E");
     private static final Hasher HASHER = new Hash64();
-    private static final Plot LOAD = Plot.values("Load of five nodes (V = virtual nodes each)", "% of 1,000 keys")
+    private static final Plot LOAD = Plot.values("Load of five nodes (V = virtual nodes each)", "% of 500 keys")
             .against("an equal share", points -> points.add(20));
-    private static final Plot MOVED = Plot.values("Keys that move when a fifth node joins", "% of 1,000 keys")
+    private static final Plot MOVED = Plot.values("Keys that move when a fifth node joins", "% of 500 keys")
             .against("the new node's equal share", points -> points.add(20));
 
     /** An algorithm to which nodes are added. */
@@ -49,10 +49,14 @@ final class Comparison {
     }
 
     static void boundedLoads(HashingSolution solution) {
-        measure("bounded, V = 1", () -> {
+        Supplier<Growing> algorithm = () -> {
             BoundedLoad loads = solution.boundedLoad(new CircleRing(HASHER, 1), 25);
             return inPlace(loads::addNode, loads::assign);
-        });
+        };
+        // A node that joins gets no existing keys, so the loads need a run that starts with all five nodes.
+        LOAD.measure("bounded, V = 1", points -> addLoads(points, owners(algorithm.get(), NODES)));
+        MOVED.measure(
+                "bounded, V = 1", points -> points.add(Join.of(algorithm.get()).movedPercent()));
     }
 
     static void jump(HashingSolution solution) {
@@ -91,23 +95,36 @@ final class Comparison {
         };
     }
 
+    /** One run serves both plots. If it does not finish, there is no value for the second. */
     private static void measure(String name, Supplier<Growing> algorithm) {
+        List<Double> moved = new ArrayList<>();
         LOAD.measure(name, points -> {
-            List<String> owners = owners(algorithm.get(), NODES);
-            for (String node : NODES) {
-                points.add(100.0 * Collections.frequency(owners, node) / KEYS);
-            }
+            Join join = Join.of(algorithm.get());
+            addLoads(points, join.after());
+            moved.add(join.movedPercent());
         });
-        MOVED.measure(name, points -> {
-            Growing growing = algorithm.get();
-            List<String> before = owners(growing, NODES.subList(0, 4));
-            List<String> after = owners(growing, NODES);
-            int moved = 0;
+        MOVED.measure(name, points -> moved.forEach(points::add));
+    }
+
+    /** The owner of each key before and after the fifth node joins. */
+    private record Join(List<String> before, List<String> after) {
+        static Join of(Growing algorithm) {
+            return new Join(owners(algorithm, NODES.subList(0, 4)), owners(algorithm, NODES));
+        }
+
+        double movedPercent() {
+            int changed = 0;
             for (int key = 0; key < KEYS; key++) {
-                moved += before.get(key).equals(after.get(key)) ? 0 : 1;
+                changed += before.get(key).equals(after.get(key)) ? 0 : 1;
             }
-            points.add(100.0 * moved / KEYS);
-        });
+            return 100.0 * changed / KEYS;
+        }
+    }
+
+    private static void addLoads(Plot.Points points, List<String> owners) {
+        for (String node : NODES) {
+            points.add(100.0 * Collections.frequency(owners, node) / KEYS);
+        }
     }
 
     private static List<String> owners(Growing algorithm, List<String> nodes) {
