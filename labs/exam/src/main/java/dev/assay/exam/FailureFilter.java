@@ -68,7 +68,7 @@ final class FailureFilter {
                 .orElse(ownPart);
     }
 
-    /** The part that the violation, its rule or a block names. {@code failure} may be null. */
+    /** The part that the violation, its rule or a block names. {@code failure} may be null. Without a part of its own, a filter accepts any id. */
     Optional<String> statedPart(Throwable failure) {
         Stream<String> stated = failure instanceof Violation violation
                 ? Stream.concat(
@@ -78,7 +78,7 @@ final class FailureFilter {
                                 .map(GradedIn::part))
                 : Stream.empty();
         return Stream.concat(stated, blocks.stream())
-                .filter(id -> parts.isEmpty()
+                .filter(id -> ownPart.isEmpty()
                         ? !id.isEmpty()
                         : parts.stream().anyMatch(one -> one.part().equals(id)))
                 .findFirst();

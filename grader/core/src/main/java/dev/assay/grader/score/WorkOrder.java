@@ -49,9 +49,11 @@ public final class WorkOrder {
         if (!isBug(outcome) || !(isStress(test(outcome)) || test(outcome).isHidden())) {
             return Optional.empty();
         }
+        String part = outcome.observations().origin().part();
         return guidance.steps().stream()
                 .filter(step -> step.has(test(outcome))
-                        || step.parts().contains(outcome.observations().origin().part()))
+                        || step.id().equals(part)
+                        || step.parts().contains(part))
                 .findFirst()
                 .map(step -> guidance.stepOfRule(outcome.rule(), step))
                 .filter(step -> !step.has(test(outcome)) && !isUntouched(step));

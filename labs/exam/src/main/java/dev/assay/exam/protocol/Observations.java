@@ -50,7 +50,7 @@ public record Observations(
      * Where a failure belongs.
      *
      * @param workload the id of the stress test whose workload a graded test was running; empty if there is none
-     * @param part the id of the part or graded test to which a stress test assigns the failure; empty if there is none
+     * @param part the id of the part, step or graded test to which a stress test assigns the failure; empty if there is none
      */
     public record Origin(String workload, String part) {}
 

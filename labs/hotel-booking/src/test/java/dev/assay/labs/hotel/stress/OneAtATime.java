@@ -83,12 +83,14 @@ final class OneAtATime {
             approachDeadline(hotel, random, row);
         }
         switch (row == null && random.chance(800) ? 0 : random.nextInt(14)) {
-            case 0, 1 -> WorkloadPart.run("B", () -> hold(chain, server, stay));
+            case 0, 1 -> WorkloadPart.run("B", () -> WorkloadPart.run("2", () -> hold(chain, server, stay)));
             case 2, 3, 4, 5 -> pay(chain, server, id, RandomChain.card(random));
             case 6, 7, 8 -> hotel.answer(chain.desk.cancel(server, id));
             case 9 ->
                 WorkloadPart.run("B", () -> hotel.answer(chain.desk.hold(server, RandomChain.namesake(random, stay))));
-            case 10, 11 -> WorkloadPart.run("B", () -> hotel.answer(chain.adjust(random, server, ROOMS)));
+            case 10, 11 ->
+                WorkloadPart.run(
+                        "B", () -> WorkloadPart.run("3", () -> hotel.answer(chain.adjust(random, server, ROOMS))));
             case 12 -> WorkloadPart.run("C", () -> hotel.answer(RandomChain.tick(hotel, server)));
             default ->
                 WorkloadPart.run(
@@ -195,7 +197,7 @@ final class OneAtATime {
                 WorkloadPart.run("B", () -> hotel.answer(chain.desk.status(0, id)));
             }
         }
-        WorkloadPart.run("B", () -> hotel.answer(chain.desk.hold(0, stay)));
+        WorkloadPart.run("B", () -> WorkloadPart.run("2", () -> hotel.answer(chain.desk.hold(0, stay))));
         for (String blank : Arrays.asList(null, "", " \t")) {
             requests.add(new HoldRequest("bad", blank, 1, 1, in, out, 1));
             Require.matches(
