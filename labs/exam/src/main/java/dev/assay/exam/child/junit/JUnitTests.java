@@ -96,7 +96,7 @@ public final class JUnitTests {
         long fuel = budget(test);
         long bytes = RunningTest.IS_ON_SOLUTION || fullHeaps >= MAX_FULL_HEAPS
                 ? minBytes(test)
-                : Math.max(minBytes(test), bytesFor(order.fuelPerTest()));
+                : Math.max(minBytes(test), bytesFor(fuel));
         PassingCases cases = new PassingCases();
         Supplier<Finished> once =
                 () -> run(test, fuel, bytes, order.rootSeedOf(test), () -> loader(test), () -> {}, cases);
