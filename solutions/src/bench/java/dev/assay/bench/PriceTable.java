@@ -8,12 +8,15 @@ import java.io.File;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.lang.constant.ClassDesc;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
@@ -42,7 +45,7 @@ public final class PriceTable {
             "A string is charged two bytes for each character, although Latin-1 text takes one.",
             "\\w*Math\\.(fma|IEEEremainder).*",
             "Other processors or other operands take hundreds of nanoseconds.",
-            "java\\.io\\.\\w+\\.(skip|skipBytes|transferTo|readAllBytes|readNBytes)\\(.*",
+            "java\\.io\\.\\w+\\.(skip|skipBytes|skipNBytes|transferTo|readAllBytes|readNBytes)\\(.*",
             "Other streams allocate a scratch buffer of up to 16 KB for each call.",
             "(.*\\.(AtomicBoolean|Duration|Period|ZoneId|ChronoField)|Optional(Int|Long|Double))\\.(toString|getId|getDisplayName)\\(.*",
             "At most 300 steps for building a text, although some values have a constant one.",
@@ -50,6 +53,10 @@ public final class PriceTable {
             "At most 350 steps for hiding the names of the copies, or for creating a metered view.",
             ".*\\.ConcurrentHashMap[.$].*",
             "Its replacement creates an iterator even if the map is empty.");
+
+    /** Operations that are known to be charged too little for some arguments. They fail above their own limit. */
+    private static final List<Undercharged> UNDERCHARGED = List.of(
+            );
 
     /** On a plain JVM, these would really wait. */
     private static final Pattern WAITS = Pattern.compile(
@@ -66,8 +73,9 @@ public final class PriceTable {
     private static final int PASSES = 2;
     private static final int TRIES_A_PASS = 5;
     private static final int TRIES = 24;
+    private static final int RETRIES = 2;
     private static final int GROWN_TIMES = 2_000;
-    private static final long MOST_NANOS_TO_MAKE = 500_000;
+    private static final long MAX_STEPS_TO_MAKE = 300_000;
     private static final long SEARCH_NANOS = 30_000;
     private static final long CERTAIN_NANOS = 1_000_000;
     private static final long ORDINARY_NANOS = 5_000;
@@ -83,6 +91,12 @@ public final class PriceTable {
     private volatile long since = System.nanoTime();
 
     private record Row(Operation operation, Cost cost) {}
+
+    /**
+     * @param names a regular expression for the operations' whole names
+     * @param maxTimes how many times the ordinary time their steps may take
+     */
+    private record Undercharged(String names, double maxTimes, String reason) {}
 
     /** Prints the table. Takes a regular expression that operations' names contain; all are measured without it. */
     public static void main(String[] words) throws Exception {
@@ -189,10 +203,9 @@ public final class PriceTable {
     private void learn(Arguments arguments, String name, int depth, Arguments.Recipe recipe, Arguments.Recipe plain) {
         Fuel.refill(50_000_000, 100L << 20);
         try {
-            recipe.make(); // compiles, too
-            long start = System.nanoTime();
             Object value = recipe.make();
-            if (value != null && System.nanoTime() - start < MOST_NANOS_TO_MAKE) {
+            // A limit on time would give each run other arguments, and so other failures.
+            if (value != null && Fuel.spent() < MAX_STEPS_TO_MAKE) {
                 arguments.learn(new Known(name, value.getClass(), depth, recipe, plain));
             }
         } catch (Throwable cannot) {
@@ -250,10 +263,14 @@ public final class PriceTable {
         int untried = 0;
         for (Probe probe : probes) {
             Cost cost = dearest(probe);
+            // Other load only adds time, so a wrong price has to show every time.
+            for (int retry = 0; retry < RETRIES && cost.nanosPerStep() > maxTimes(probe.operation()) * ordinary; retry++) {
+                cost = dearest(probe);
+            }
             if (cost == Cost.NOTHING) {
                 untried++;
                 out.println("not measured: " + probe.operation().name());
-            } else if (cost.nanosPerStep() > MOST_TIMES * ordinary) {
+            } else if (cost.nanosPerStep() > maxTimes(probe.operation()) * ordinary) {
                 out.println("a wrong price: " + probe.operation().name()); // for whoever waits
             }
             rows.add(new Row(probe.operation(), cost));
@@ -261,14 +278,23 @@ public final class PriceTable {
         rows.sort(Comparator.comparingDouble((Row row) -> row.cost().nanosPerStep()).reversed());
         out.printf("%d operations, %d without arguments; ordinary programs take %.2f ns a step%n%n",
                 rows.size(), untried, ordinary);
-        out.println("| operation | times the ordinary | ns | steps | with |");
-        out.println("|---|---|---|---|---|");
-        rows.stream().limit(ROWS).forEach(row -> out.printf("| %s | %.1f | %.0f | %.0f | %s |%n", row.operation().name(),
+        out.println("| operation | times the ordinary | ns | steps | with | reason |");
+        out.println("|---|---|---|---|---|---|");
+        long above = rows.stream().filter(row -> row.cost().nanosPerStep() > MOST_TIMES * ordinary).count();
+        rows.stream().limit(above + ROWS).forEach(row -> out.printf("| %s | %.1f | %.0f | %.0f | %s | %s |%n", row.operation().name(),
                 row.cost().nanosPerStep() / ordinary, row.cost().nanosPerCall(), row.cost().stepsPerCall(),
-                row.cost().arguments()));
-        long wrong = rows.stream().filter(row -> row.cost().nanosPerStep() > MOST_TIMES * ordinary).count();
-        out.printf("%n%d take more than %.0f times the ordinary%n", wrong, MOST_TIMES);
+                row.cost().arguments(), exception(row.operation()).map(Undercharged::reason).orElse("")));
+        long wrong = rows.stream().filter(row -> row.cost().nanosPerStep() > maxTimes(row.operation()) * ordinary).count();
+        out.printf("%n%d take more than %.0f times the ordinary, %d of them beyond the listed exceptions%n", above, MOST_TIMES, wrong);
         return wrong;
+    }
+
+    private static Optional<Undercharged> exception(Operation operation) {
+        return UNDERCHARGED.stream().filter(known -> operation.name().matches(known.names())).findFirst();
+    }
+
+    private static double maxTimes(Operation operation) {
+        return exception(operation).map(Undercharged::maxTimes).orElse(MOST_TIMES);
     }
 
     private Cost dearest(Probe probe) {
@@ -292,6 +318,7 @@ public final class PriceTable {
 
     /** Nanoseconds a step, of the middle one of some programs. */
     private double ordinary() throws Exception {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         double[] all = new double[ORDINARY.size()];
         for (int i = 0; i < all.length; i++) {
             LongSupplier program = (LongSupplier)
@@ -299,11 +326,14 @@ public final class PriceTable {
             Fuel.refill(Long.MAX_VALUE / 4, Long.MAX_VALUE / 4);
             program.getAsLong();
             long spent = Fuel.spent();
-            long start = System.nanoTime();
+            if (spent == 0) {
+                throw new IllegalStateException(ORDINARY.get(i) + " is not metered, so every price would pass");
+            }
+            long start = threads.getCurrentThreadCpuTime();
             for (int round = 0; round < 5; round++) {
                 program.getAsLong();
             }
-            all[i] = (System.nanoTime() - start) / (double) (Fuel.spent() - spent);
+            all[i] = (threads.getCurrentThreadCpuTime() - start) / (double) (Fuel.spent() - spent);
         }
         Arrays.sort(all);
         return (all[all.length / 2 - 1] + all[all.length / 2]) / 2;
