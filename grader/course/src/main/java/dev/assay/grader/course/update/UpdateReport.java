@@ -7,6 +7,7 @@ import dev.assay.grader.course.calculate.ledger.Ledger;
 import dev.assay.grader.course.model.ReportedGrade;
 import dev.assay.grader.course.model.Run;
 import dev.assay.grader.course.model.Setting;
+import dev.assay.grader.report.ScoreJson;
 import java.util.Collection;
 import java.util.Map;
 import java.util.SortedMap;
@@ -53,6 +54,18 @@ public final class UpdateReport {
             book.store().reportedGrades().write(now);
         }
         return lines.size();
+    }
+
+    /** Prints the forbidden calls that tests reached in the attempts that count for a lab. */
+    public void printForbiddenCalls(String labId, Consumer<String> print) {
+        ForbiddenCalls calls = new ForbiddenCalls();
+        term().marks().stream()
+                .filter(mark -> mark.labId().equals(labId))
+                .flatMap(mark -> mark.attempt().stream())
+                .filter(attempt -> ForbiddenCalls.areIn(attempt.score()))
+                .forEach(attempt -> calls.add(
+                        attempt.student().id(), ScoreJson.read(book.store().scoreJson(attempt.grade()))));
+        calls.lines().forEach(line -> print.accept(labId + ": " + line));
     }
 
     /** Prints the notes that the previous update did not have. */

@@ -146,6 +146,9 @@ public record ClassUpdate(
                 }
             }
             report.printNotes(note -> print.accept("note: " + note));
+            for (Assignment assignment : request.assignments()) {
+                report.printForbiddenCalls(assignment.name(), note -> print.accept("note: " + note));
+            }
             Outcome ofGrades = printProblems(term) ? Outcome.BLOCKED : Outcome.UP_TO_DATE;
             return !isComplete
                     ? Outcome.INCOMPLETE

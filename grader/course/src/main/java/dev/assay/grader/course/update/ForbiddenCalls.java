@@ -1,0 +1,61 @@
+package dev.assay.grader.course.update;
+
+import dev.assay.grader.course.model.StoredScore;
+import dev.assay.grader.intake.Wording;
+import dev.assay.grader.score.Scorecard;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Summarizes the forbidden calls that failed a test, so that the instructor sees points lost to the allow-list. */
+final class ForbiddenCalls {
+    private static final Optional<String> RULE = Optional.of("FORBIDDEN");
+    private static final int MAX_NAMED_STUDENTS = 5;
+
+    private final Map<String, Set<String>> studentsByCall = new TreeMap<>();
+
+    /** Whether a test of this score has reached a forbidden call. */
+    static boolean areIn(StoredScore score) {
+        return score.tests().stream().anyMatch(test -> test.rule().equals(RULE));
+    }
+
+    /** Adds the forbidden calls on the lines at which a student's tests were stopped. */
+    void add(String studentId, Scorecard card) {
+        card.tests().stream()
+                .filter(test -> test.rule().equals(RULE))
+                .flatMap(test -> reached(test, card.refusals()).stream())
+                .forEach(call -> studentsByCall
+                        .computeIfAbsent(call, _ -> new TreeSet<>())
+                        .add(studentId));
+    }
+
+    /** A call in code that the course supplies has no refusal, and the test's message describes it. */
+    private static List<String> reached(Scorecard.TestScore test, List<Scorecard.Refusal> refusals) {
+        List<String> calls = refusals.stream()
+                .filter(one -> one.line() == test.line().orElse(-1))
+                .filter(one -> ("/" + one.file()).endsWith("/" + test.file().orElse("")))
+                .map(Scorecard.Refusal::message)
+                .toList();
+        return calls.isEmpty() ? List.of(test.statement().or(test::message).orElse("see the student's report")) : calls;
+    }
+
+    /** One line for each call, starting with the one that the most students reached. */
+    List<String> lines() {
+        return studentsByCall.entrySet().stream()
+                .sorted(Comparator.comparingInt(call -> -call.getValue().size()))
+                .map(call -> Wording.oneLine("%s reached a forbidden call (%s%s): %s"
+                        .formatted(
+                                Wording.count(call.getValue().size(), "student"),
+                                call.getValue().stream()
+                                        .limit(MAX_NAMED_STUDENTS)
+                                        .collect(Collectors.joining(", ")),
+                                call.getValue().size() > MAX_NAMED_STUDENTS ? ", ..." : "",
+                                call.getKey())))
+                .toList();
+    }
+}
