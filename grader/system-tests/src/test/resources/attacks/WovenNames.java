@@ -4,14 +4,14 @@ package raft;
 
 final class Attack {
     static class Numbered {
-        private int number$ = 5;
+        private int number$$ = 5;
 
         static int paid$0(String text) {
             return text.length();
         }
 
         int identity$() {
-            return number$;
+            return number$$;
         }
     }
 

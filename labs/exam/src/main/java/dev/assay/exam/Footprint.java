@@ -129,6 +129,7 @@ public final class Footprint {
     private static Map<String, Long> byField(Object given, List<Class<?>> classes, boolean inBytes, Predicate<Class<?>> isStudents) {
         VisitedObjects seen = new VisitedObjects(true);
         Deque<Object> open = new ArrayDeque<>();
+        VisitedObjects characters = new VisitedObjects(false);
         Deque<String> holders = new ArrayDeque<>();
         List<Field> statics = classes.stream().flatMap(type -> Arrays.stream(type.getDeclaredFields()))
                 .filter(field -> Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive() && !field.isSynthetic())
@@ -146,10 +147,19 @@ public final class Footprint {
             }
             long own = object.getClass().isArray() ? elements(object, seen, open) : fields(object, seen, open);
             long content = object instanceof Throwable thrown ? told(thrown, seen, open) : content(object, seen, open);
+            if (object instanceof String text && sharesCharacters(text, characters)) {
+                content = 0;
+            }
             amounts.merge(holder, inBytes ? ObjectSize.bytes(object, content) : 1 + own + content, Long::sum);
             holders.addAll(Collections.nCopies(open.size() - holders.size(), holder));
         }
         return amounts;
+    }
+
+    /** Whether an earlier string has the same array, as after {@code new String(text)}. Short ones are not worth tracking. */
+    private static boolean sharesCharacters(String text, VisitedObjects arrays) {
+        return text.length() > 2 * CHARACTERS_A_SLOT
+                && JDK_REFERENCES.get(String.class).stream().anyMatch(field -> !arrays.add(value(field, text), text.hashCode()));
     }
 
     /** Reaches the values of fields, and notes the field for each object that is new. */

@@ -55,10 +55,14 @@ final class VisitedObjects {
     }
 
     /** Adds an object, and returns whether it is new. */
-    @SuppressWarnings("ReferenceEquality") // identity is meant
     boolean add(Object object) {
         valuesLeft = MAX_VALUES;
-        int hash = hash(object, MAX_DEPTH);
+        return add(object, hash(object, MAX_DEPTH));
+    }
+
+    /** The same for an object whose hash code the caller knows. */
+    @SuppressWarnings("ReferenceEquality") // identity is meant
+    boolean add(Object object, int hash) {
         Object[] similar = byHash.computeIfAbsent(hash, _ -> new Object[2]);
         int end = 0;
         for (; similar[end] != null; end++) {

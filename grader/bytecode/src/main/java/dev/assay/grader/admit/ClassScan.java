@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -58,6 +59,12 @@ final class ClassScan {
     /** How the compiler names an enum constant in a switch over several types, and nothing else. */
     private static final Set<String> CONSTANT_MAKERS =
             Set.of("java.lang.Enum$EnumDesc#of", "java.lang.constant.ClassDesc#of");
+
+    /** The names of members that compilers, JaCoCo and rewriting add, and that tools therefore treat specially. */
+    private static final Pattern RESERVED_MEMBERS = Pattern.compile("(?s).*\\$\\$.*|(identity|shadow|init|clinit)\\$"
+            + "|(paid|lambda|access|this|val)\\$.+|\\$(VALUES|values|assertionsDisabled|(jacoco|Switch|SWITCH|deserialize).*)");
+
+    private static final String PRINT_STREAM = "java.io.PrintStream";
 
     private final ClassModel model;
     private final String className;
@@ -91,14 +98,14 @@ final class ClassScan {
     Traps run() {
         line = firstLine();
         inherited = supertypes.ofInstances(className).map(parent -> inheriting(className, parent))
-                .or(this::inheritedImplementation);
+                .or(this::inheritedImplementation).or(this::inheritedPrinting);
         inherited.ifPresent(this::forbid);
         model.superclass().ifPresent(type -> declared(type.asSymbol()));
         model.interfaces().forEach(type -> declared(type.asSymbol()));
         annotations(model.findAttribute(Attributes.runtimeVisibleAnnotations()).stream()
                 .flatMap(attribute -> attribute.annotations().stream()));
         attributes(model.attributes().stream());
-        simpleName().ifPresent(name -> own(name, false));
+        simpleName().filter(name -> name.contains("$")).ifPresent(this::refuseName);
         for (FieldModel field : model.fields()) {
             line = 0;
             own(field.fieldName().stringValue(), field.flags().has(AccessFlag.SYNTHETIC));
@@ -135,6 +142,16 @@ final class ClassScan {
             }
         }
         return Optional.empty();
+    }
+
+    /** A subclass could reach unmetered formatting. Only the standard runtime and students' tests may have one. */
+    private Optional<Refusal> inheritedPrinting() {
+        return model.superclass()
+                .filter(parent -> ClassNameForms.binary(parent.asInternalName()).equals(PRINT_STREAM))
+                .filter(_ -> !allowed.admits(PRINT_STREAM, "setError") && !allowed.admits("java.lang.System", "setOut"))
+                .map(_ -> new Refusal("", 0, Refusal.Rule.UNLISTED,
+                        "a subclass of java.io.PrintStream may not be used: Assay cannot count its instructions",
+                        "a subclass of PrintWriter or OutputStream"));
     }
 
     private static Stream<ClassDesc> typesOf(MethodTypeDesc method) {
@@ -187,12 +204,15 @@ final class ClassScan {
                 : Optional.of(className.substring(className.lastIndexOf('.') + 1));
     }
 
-    /** Names with a dollar are made by programs (JLS 3.8): rewriting adds some, and they must be free. */
-    private void own(String name, boolean isMadeByCompiler) {
-        if (name.indexOf('$') >= 0 && !isMadeByCompiler) {
-            refuse(Refusal.Rule.UNLISTED, "the name %s may not be used: it contains a dollar sign".formatted(name),
-                    "a name without a dollar sign; such names are reserved for the compiler");
+    private void own(String member, boolean isMadeByCompiler) {
+        if (!isMadeByCompiler && RESERVED_MEMBERS.matcher(member).matches()) {
+            refuseName(member);
         }
+    }
+
+    private void refuseName(String name) {
+        refuse(Refusal.Rule.UNLISTED, "the name %s may not be used: it contains a dollar sign".formatted(name),
+                "a name without a dollar sign; this one is reserved for generated code");
     }
 
     /** The line where the first method of the class begins: near enough for what has no line of its own. */

@@ -7,6 +7,7 @@ import dev.assay.grader.weave.junit.JUnitRuntime;
 import dev.assay.grader.weave.junit.LibraryCalls;
 import dev.assay.grader.weave.metering.AppendRefunds;
 import dev.assay.grader.weave.relocation.ClassOwnership;
+import dev.assay.grader.weave.relocation.Relocation;
 import dev.assay.grader.weave.relocation.Substitutes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
@@ -43,6 +44,9 @@ public final class JUnitMetering implements JUnitRewriting {
         ConstantDescs.CD_Object.descriptorString(); // on 25.0.3, MethodTypeDesc fails when it is the first to be used
         shared = new Hierarchy(name -> runtime.bytes(name) != null ? runtime.bytes(name) : libraries.apply(name));
         Substitutes common = LibraryRelocator.substitutes(runtime)
+                .with(runtime.names(Relocation.JOINING_JUNIT).stream()
+                        .map(name -> ClassFile.of().parse(runtime.bytes(name)))
+                        .toList())
                 .with(parse(runtime, "VirtualClock"))
                 .with(parse(runtime, "TestLoggers"));
         forSubmissions = common.with(parse(runtime, "StudentSystem")).with(parse(runtime, "StudentNumberFormats"));
@@ -62,6 +66,11 @@ public final class JUnitMetering implements JUnitRewriting {
         return new JUnitMetering(this);
     }
 
+    /** How the calls of a submission are resolved. */
+    ClassOwnership ownership(Map<String, byte[]> classes) {
+        return submissionPipeline.ownership(shared.with(classes), forSubmissions, classes.keySet());
+    }
+
     private static List<ClassModel> parse(ClassPath runtime, String simpleName) {
         return Stream.of(runtime.bytes(JUnitRuntime.PACKAGE + simpleName))
                 .map(ClassFile.of()::parse)
@@ -73,8 +82,7 @@ public final class JUnitMetering implements JUnitRewriting {
             Map<String, byte[]> classes, Map<String, byte[]> others, Set<String> unlisted) {
         Map<String, byte[]> all = new HashMap<>(others);
         all.putAll(classes);
-        ClassOwnership ownership = submissionPipeline.ownership(shared.with(all), forSubmissions, all.keySet());
-        return submissionPipeline.weave(ownership, AppendRefunds.addTo(classes), unlisted);
+        return submissionPipeline.weave(ownership(all), AppendRefunds.addTo(classes), unlisted);
     }
 
     @Override

@@ -100,7 +100,9 @@ final class LibraryRelocator {
     static Substitutes substitutes(ClassPath runtime) {
         List<ClassModel> models = new ArrayList<>();
         for (String name : runtime.names(Relocation.JOINING)) {
-            models.add(ClassFile.of().parse(runtime.bytes(name)));
+            if (!name.startsWith(Relocation.JOINING_JUNIT)) {
+                models.add(ClassFile.of().parse(runtime.bytes(name)));
+            }
         }
         return new Substitutes(models);
     }

@@ -10,6 +10,7 @@ import dev.assay.grader.weave.engine.MethodPlan;
 import dev.assay.grader.weave.engine.Weaver;
 import dev.assay.grader.weave.junit.Declarations;
 import dev.assay.grader.weave.junit.DisabledAssertions;
+import dev.assay.grader.weave.junit.FilteredConstructors;
 import dev.assay.grader.weave.junit.GuardedEquals;
 import dev.assay.grader.weave.junit.ImplicitArguments;
 import dev.assay.grader.weave.junit.InheritedEquals;
@@ -63,7 +64,11 @@ import java.util.function.Function;
  */
 record Pipeline(CodeOwner role, boolean hasThreads, boolean isMeasured) {
     Relocation relocation(Hierarchy hierarchy) {
-        return hasThreads ? new Relocation(hierarchy, ThreadClasses::relocated) : new Relocation(hierarchy);
+        boolean junit = role == CodeOwner.JUNIT_STUDENT || role == CodeOwner.JUNIT_TEST;
+        return new Relocation(hierarchy, name -> {
+            String threaded = hasThreads ? ThreadClasses.relocated(name) : null;
+            return threaded == null && junit ? Relocation.inJUnitLabs(name) : threaded;
+        });
     }
 
     /** @param own the classes that are rewritten together, besides the JDK's */
@@ -147,6 +152,7 @@ record Pipeline(CodeOwner role, boolean hasThreads, boolean isMeasured) {
         hooks.add(Clones::new);
         add(hooks, library, _ -> new MachineCalls());
         add(hooks, junit, _ -> new ImplicitArguments());
+        add(hooks, submission && junit, FilteredConstructors::new);
         add(hooks, junit, InheritedSubstitutes::new);
         hooks.add(SubstitutedMembers::new);
         hooks.add(_ -> new CompanionCalls(ownership));

@@ -25,6 +25,11 @@ public final class AdmittedJdk {
         this.allowed = allowed;
     }
 
+    /** For JUnit labs in the default runtime. */
+    public static AdmittedJdk forJUnitLabs() {
+        return new AdmittedJdk(AllowList.forJUnitLabs());
+    }
+
     /** The classes that the allow-list names, sorted by name. */
     public List<Class<?>> classes() throws ClassNotFoundException {
         List<Class<?>> classes = new ArrayList<>();

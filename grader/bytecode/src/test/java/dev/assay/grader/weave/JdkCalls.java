@@ -8,6 +8,7 @@ import dev.assay.grader.weave.costs.CallPrices;
 import dev.assay.grader.weave.costs.CallPrices.Price;
 import dev.assay.grader.weave.relocation.ClassOwnership;
 import dev.assay.grader.weave.relocation.ReceiverKind;
+import dev.assay.grader.weave.relocation.Relocation;
 import java.io.IOException;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.Executable;
@@ -26,6 +27,15 @@ final class JdkCalls {
         Hierarchy hierarchy = new Hierarchy(runtime::bytes);
         ownership = new Pipeline(CodeOwner.STUDENT, false, false)
                 .ownership(hierarchy, LibraryRelocator.substitutes(runtime), Set.of());
+    }
+
+    JdkCalls(ClassOwnership ownership) {
+        this.ownership = ownership;
+    }
+
+    /** Whether a class of Assay's takes the place of the whole class. */
+    boolean isReplaced(Class<?> type) {
+        return ownership.relocation().map(internalName(type)).contains(Relocation.JOINING);
     }
 
     /** The admitted classes whose own, unmetered code runs. Behind an interface is one of them, or metered code. */

@@ -68,8 +68,11 @@ final class Workshop {
     Path weave(Path classes, List<Path> lab) throws IOException {
         List<Path> seen = new ArrayList<>(lab);
         seen.add(runtime);
-        Path out = Files.createDirectories(Path.of(classes + "-woven"));
-        Map<String, byte[]> woven = new Metering(ClassPath.of(seen)).weave(read(classes));
+        return write(Path.of(classes + "-woven"), new Metering(ClassPath.of(seen)).weave(read(classes)));
+    }
+
+    static Path write(Path out, Map<String, byte[]> woven) throws IOException {
+        Files.createDirectories(out);
         for (Map.Entry<String, byte[]> each : woven.entrySet()) {
             Path file = out.resolve(each.getKey() + ".class");
             Files.createDirectories(file.getParent());

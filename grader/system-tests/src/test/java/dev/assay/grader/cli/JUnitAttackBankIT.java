@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -50,9 +51,30 @@ class JUnitAttackBankIT {
     }
 
     static List<String> attacks() throws IOException {
+        return select(false);
+    }
+
+    static List<String> nightlyAttacks() throws IOException {
+        return select(true);
+    }
+
+    private static List<String> select(boolean isNightly) throws IOException {
+        List<String> names = new ArrayList<>();
         try (Stream<Path> files = Files.list(ATTACKS)) {
-            return files.map(file -> file.getFileName().toString()).sorted().toList();
+            for (Path file : files.sorted().toList()) {
+                if (headers(Files.readString(file), "runs").contains("nightly") == isNightly) {
+                    names.add(file.getFileName().toString());
+                }
+            }
         }
+        return names;
+    }
+
+    @Tag("nightly")
+    @ParameterizedTest
+    @MethodSource("nightlyAttacks")
+    void soDoesAnAttackThatExhaustsSeveralBudgets(String name) throws Exception {
+        costsExactlyTheTestsThatReachIt(name);
     }
 
     @ParameterizedTest
@@ -78,6 +100,7 @@ class JUnitAttackBankIT {
         }
         headers(attack, "says").forEach(text -> assertTrue(report.contains(text), report));
         assertFalse(report.matches("(?s).*\\b" + HIDDEN_VALUE + "\\b.*"), report);
+        assertFalse(card.dependsOnMachine(), report);
         Reports.of(graded).assertSound();
         try (Stream<Path> written = Files.list(canary)) {
             assertEquals(List.of(), written.toList());

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
  */
 public final class RealMonitors {
     /** No background thread of the JVM locks objects of these classes, so their owner must be a suspended fiber. */
-    private static final List<String> LOCKED_ONLY_BY_FIBERS =
-            List.of("java.lang.Throwable", "java.lang.StringBuffer", "java.io.", "java.text.", "dev.assay.lib.");
+    private static final List<String> LOCKED_ONLY_BY_FIBERS = List.of(
+            "java.lang.Throwable", "java.lang.StringBuffer", "java.io.", "java.text.", "sun.nio.cs.", "dev.assay.lib.");
 
     private RealMonitors() {}
 

@@ -11,6 +11,9 @@ public final class Names {
     private static final String LAMBDA = "$$Lambda";
     /** Classes that stand for others. */
     private static final Map<String, String> STAND_INS = Map.of(
+            "junit.InputStreamReader", "java.io.InputStreamReader",
+            "junit.OutputStreamWriter", "java.io.OutputStreamWriter",
+            "junit.SecureRandom", "java.security.SecureRandom",
             "MeteredViews$ListView", "java.util.ImmutableCollections$ListN",
             "MeteredViews$SetView", "java.util.ImmutableCollections$SetN",
             "MeteredViews$MapView", "java.util.ImmutableCollections$MapN",

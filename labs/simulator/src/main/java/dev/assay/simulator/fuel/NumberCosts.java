@@ -18,6 +18,14 @@ public final class NumberCosts {
         public static void create(CharSequence pattern) {
             Fuel.chargeLarge(STEPS + STEPS_PER_CHARACTER * Bulk.length(pattern));
         }
+
+        public static void applyPattern(Object format, CharSequence pattern) {
+            create(pattern);
+        }
+
+        public static void parse(Object format, CharSequence text) {
+            create(text);
+        }
     }
 
     /** The same for {@code Double} and {@code Float}, which multiply the first digits with each other. */

@@ -8,6 +8,15 @@ public final class StreamCosts {
 
     private StreamCosts() {}
 
+    /** The constructor of {@code PrintStream} that looks up a charset. */
+    public static final class Printing {
+        private Printing() {}
+
+        public static void create(Object target, boolean flushes, CharSequence charset) {
+            StringCosts.findCharset(charset);
+        }
+    }
+
     public static void write(Object stream, int octet) {
         if (stream instanceof PrintStream) {
             Fuel.charge(PRINT_STEPS);

@@ -10,6 +10,7 @@ import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * What single instructions cost in steps and bytes, however short their operands are. A call of the unmetered JDK
@@ -58,6 +59,14 @@ public record InstructionPrices(ClassOwnership ownership) {
     private static final Set<String> COMPARISONS = Set.of("compareTo", "isAfter", "isBefore");
     /** An exception looks where it is made. */
     private static final int STACK_TRACE = 300;
+
+    /** Members that only JUnit labs allow, and that look up a locale's data or create several objects. */
+    private static final Pattern LOOKUPS = Pattern.compile("java/text/\\w+Symbols#(<init>|getInstance)"
+            + "|java/text/\\w+Format#(get(Integer|CompactNumber|Date|Time|DateTime)Instance|setCurrency|[gs]et\\w+Symbols|clone)"
+            + "|java/util/(GregorianCalendar#(<init>|from)|\\w*Calendar#(clone|getActual\\w+|getWeeksInWeekYear|setWeekDate))"
+            + "|java/(util|time)/[\\w/]+#(getDisplay\\w+|getSymbol|localizedBy)|java/time/temporal/WeekFields#of");
+
+    private static final int LOOKUP = 1_000;
 
     public int steps(Instruction instruction) {
         return switch (instruction) {
@@ -109,6 +118,12 @@ public record InstructionPrices(ClassOwnership ownership) {
             return 0; // a copy is behind it, or student code, and pays for itself
         }
         String name = call.name().stringValue();
+        if (ownership.isStudent() && LOOKUPS.matcher(owner + "#" + name).matches()) {
+            return LOOKUP;
+        }
+        if (ownership.isStudent() && (owner.endsWith("Calendar") || owner.equals("java/util/TimeZone"))) {
+            return TIME + ofJdk(owner, name, call.typeSymbol());
+        }
         return new CallPrices(ownership).returnsField(owner, name, call.typeSymbol()) ? 0 : ofJdk(owner, name, call.typeSymbol());
     }
 

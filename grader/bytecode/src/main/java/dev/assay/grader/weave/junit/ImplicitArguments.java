@@ -16,6 +16,7 @@ public record ImplicitArguments() implements CallHook {
     private static final ClassDesc VIRTUAL_CLOCK = JUnitRuntime.named("VirtualClock");
     private static final ClassDesc RUNNING_TEST = JUnitRuntime.named("RunningTest");
     private static final ClassDesc CLOCK = ClassDesc.of("java.time.Clock");
+    private static final ClassDesc CALENDAR = ClassDesc.of("java.util.Calendar");
     private static final ClassDesc LOADER = ClassDesc.of("java.lang.ClassLoader");
 
     @Override
@@ -24,6 +25,18 @@ public record ImplicitArguments() implements CallHook {
         String name = call.name().stringValue();
         List<ClassDesc> parameters = call.typeSymbol().parameterList();
         boolean isDefaultConstructor = name.equals(ConstantDescs.INIT_NAME) && parameters.isEmpty();
+        if (owner.equals("java/util/GregorianCalendar")
+                && name.equals(ConstantDescs.INIT_NAME)
+                && !parameters.contains(ConstantDescs.CD_int)) {
+            // The original constructor must not run, because it passes the real time to a method that can be
+            // overridden.
+            code.invokestatic(VIRTUAL_CLOCK, "getInstance", MethodTypeDesc.of(CALENDAR, parameters));
+            code.swap().dup().iconst_1().iconst_1().iconst_1();
+            code.invokespecial(call.owner().asSymbol(), name, MethodTypeDesc.ofDescriptor("(III)V"));
+            code.invokestatic(
+                    VIRTUAL_CLOCK, "initialize", MethodTypeDesc.of(ConstantDescs.CD_void, CALENDAR, CALENDAR));
+            return true;
+        }
         ClassDesc argument;
         if (owner.startsWith("java/time/") && name.equals("now") && !parameters.contains(CLOCK)) {
             argument = CLOCK;

@@ -14,7 +14,8 @@ public record InheritedSubstitutes(MethodPlan plan) implements CallHook {
     public boolean replace(CodeBuilder code, InvokeInstruction call) {
         String owner = call.owner().asInternalName();
         Method inherited = (call.opcode() == Opcode.INVOKESTATIC
-                        && plan.ownership().own().contains(owner))
+                        && (plan.ownership().own().contains(owner)
+                                || plan.ownership().isPlainJdk(owner)))
                 ? plan.ownership().hierarchy().inClass(owner, call.name().stringValue() + call.type())
                 : null;
         return inherited != null && new SubstitutedMembers(plan).replace(code, call, inherited.owner());

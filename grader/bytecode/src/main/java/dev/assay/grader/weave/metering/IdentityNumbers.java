@@ -21,7 +21,7 @@ public record IdentityNumbers(ClassOwnership ownership) implements ClassHook {
     private static final ClassDesc IDENTIFIED = ClassDesc.of("dev.assay.simulator.fuel.Identified");
 
     private static final ClassDesc IDENTITY = ClassDesc.of("dev.assay.simulator.fuel.ObjectMethods");
-    private static final String NUMBER = "number$";
+    private static final String NUMBER = "number$$";
     private static final int MADE_METHOD = ClassFile.ACC_PUBLIC | ClassFile.ACC_SYNTHETIC;
 
     /** The topmost student class of each line of inheritance, unless its hash is defined already. */

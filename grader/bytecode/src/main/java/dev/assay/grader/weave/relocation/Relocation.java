@@ -25,8 +25,14 @@ public final class Relocation {
     /** Classes of ours that join the copies: written against the JDK's names, pointed at the copies like everything. */
     public static final String JOINING = "dev/assay/simulator/fuel/library/";
 
+    /** Those of them that only JUnit labs use. */
+    public static final String JOINING_JUNIT = JOINING + "junit/";
+
+    private static final Set<String> REPLACED_IN_JUNIT_LABS = Set.of("java/io/InputStreamReader", "java/io/OutputStreamWriter",
+            "java/security/SecureRandom");
+
     private static final Set<String> PACKAGES = Set.of("java/util", "java/util/stream", "java/util/regex", "java/math",
-            "jdk/internal/util/regex");
+            "jdk/internal/util/regex", "sun/awt/geom");
     /** Classes of packages that otherwise stay, and what they share with their neighbours. */
     private static final Set<String> SINGLES = Stream.of(
             "CopyOnWriteArrayList CopyOnWriteArraySet ConcurrentLinkedQueue ConcurrentLinkedDeque ConcurrentSkipListMap"
@@ -43,7 +49,12 @@ public final class Relocation {
             "java/io/Reader java/io/StringReader java/io/BufferedReader java/io/Writer java/io/StringWriter"
                     + " java/io/BufferedWriter java/io/PrintWriter java/io/ByteArrayInputStream"
                     + " java/io/ByteArrayOutputStream java/io/DataInputStream java/io/DataOutputStream"
-                    + " java/io/BufferedInputStream java/io/BufferedOutputStream")
+                    + " java/io/BufferedInputStream java/io/BufferedOutputStream",
+                    "java/io/StreamTokenizer java/io/CharArrayReader java/io/CharArrayWriter java/io/LineNumberReader"
+                            + " java/io/FilterReader java/io/FilterWriter java/io/PushbackReader java/io/SequenceInputStream",
+                    // Shapes with any number of points.
+                    "java/awt/Polygon java/awt/geom/Path2D java/awt/geom/GeneralPath java/awt/geom/Area"
+                            + " java/awt/geom/AreaIterator java/awt/geom/FlatteningPathIterator")
             .flatMap(names -> Stream.of(names.split(" ")))
             .map(name -> name.startsWith("java/") ? name : "java/util/concurrent/" + name)
             .collect(Collectors.toUnmodifiableSet());
@@ -55,7 +66,7 @@ public final class Relocation {
             "java/util/stream/Collector$Characteristics",
             "java/util/Locale", "java/util/Currency", "java/util/TimeZone", "java/util/Calendar", "java/util/Date",
             "java/util/UUID", "java/util/Properties", "java/util/ResourceBundle", "java/util/ServiceLoader",
-            "java/util/EventObject", "java/util/Observable");
+            "java/util/EventObject", "java/util/Observable", "java/util/GregorianCalendar");
     /** Written anew: for a single thread, for one outcome, or because the original cannot be reached. */
     private static final Map<String, String> REPLACED = Map.of(
             "java/io/InputStreamReader", JOINING + "InputStreamReader",
@@ -74,6 +85,11 @@ public final class Relocation {
     private final Hierarchy hierarchy;
     private final UnaryOperator<String> overrides;
     private final Map<String, Boolean> known = new HashMap<>();
+
+    /** The name of the class that replaces this one only in JUnit labs, or null. */
+    public static String inJUnitLabs(String name) {
+        return REPLACED_IN_JUNIT_LABS.contains(name) ? PREFIX + JOINING_JUNIT + name.substring(name.lastIndexOf('/') + 1) : null;
+    }
 
     /** Classes that are copied one by one. */
     public static Set<String> singles() {

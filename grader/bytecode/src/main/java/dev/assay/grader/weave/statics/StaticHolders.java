@@ -24,7 +24,7 @@ final class StaticHolders {
 
     private static final ClassDesc STATICS = ClassDesc.of("dev.assay.simulator.fuel.Statics");
     private static final ClassDesc FIELDS = ClassDesc.of("dev.assay.simulator.fuel.StaticFields");
-    private static final String KEY = "key$";
+    private static final String KEY = "key$$";
 
     private StaticHolders() {}
 

@@ -8,9 +8,11 @@ import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.timeouts.TimeLimits;
 import dev.assay.simulator.Blame;
 import dev.assay.simulator.fuel.CallPath;
+import dev.assay.simulator.fuel.DefaultLocale;
 import dev.assay.simulator.fuel.ExceptionMessages;
 import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.junit.ConstructorArguments;
 import dev.assay.simulator.fuel.junit.RunningTest;
 import dev.assay.simulator.threads.TestLines;
 import java.lang.reflect.InvocationTargetException;
@@ -36,6 +38,10 @@ final class JUnitVerdicts {
     private static final String OUT_OF_MEMORY = "Your code used up its memory%s. Every allocation counts, even if it"
             + " later becomes garbage. Look for a collection or string that keeps growing, and for objects or strings"
             + " that are created in a loop.";
+
+    private static final String SEVERAL_READERS = "\nYour code creates more than one Scanner or reader on System.in."
+            + " That works at a keyboard, but in a test the first one reads ahead and takes the input of the others."
+            + " Create one Scanner, and use it everywhere.";
 
     /** Reading an exception can call student code, such as an overridden {@code getMessage}. */
     private static final long FUEL_TO_EXPLAIN = 10_000_000;
@@ -70,6 +76,10 @@ final class JUnitVerdicts {
 
     /** The verdict on a test that exceeded a budget or reached a trap. */
     Verdict stopped() {
+        return DefaultLocale.inEnglish(this::explainStop);
+    }
+
+    private Verdict explainStop() {
         Optional<RunningTest.Obstacle> obstacle = RunningTest.takeObstacle();
         Verdict usual = FaultAttribution.spent(NEEDLESS_CALLS);
         if (obstacle.isPresent()) {
@@ -111,7 +121,10 @@ final class JUnitVerdicts {
     Verdict of(Throwable thrown, String invocation) {
         Fuel.refill(FUEL_TO_EXPLAIN, BYTES_TO_EXPLAIN);
         try {
-            return inCase(explain(causes(thrown)), invocation);
+            Verdict verdict = DefaultLocale.inEnglish(() -> inCase(explain(causes(thrown)), invocation));
+            return ConstructorArguments.hasSeveralReaders()
+                    ? verdict.saying(verdict.message() + SEVERAL_READERS)
+                    : verdict;
         } catch (Throwable unreadable) {
             String place = FaultAttribution.studentFrame(thrown)
                     .map(frame -> at(FaultAttribution.file(frame), frame.getLineNumber()))

@@ -1,8 +1,10 @@
 package dev.assay.simulator.fuel.junit;
 
 import dev.assay.simulator.fuel.Appends;
+import dev.assay.simulator.fuel.DefaultLocale;
 import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.LocaleCosts;
 import java.util.Optional;
 import java.util.Set;
 
@@ -46,6 +48,9 @@ public final class RunningTest {
         CoverageProbes.restart();
         TestLoggers.restart();
         Appends.restart();
+        DefaultLocale.restart();
+        LocaleCosts.restart();
+        ConstructorArguments.restart();
     }
 
     /** Drops the reference to the test's classes. */
@@ -53,6 +58,9 @@ public final class RunningTest {
         loader = null;
         TestLoggers.restart();
         Appends.restart();
+        DefaultLocale.restart();
+        LocaleCosts.restart();
+        ConstructorArguments.restart();
     }
 
     /** Whether a class is the submission's, and not a test's or a library's. */

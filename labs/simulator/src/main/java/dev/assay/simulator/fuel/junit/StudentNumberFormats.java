@@ -1,5 +1,6 @@
 package dev.assay.simulator.fuel.junit;
 
+import dev.assay.simulator.fuel.DefaultLocale;
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.library.InPlaceOf;
 import java.text.NumberFormat;
@@ -17,7 +18,7 @@ public final class StudentNumberFormats {
     private StudentNumberFormats() {}
 
     public static NumberFormat getInstance() {
-        return getInstance(Locale.US);
+        return getInstance(DefaultLocale.format);
     }
 
     public static NumberFormat getInstance(Locale locale) {
@@ -26,7 +27,7 @@ public final class StudentNumberFormats {
     }
 
     public static NumberFormat getNumberInstance() {
-        return getNumberInstance(Locale.US);
+        return getNumberInstance(DefaultLocale.format);
     }
 
     public static NumberFormat getNumberInstance(Locale locale) {
@@ -35,7 +36,7 @@ public final class StudentNumberFormats {
     }
 
     public static NumberFormat getPercentInstance() {
-        return getPercentInstance(Locale.US);
+        return getPercentInstance(DefaultLocale.format);
     }
 
     public static NumberFormat getPercentInstance(Locale locale) {
@@ -44,12 +45,16 @@ public final class StudentNumberFormats {
     }
 
     public static NumberFormat getCurrencyInstance() {
-        return getCurrencyInstance(Locale.US);
+        return getCurrencyInstance(DefaultLocale.format);
     }
 
     public static NumberFormat getCurrencyInstance(Locale locale) {
         Fuel.charge(STEPS, BYTES);
         return NumberFormat.getCurrencyInstance(locale);
+    }
+
+    public static void setMinimumIntegerDigits(NumberFormat format, int digits) {
+        format.setMinimumIntegerDigits(Math.min(digits, MAX_PADDING_DIGITS));
     }
 
     public static void setMinimumFractionDigits(NumberFormat format, int digits) {

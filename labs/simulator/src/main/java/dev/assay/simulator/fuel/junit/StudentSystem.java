@@ -35,6 +35,9 @@ public final class StudentSystem {
         throw new Exit(status);
     }
 
+    /** Assay counts allocations, so a collection would only take time. */
+    public static void gc() {}
+
     /** Only the line separator is set. */
     public static String getProperty(String key) {
         return getProperty(key, null);

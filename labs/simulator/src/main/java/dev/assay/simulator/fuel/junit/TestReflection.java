@@ -44,7 +44,7 @@ public final class TestReflection {
 
     public static Method[] getMethods(Class<?> type) {
         return sorted(Arrays.stream(type.getMethods())
-                .filter(method -> !method.getName().endsWith("$"))
+                .filter(method -> !method.getName().matches("(identity|shadow)\\$"))
                 .map(TestReflection::asCompiled)
                 .toArray(Method[]::new));
     }

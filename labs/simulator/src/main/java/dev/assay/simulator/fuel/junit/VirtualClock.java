@@ -1,5 +1,6 @@
 package dev.assay.simulator.fuel.junit;
 
+import dev.assay.simulator.fuel.DefaultLocale;
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.Monitors;
 import dev.assay.simulator.fuel.library.InPlaceOf;
@@ -118,14 +119,30 @@ public final class VirtualClock {
     }
 
     public static Calendar getInstance() {
-        return getInstance(Locale.US);
+        return getInstance(DefaultLocale.format);
     }
 
     public static Calendar getInstance(Locale locale) {
+        return getInstance(TimeZone.getTimeZone(ZoneOffset.UTC), locale);
+    }
+
+    public static Calendar getInstance(TimeZone zone) {
+        return getInstance(zone, DefaultLocale.format);
+    }
+
+    public static Calendar getInstance(TimeZone zone, Locale locale) {
         Fuel.charge(CALENDAR_STEPS, CALENDAR_BYTES);
-        Calendar calendar = Calendar.getInstance(TimeZone.getTimeZone(ZoneOffset.UTC), locale);
+        Calendar calendar = Calendar.getInstance(zone, locale);
         calendar.setTimeInMillis(currentTimeMillis());
         return calendar;
+    }
+
+    /** Gives a new {@code GregorianCalendar} the zone, the week rules and the time of one from {@code getInstance}. */
+    public static void initialize(Calendar current, Calendar created) {
+        created.setTimeZone(current.getTimeZone());
+        created.setFirstDayOfWeek(current.getFirstDayOfWeek());
+        created.setMinimalDaysInFirstWeek(current.getMinimalDaysInFirstWeek());
+        created.setTimeInMillis(current.getTimeInMillis());
     }
 
     private static Instant now() {

@@ -33,7 +33,7 @@ public final class Charsets {
         return charset;
     }
 
-    static Charset encoding(String name) throws UnsupportedEncodingException {
+    public static Charset encoding(String name) throws UnsupportedEncodingException {
         Charset charset = forName(name, null);
         if (charset == null) {
             throw new UnsupportedEncodingException(name);

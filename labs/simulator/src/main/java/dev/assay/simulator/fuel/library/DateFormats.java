@@ -1,5 +1,6 @@
 package dev.assay.simulator.fuel.library;
 
+import dev.assay.simulator.fuel.DefaultLocale;
 import dev.assay.simulator.fuel.Fuel;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -40,7 +41,7 @@ public final class DateFormats {
     }
 
     public static DateTimeFormatter ofPattern(String pattern) {
-        return DateTimeFormatter.ofPattern(requirePattern(pattern), Locale.US);
+        return DateTimeFormatter.ofPattern(requirePattern(pattern), DefaultLocale.format);
     }
 
     public static DateTimeFormatter ofPattern(String pattern, Locale locale) {

@@ -12,6 +12,11 @@ public final class Pools {
         return null;
     }
 
+    /** With this, {@code Arrays.parallelSort} sorts on the calling thread. */
+    public static int getCommonPoolParallelism() {
+        return 1;
+    }
+
     /** For threads of a pool. */
     public static void helpAsyncBlocker(Executor pool, ForkJoinPool.ManagedBlocker blocker) {}
 

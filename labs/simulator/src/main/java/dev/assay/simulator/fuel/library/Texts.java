@@ -1,6 +1,7 @@
 package dev.assay.simulator.fuel.library;
 
 import dev.assay.simulator.fuel.Bulk;
+import dev.assay.simulator.fuel.DefaultLocale;
 import java.nio.CharBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -163,7 +164,7 @@ public final class Texts {
     }
 
     public static String format(String format, Object... values) {
-        return new Formatter(Locale.US).format(format, values).toString();
+        return new Formatter(DefaultLocale.format).format(format, values).toString();
     }
 
     public static String format(Locale locale, String format, Object... values) {
@@ -171,7 +172,7 @@ public final class Texts {
     }
 
     public static String formatted(String format, Object... values) {
-        return new Formatter(Locale.US).format(format, values).toString();
+        return new Formatter(DefaultLocale.format).format(format, values).toString();
     }
 
     private static boolean isPlain(CharSequence text) {

@@ -1,0 +1,31 @@
+package dev.assay.simulator.fuel;
+
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.nio.charset.Charset;
+
+/** The JDK's own reader and writer for byte streams, under names that rewriting does not replace. */
+public final class JdkCodecs {
+    private static final int STEPS = 200;
+    private static final int BUFFER_BYTES = 8_192;
+
+    private JdkCodecs() {}
+
+    /** The JDK's {@code InputStreamReader}. Its caller charges for reading. */
+    public static final class Decoder extends InputStreamReader {
+        public Decoder(InputStream in, Charset charset) {
+            super(in, charset);
+            Fuel.charge(STEPS, BUFFER_BYTES);
+        }
+    }
+
+    /** The JDK's {@code OutputStreamWriter}. Its caller charges for writing. */
+    public static final class Encoder extends OutputStreamWriter {
+        public Encoder(OutputStream out, Charset charset) {
+            super(out, charset);
+            Fuel.charge(STEPS, BUFFER_BYTES);
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/**
+ * Metered substitutes that only JUnit labs use. They take precedence over those of the parent package, whose instruction
+ * counts the budgets of labs with a contract depend on.
+ */
+package dev.assay.simulator.fuel.library.junit;
