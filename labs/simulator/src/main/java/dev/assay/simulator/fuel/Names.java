@@ -14,6 +14,7 @@ public final class Names {
             "junit.InputStreamReader", "java.io.InputStreamReader",
             "junit.OutputStreamWriter", "java.io.OutputStreamWriter",
             "junit.SecureRandom", "java.security.SecureRandom",
+            "junit.ConcurrentHashMap", "java.util.concurrent.ConcurrentHashMap",
             "MeteredViews$ListView", "java.util.ImmutableCollections$ListN",
             "MeteredViews$SetView", "java.util.ImmutableCollections$SetN",
             "MeteredViews$MapView", "java.util.ImmutableCollections$MapN",

@@ -29,7 +29,7 @@ public final class Relocation {
     public static final String JOINING_JUNIT = JOINING + "junit/";
 
     private static final Set<String> REPLACED_IN_JUNIT_LABS = Set.of("java/io/InputStreamReader", "java/io/OutputStreamWriter",
-            "java/security/SecureRandom");
+            "java/security/SecureRandom", "java/util/concurrent/ConcurrentHashMap");
 
     private static final Set<String> PACKAGES = Set.of("java/util", "java/util/stream", "java/util/regex", "java/math",
             "jdk/internal/util/regex", "sun/awt/geom");

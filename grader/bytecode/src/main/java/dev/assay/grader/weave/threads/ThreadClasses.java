@@ -41,8 +41,8 @@ public final class ThreadClasses {
             CONCURRENT
                     + "(TimeUnit|Callable|Concurrent(Navigable)?Map|\\w+Exception|atomic/\\w+FieldUpdater|Structured\\w+|Joiners|ThreadLocalRandom)(\\$.*)?");
 
-    private static final Pattern SINGLE_THREADED =
-            Pattern.compile(Relocation.JOINING + "(Threads|Parking|Pools|Sequential|ConcurrentHashMap)(\\$.*)?");
+    private static final Pattern SINGLE_THREADED = Pattern.compile(
+            Relocation.JOINING + "(junit/)?(Threads|Parking|Pools|Sequential|ConcurrentHashMap)(\\$.*)?");
 
     private ThreadClasses() {}
 

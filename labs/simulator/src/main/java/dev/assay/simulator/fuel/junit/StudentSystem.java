@@ -44,6 +44,9 @@ public final class StudentSystem {
     }
 
     public static String getProperty(String key, String fallback) {
+        if (key.isEmpty()) {
+            throw new IllegalArgumentException("key can't be empty");
+        }
         return key.equals("line.separator") ? "\n" : fallback;
     }
 

@@ -39,4 +39,13 @@ public class SecureRandom extends Random {
     public void setSeed(byte[] seed) {
         setSeed(seed.length);
     }
+
+    public byte[] generateSeed(int sizeBytes) {
+        if (sizeBytes < 0) {
+            throw new IllegalArgumentException("numBytes cannot be negative");
+        }
+        byte[] seed = new byte[sizeBytes];
+        nextBytes(seed);
+        return seed;
+    }
 }
