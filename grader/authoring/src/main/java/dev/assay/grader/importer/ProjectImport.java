@@ -154,7 +154,7 @@ public final class ProjectImport {
         } catch (SourceRoles.NoneSelected e) {
             // Such a course runs its tests in another way, such as from an IDE.
             notes.subList(earlierNotes, notes.size()).clear();
-            notes.add("Maven's Surefire would run none of the tests, so its selection was not applied.");
+            notes.add("The project description selects none of the tests, so its selection was not applied.");
             surefire = Surefire.ALL;
             found = new SourceRoles(description, project, surefire, earlier, notes).sources();
         }
@@ -368,7 +368,8 @@ public final class ProjectImport {
             }
         }
         if (!unselected.isEmpty()) {
-            causes.add("Left out, because Maven's Surefire would not run them: " + Notes.list(unselected));
+            causes.add("Left out, because the build would not run them (\"selection\" in the project description): "
+                    + Notes.list(unselected));
         }
         if (!slow.isEmpty()) {
             causes.add("Skipped, because they need more than %d seconds of CPU time with your solution: %s"

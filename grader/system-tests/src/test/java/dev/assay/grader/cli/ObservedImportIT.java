@@ -115,7 +115,7 @@ class ObservedImportIT {
 
         assertEquals(0, imported.exitCode(), imported.out() + imported.err());
         assertTrue(imported.out().contains("6 public tests and 1 hidden test"), imported.out());
-        assertTrue(imported.out().contains("Surefire would not run them: shop.TillTest#tagged"), imported.out());
+        assertTrue(imported.out().contains("description): shop.TillTest#tagged"), imported.out());
         assertEquals(
                 Set.of(
                         "test/files/slips/.keep",

@@ -127,7 +127,7 @@ public final class SourceRoles {
                     unused.stream().filter(JavaFile::declaresTests).toList();
             if (!unselected.isEmpty()) {
                 notes.add(
-                        "Left out, because Maven's Surefire would not run them. To import them, name all tests with --tests: "
+                        "Left out, because the build would not run them (\"selection\" in the project description). To import them, name all tests with --tests: "
                                 + Notes.places(unselected));
             }
             unused = JavaFile.without(unused, unselected);
