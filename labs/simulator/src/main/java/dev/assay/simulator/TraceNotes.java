@@ -1,5 +1,6 @@
 package dev.assay.simulator;
 
+import dev.assay.simulator.fuel.CallPath;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -14,9 +15,10 @@ import java.util.stream.IntStream;
  *
  * @param lines by event, how often its step was repeated, and where its request still waits
  * @param labels by event, a name such as {@code a.2} for its request, if the trace shows overlapping requests of that instance
- * @param busiestLine for a limit on calls or messages, the line that made the most, after a line break; otherwise empty
+ * @param cause an addition to the failure's message, after a line break: the line that made the most calls or messages if
+ *     they exceeded a limit, or where an unanswered request waits; otherwise empty
  */
-public record TraceNotes(Map<Integer, String> lines, Map<Integer, String> labels, String busiestLine) {
+public record TraceNotes(Map<Integer, String> lines, Map<Integer, String> labels, String cause) {
     /** No notes. */
     public static final TraceNotes NONE = new TraceNotes(Map.of(), Map.of(), "");
 
@@ -40,7 +42,30 @@ public record TraceNotes(Map<Integer, String> lines, Map<Integer, String> labels
             }
         }
         lines.putAll(waits(recording, violation));
-        return new TraceNotes(lines, labelRequests(recording, trace), busiest);
+        return new TraceNotes(lines, labelRequests(recording, trace), busiest + findStuckRequest(recording, violation));
+    }
+
+    /** Only considers requests that the message names, because others, such as background loops, may wait forever. */
+    private static String findStuckRequest(Recording recording, Violation violation) {
+        if (!violation.rule().equals("answer")
+                || CallPath.isIn(violation.sentence())
+                || recording.eventOf(violation).isPresent()) {
+            return "";
+        }
+        for (var request : recording.running.entrySet()) {
+            String name = recording.events.get(request.getKey()).what();
+            List<String> places = Subjects.occursIn(name, violation.sentence())
+                    ? request.getValue().get()
+                    : List.of();
+            if (!places.isEmpty()) {
+                return "\nThe request '%s' %s.".formatted(name, describeWait(places));
+            }
+        }
+        return "";
+    }
+
+    private static String describeWait(List<String> places) {
+        return places.stream().limit(MAX_PLACES).collect(Collectors.joining(", called from ", "still waits at ", ""));
     }
 
     /** Where the oldest unfinished requests wait, by their last event. Empty if a step failed, which interrupts them all. */
@@ -57,11 +82,7 @@ public record TraceNotes(Map<Integer, String> lines, Map<Integer, String> labels
         recording.running.forEach((start, stack) -> {
             List<String> places = waits.size() < MAX_WAITING_REQUESTS ? stack.get() : List.of();
             if (!places.isEmpty()) {
-                waits.put(
-                        lastEvents.getOrDefault(start, start),
-                        places.stream()
-                                .limit(MAX_PLACES)
-                                .collect(Collectors.joining(", called from ", "at the end, still waits at ", "")));
+                waits.put(lastEvents.getOrDefault(start, start), "at the end, " + describeWait(places));
             }
         });
         return waits;

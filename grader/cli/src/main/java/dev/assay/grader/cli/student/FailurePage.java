@@ -50,9 +50,9 @@ record FailurePage(Terminal terminal, OutputFolder folder, Path shown, String na
             if (hasDiagram || hasOutput) {
                 String what = !hasOutput ? "a diagram" : hasDiagram ? "the output and a diagram" : "the output";
                 String subject = shownTests.stream().allMatch(Scorecard.TestScore::hasFailed) ? "failure" : "test";
-                terminal.say("open %s to see %s of each %s".formatted(shown.resolve(name), what, subject));
-            }
-            if (!plots.isEmpty()) {
+                String also = plots.isEmpty() ? "" : ", and plots of the measurements";
+                terminal.say("open %s to see %s of each %s%s".formatted(shown.resolve(name), what, subject, also));
+            } else if (!plots.isEmpty()) {
                 terminal.say("open %s to see plots of the measurements".formatted(shown.resolve(name)));
             }
         } catch (IOException e) {

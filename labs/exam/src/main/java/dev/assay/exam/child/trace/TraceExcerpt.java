@@ -48,7 +48,7 @@ public record TraceExcerpt(Recording recording, Trace trace, TraceNotes notes) {
         return new Traced(
                 testId,
                 violation.rule(),
-                cut(violation.sentence() + notes.busiestLine(), MOST_SENTENCE_CHARS),
+                cut(violation.sentence() + notes.cause(), MOST_SENTENCE_CHARS),
                 schedule,
                 shown.contains(failedAt) ? failedAt : -1,
                 IntStream.range(0, trace.size()).mapToObj(this::lane).toList(),
