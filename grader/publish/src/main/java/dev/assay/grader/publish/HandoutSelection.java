@@ -27,6 +27,7 @@ import org.commonmark.node.Node;
 
 /** Gives a handout's source the steps, hours, points and tests of a lab with overrides. */
 final class HandoutSelection {
+    private static final String OVERVIEW = "What you build";
     private static final Pattern STEP_HEADING = Pattern.compile("Step (\\w+(?:[-.]\\w+)*)");
     private static final Pattern FROM_MANIFEST = Pattern.compile("- \\*\\*(Points|Public tests|Stress tests):");
 
@@ -58,6 +59,10 @@ final class HandoutSelection {
         Matcher total = Hours.TOTAL.matcher(source.text(block));
         if (block instanceof Heading heading && isOmitted(heading)) {
             remove(heading);
+        } else if (!omitted.isEmpty()
+                && block instanceof Heading
+                && plain(block).equals(OVERVIEW)) {
+            source.replace(block, source.text(block) + "\n" + scopeNote() + "\n");
         } else if (next != null && isUnmet(block)) {
             remove(block);
             remove(next);
@@ -77,6 +82,14 @@ final class HandoutSelection {
                             .filter(paragraph -> paragraph.startsWith("✗") || paragraph.startsWith("    "))
                             .collect(Collectors.joining("\n\n", "```console\n$ ./assay check\n…\n", "\n```")));
         }
+    }
+
+    /** The overview's text and picture also show the components of omitted steps as the student's work. */
+    private String scopeNote() {
+        List<String> ids =
+                lab.manifest().guidance().steps().stream().map(Step::id).toList();
+        return "**This overview describes the whole lab. Your assignment has only %s %s.**"
+                .formatted(ids.size() == 1 ? "step" : "steps", String.join(", ", ids));
     }
 
     private boolean isUnmet(Node marker) {

@@ -72,6 +72,21 @@ class AssignmentTest {
                 found("(Reads need|OnceOnly|your lock|fencing|lock expire|Exactly-once)", handout));
     }
 
+    @Test
+    void theOverviewOfASelectionNamesItsSteps() throws IOException {
+        String text = read("handouts/key-value-server.md");
+        String note = "## What you build\n.*Your assignment has only (.*)\\.\\*\\*\n\n";
+        assertEquals(
+                List.of("steps A, B"),
+                found(
+                        note,
+                        AssignedHandout.of(lab(STORE, "'steps': ['A', 'B']"), text, "")
+                                .markdown()));
+        assertEquals(
+                List.of(),
+                found(note, AssignedHandout.of(stock(STORE), text, "").markdown()));
+    }
+
     private static List<String> found(String pattern, String text) {
         return Pattern.compile(pattern)
                 .matcher(text)
