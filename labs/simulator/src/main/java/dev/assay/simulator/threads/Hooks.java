@@ -181,6 +181,15 @@ public final class Hooks {
         }
     }
 
+    /** Like {@link #streamMonitor}, but excludes other threads, which can run while a writer calls a {@code toString}. */
+    public static void writerMonitor(Object lock, boolean enters) {
+        if (enters) {
+            Monitor.of(lock).enter(Scheduler.active);
+        } else {
+            new Monitor.Locks().exit(lock);
+        }
+    }
+
     /** An atomic operation in the library. The position matters only for an array. */
     public static void atomic(Object object, long position, boolean reads, boolean writes) {
         Scheduler.active.libraryPoint();

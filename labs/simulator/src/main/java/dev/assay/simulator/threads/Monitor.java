@@ -33,9 +33,8 @@ final class Monitor {
             if (monitor.owner != run.current) {
                 run.current.isNewCall = false;
                 run.point(false);
-                monitor.acquire(run);
             }
-            monitor.holds++;
+            monitor.enter(run);
         }
 
         @Override
@@ -106,6 +105,14 @@ final class Monitor {
             acquire(run);
             release(run);
         }
+    }
+
+    /** Enters the monitor. This is not a scheduling point unless it has to wait. */
+    void enter(Scheduler run) {
+        if (owner != run.current) {
+            acquire(run);
+        }
+        holds++;
     }
 
     /** The thread whose monitor this is ends. */

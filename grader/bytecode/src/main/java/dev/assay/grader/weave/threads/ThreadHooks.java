@@ -88,7 +88,7 @@ public final class ThreadHooks implements MethodHook {
         isBeforeSuper = plan.method().name().equals(ConstantDescs.INIT_NAME);
     }
 
-    /** The copies of java.io have no locks, because they run inside the real lock of a {@code PrintStream}. */
+    /** The copies of java.io have no scheduling points, because they run inside the real lock of a {@code PrintStream}. */
     public static boolean locks(MethodPlan plan) {
         return plan.ownership().isStudent() || plan.type().name().startsWith("java/util/");
     }
@@ -166,7 +166,7 @@ public final class ThreadHooks implements MethodHook {
             when !locks(plan) ->
                 call(
                         code.dup().loadConstant(bit(monitor.opcode() == Opcode.MONITORENTER)),
-                        "streamMonitor",
+                        className.endsWith("Writer") ? "writerMonitor" : "streamMonitor",
                         "(Ljava/lang/Object;Z)V");
             case MonitorInstruction _ -> site(code, "");
             case ArrayLoadInstruction _

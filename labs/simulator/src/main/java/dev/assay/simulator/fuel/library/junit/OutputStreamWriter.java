@@ -36,17 +36,23 @@ public class OutputStreamWriter extends Writer {
     @Override
     public void write(char[] characters, int offset, int length) throws IOException {
         Fuel.charge(CALL_STEPS + Math.clamp(length, 0, characters.length));
-        original.write(characters, offset, length);
+        synchronized (lock) {
+            original.write(characters, offset, length);
+        }
     }
 
     @Override
     public void flush() throws IOException {
         Fuel.charge(5 * CALL_STEPS);
-        original.flush();
+        synchronized (lock) {
+            original.flush();
+        }
     }
 
     @Override
     public void close() throws IOException {
-        original.close();
+        synchronized (lock) {
+            original.close();
+        }
     }
 }
