@@ -50,6 +50,9 @@ public record Scorecard(
     /** The rule of the tests that the CPU-time backstop stopped or kept from running. */
     public static final String CPU_TIME = Outcome.CPU_TIME;
 
+    /** The rules of the limits that are measured on the real machine. */
+    public static final List<String> MACHINE_RULES = List.of(CPU_TIME, Outcome.HEAP);
+
     /** Copies the lists. */
     public Scorecard {
         parts = List.copyOf(parts);
@@ -315,9 +318,9 @@ public record Scorecard(
             needs = List.copyOf(needs);
         }
 
-        /** Whether the CPU-time backstop stopped this test or kept it from running. */
+        /** Whether the CPU-time backstop or the real heap stopped this test or kept it from running. */
         public boolean dependsOnMachine() {
-            return status == TestStatus.SPENT && rule.equals(Optional.of(CPU_TIME));
+            return status == TestStatus.SPENT && rule.filter(MACHINE_RULES::contains).isPresent();
         }
 
         /** Whether it is a goal for the student's tests, which has a message even if it has passed. */

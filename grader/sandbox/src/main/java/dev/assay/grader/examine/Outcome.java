@@ -1,5 +1,6 @@
 package dev.assay.grader.examine;
 
+import dev.assay.exam.protocol.Finished;
 import dev.assay.exam.protocol.Observations;
 import dev.assay.grader.trace.FailedRun;
 import java.util.Optional;
@@ -40,6 +41,9 @@ public record Outcome(
         Observations observations) {
     /** The rule of the tests that the CPU-time backstop stopped or kept from running. */
     public static final String CPU_TIME = "CPU_TIME";
+
+    /** The rule of the tests that the real heap stopped. */
+    public static final String HEAP = Finished.HEAP;
 
     /** An outcome without a statement and a hint. */
     public Outcome(

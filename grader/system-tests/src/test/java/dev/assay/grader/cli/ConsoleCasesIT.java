@@ -76,6 +76,16 @@ class ConsoleCasesIT {
     }
 
     @Test
+    void aVerdictOfTheRealHeapDependsOnTheMachine() throws Exception {
+        JUnitProject.write(folder, Map.of("large/Half.java", "void main() { IO.println(new long[1 << 27].length); }"));
+
+        new Program(folder).run("grade", "half", "large", "--labs", "pack", "--out", "large-out");
+
+        String score = Files.readString(folder.resolve("large-out/score.json"));
+        assertTrue(score.contains("\"HEAP\"") && score.contains("\"dependsOnMachine\": true"), score);
+    }
+
+    @Test
     void openTestsDoNotPublishAClosedCaseOfTheSameName() throws Exception {
         Installation installation = Installation.fromSystemProperties()
                 .with(List.of(LabPack.in(folder.resolve("pack")).orElseThrow()));

@@ -42,6 +42,9 @@ public record Finished(
     /** The rule of a test that uses something that its runtime does not have. This says nothing about the submission. */
     public static final String UNSUPPORTED = "UNSUPPORTED";
 
+    /** The rule of a test that ran out of memory because of the real heap's state, which can differ between machines. */
+    public static final String HEAP = "HEAP";
+
     /** A result without a statement and a hint. */
     public Finished(
             String testId, Status status, String rule, String message, String file, int line, int schedule,
@@ -113,6 +116,12 @@ public record Finished(
     public Finished saying(String other) {
         return new Finished(
                 testId, status, rule, other, file, line, schedule, schedulesRun, fuelSpent, statement, hint, observations);
+    }
+
+    /** The same verdict under another rule. */
+    public Finished withRule(String other) {
+        return new Finished(
+                testId, status, other, message, file, line, schedule, schedulesRun, fuelSpent, statement, hint, observations);
     }
 
     /** The same test, passed. */

@@ -278,7 +278,7 @@ public final class GradeCommand extends LabCommand {
                 if (card.dependsOnMachine()) {
                     terminal.say((card.lab().canVary()
                             ? "warning: a test exceeded its time limit."
-                            : "warning: a test was stopped because it used far more CPU time than its instruction count explains.")
+                            : "warning: a test was stopped because it filled the heap, or used far more CPU time than its instruction count explains.")
                             + " This score depends on the machine, so an instructor should review it.");
                 }
                 if (!path.startsWith("git:") && StudentProject.isOutdated(Path.of(path), (publicTests ? onShelf : lab).manifest())) {

@@ -121,8 +121,8 @@ public enum ProblemType {
     CPU_TIME(
             Kind.INCOMPLETE,
             Reach.ATTEMPTS,
-            "a test exceeded the CPU time limit, which depends on the machine; run `assay class regrade --lab LAB`"
-                    + " on an idle machine, or accept the problem if the code never finishes"),
+            "a test exceeded the CPU time or heap limit, which depends on the machine; run `assay class regrade --lab LAB`"
+                    + " on an idle machine, or accept the problem if the code never finishes or keeps too much memory"),
     NO_RUBRIC_POINTS(
             Kind.INCOMPLETE,
             Reach.POINTS,

@@ -32,10 +32,10 @@ public record StoredScore(
         return tests.stream().filter(test -> test.id().equals(id)).findFirst();
     }
 
-    /** Whether a test ran out of processor time, so that another machine could give another score. */
+    /** Whether a test ran out of processor time or heap, so that another machine could give another score. */
     public boolean dependsOnMachine() {
         return tests.stream().anyMatch(test -> test.status().equals("spent")
-                && test.rule().equals(Optional.of(Scorecard.CPU_TIME)));
+                && test.rule().filter(Scorecard.MACHINE_RULES::contains).isPresent());
     }
 
     /**

@@ -94,18 +94,21 @@ public final class JUnitTests {
 
     public Finished run(ExaminationOrder.Test test) {
         long fuel = budget(test);
-        long bytes = RunningTest.IS_ON_SOLUTION || fullHeaps >= MAX_FULL_HEAPS
-                ? minBytes(test)
-                : Math.max(minBytes(test), bytesFor(fuel));
+        long maxBytes = RunningTest.IS_ON_SOLUTION ? minBytes(test) : Math.max(minBytes(test), bytesFor(fuel));
+        long bytes = fullHeaps >= MAX_FULL_HEAPS ? minBytes(test) : maxBytes;
         PassingCases cases = new PassingCases();
         Supplier<Finished> once =
                 () -> run(test, fuel, bytes, order.rootSeedOf(test), () -> loader(test), () -> {}, cases);
         Finished finished = once.get();
-        if (isOutOfMemory(finished) && finished.line() == 0 && bytes > minBytes(test)) {
+        boolean filledHeap = folder.isEmpty() && isOutOfMemory(finished) && finished.line() == 0;
+        if (filledHeap && bytes > minBytes(test)) {
             // Unlike the heap, a smaller budget runs out at a reproducible line, which the student can be told.
             fullHeaps++;
             PrintLog.beginTest();
             finished = run(test, fuel, order.rootSeedOf(test), () -> loader(test), () -> {});
+        }
+        if (isOutOfMemory(finished) && (filledHeap || bytes < maxBytes)) {
+            finished = finished.withRule(Finished.HEAP);
         }
         charge(finished, fuel);
         Finished result = ConsoleRun.described(finished);
