@@ -56,7 +56,31 @@ public final class PriceTable {
 
     /** Operations that are known to be charged too little for some arguments. They fail above their own limit. */
     private static final List<Undercharged> UNDERCHARGED = List.of(
-            );
+            new Undercharged(
+                    "java\\.io\\.\\w*(Flushable|Output)\\w*\\.(flush|write\\w*)\\(.*|Appendable\\.append.*",
+                    600, "Through a supertype, a call to a PrintStream pays less than printing does."),
+            new Undercharged(
+                    "String\\.to(Lower|Upper)Case.*|.*(Charset\\.forName|MessageDigest\\.getInstance|Stream(Reader|Writer)\\.new).*",
+                    250, "Changing the case of non-Latin text is slow, also in a name that is looked up."),
+            new Undercharged(
+                    "(Throwable|Object)\\.toString.*|(String\\w*|IO|.*PrintStream)\\.(valueOf|append|print\\w*)\\(Object\\)",
+                    250, "The text of an exception or a large number is built without metering."),
+            new Undercharged(
+                    ".*\\.(new\\(Throwable\\)|printStackTrace.*|get(Localized)?Message\\(\\))|.*Future\\.get.*",
+                    100, "These build the text of an exception too."),
+            new Undercharged(
+                    "String\\.(getBytes|new)\\(.*Charset\\)|Optional\\.hashCode.*|\\w+\\.describeConstable.*|\\w+SummaryStatistics\\.(new|toString).*",
+                    200, "A fixed overhead of at most microseconds exceeds the flat price."),
+            new Undercharged(
+                    "String\\w*\\.(append|valueOf)\\((int|long)\\)|Long\\.toString.*|(Byte|Short|Integer|Long)\\.(new|decode|parse\\w+|valueOf)\\(String.*",
+                    100, "The price is for numbers of ordinary length."),
+            new Undercharged(
+                    "String\\w*\\.(\\w+\\(char\\[].*|(toCharArray|replace|repeat|(lastI|i)ndexOf|contains"
+                            + "|contentEquals|compareTo|isBlank|indent|stripIndent)\\(.*)|Comparable\\.compareTo.*",
+                    100, "Bulk prices assume vector instructions, which C1 does not use here."),
+            new Undercharged(
+                    "the instruction drem|\\w*Math\\.IEEEremainder.*|.*(ZoneId\\.of|Duration\\.between|\\.adjustInto|\\.codePointOf|\\.getEnumConstants).*",
+                    70, "Subnormal operands, time zones and lookups by name take a slow path."));
 
     /** On a plain JVM, these would really wait. */
     private static final Pattern WAITS = Pattern.compile(
