@@ -1,7 +1,10 @@
 package dev.assay.cases;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.File;
 import java.io.IOException;
+import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.charset.StandardCharsets;
@@ -114,7 +117,8 @@ final class JvmHost implements CaseHost {
                     Class.forName(args[0]),
                     Files.readAllLines(Paths.get(args[1])).toArray(new String[0]));
         } catch (Throwable thrown) {
-            try (PrintWriter report = new PrintWriter(args[2], "UTF-8")) {
+            try (PrintWriter report =
+                    new PrintWriter(new OutputStreamWriter(Files.newOutputStream(Paths.get(args[2])), UTF_8))) {
                 (thrown instanceof InvocationTargetException ? thrown.getCause() : thrown).printStackTrace(report);
             }
             System.exit(1);

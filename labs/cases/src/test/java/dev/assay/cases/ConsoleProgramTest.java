@@ -1,9 +1,11 @@
 package dev.assay.cases;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.InputStreamReader;
 import java.util.List;
 import java.util.Scanner;
 import java.util.stream.Collectors;
@@ -14,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ConsoleProgramTest {
     static class Echo {
         public static void main(String[] args) {
-            System.out.print(new Scanner(System.in, "UTF-8").nextLine() + args[0]);
+            System.out.print(new Scanner(new InputStreamReader(System.in, UTF_8)).nextLine() + args[0]);
             System.exit(3);
         }
     }

@@ -4,6 +4,7 @@ import com.sun.source.doctree.DocCommentTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
 import com.sun.source.util.DocTrees;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreePath;
@@ -24,7 +25,7 @@ import javax.tools.ToolProvider;
 
 /** The declarations and Javadoc of source files. It only parses them, which is fast and needs no class path. */
 public final class JavaSources {
-    private final Map<String, Type> types = new LinkedHashMap<>();
+    private final Map<String, SourceType> types = new LinkedHashMap<>();
     private final Map<Path, CompilationUnitTree> units = new LinkedHashMap<>();
     private final DocTrees trees;
 
@@ -35,7 +36,7 @@ public final class JavaSources {
      * @param file the absolute path of its source
      * @param text that file's content
      */
-    public record Type(String name, Path file, String text, CompilationUnitTree unit, ClassTree tree) {
+    public record SourceType(String name, Path file, String text, CompilationUnitTree unit, ClassTree tree) {
         /** Its name without the package. */
         public String simpleName() {
             return tree.getSimpleName().toString();
@@ -65,19 +66,19 @@ public final class JavaSources {
                 if (declaration instanceof ClassTree type) {
                     String name = packagePrefix(unit) + type.getSimpleName();
                     String text = file.getCharContent(true).toString();
-                    types.putIfAbsent(name, new Type(name, Path.of(file.toUri()), text, unit, type));
+                    types.putIfAbsent(name, new SourceType(name, Path.of(file.toUri()), text, unit, type));
                 }
             }
         }
     }
 
     /** The types, in the order of the folders and then of their paths. */
-    public List<Type> types() {
+    public List<SourceType> types() {
         return List.copyOf(types.values());
     }
 
     /** The type that a name means in a file, or the top-level type around it; empty if it is not in these sources. */
-    public Optional<Type> resolve(Type from, String name) {
+    public Optional<SourceType> resolve(SourceType from, String name) {
         List<String> imports = from.unit().getImports().stream()
                 .map(one -> one.getQualifiedIdentifier().toString())
                 .toList();
@@ -96,19 +97,19 @@ public final class JavaSources {
     }
 
     /** The Javadoc of a declaration in a type's file. */
-    public Optional<DocCommentTree> javadoc(Type type, Tree declaration) {
+    public Optional<DocCommentTree> javadoc(SourceType type, Tree declaration) {
         return Optional.ofNullable(trees.getDocCommentTree(new TreePath(new TreePath(type.unit()), declaration)));
     }
 
     /** The Javadoc of a type's package. */
-    public Optional<DocCommentTree> packageJavadoc(Type type) {
+    public Optional<DocCommentTree> packageJavadoc(SourceType type) {
         return Optional.ofNullable(units.get(type.file().resolveSibling("package-info.java")))
                 .filter(unit -> unit.getPackage() != null)
                 .map(unit -> trees.getDocCommentTree(new TreePath(new TreePath(unit), unit.getPackage())));
     }
 
     /** A declaration on one line, without its comments, annotations and body. */
-    public String signature(Type type, Tree declaration) {
+    public String signature(SourceType type, Tree declaration) {
         int start = (int) trees.getSourcePositions().getStartPosition(type.unit(), declaration);
         int end = (int) trees.getSourcePositions().getEndPosition(type.unit(), declaration);
         if (start < 0 || end < start) {
@@ -116,7 +117,7 @@ public final class JavaSources {
             return "";
         }
         String text = type.text().substring(start, end);
-        if (declaration.getKind() != Tree.Kind.VARIABLE) {
+        if (!(declaration instanceof VariableTree)) {
             text = text.replaceAll("(?s)/\\*.*?\\*/|//[^\n]*|@(?!interface)[\\w.]+(\\([^)]*\\))?", "")
                     .replaceFirst("(?s)\\{.*", "");
         }

@@ -150,7 +150,7 @@ public final class StepLists {
         return lines;
     }
 
-    private String link(JavaSources.Type type) {
+    private String link(JavaSources.SourceType type) {
         return "[`%s`](../%s)".formatted(type.simpleName(), stepTypes.path(type));
     }
 
@@ -167,7 +167,7 @@ public final class StepLists {
         return "`" + type + "`";
     }
 
-    private JavaSources.Type inContract(String type) throws Invalid {
+    private JavaSources.SourceType inContract(String type) throws Invalid {
         return stepTypes
                 .named(type)
                 .orElseThrow(

@@ -4,7 +4,7 @@ import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
-import dev.assay.grader.handout.JavaSources.Type;
+import dev.assay.grader.handout.JavaSources.SourceType;
 import dev.assay.grader.lab.Step;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ final class StepTypes {
     private final String labId;
     private final List<Path> folders;
     private final JavaSources sources;
-    private final List<Type> skeleton;
+    private final List<SourceType> skeleton;
 
     StepTypes(Path checkout, Path assayCheckout, String labId) throws IOException {
         this.labId = labId;
@@ -41,14 +41,14 @@ final class StepTypes {
     }
 
     /** The type with this simple name in the lab's contract, or else in the kit. */
-    Optional<Type> named(String name) {
+    Optional<SourceType> named(String name) {
         return sources.types().stream()
                 .filter(type -> type.simpleName().equals(name) && !skeleton.contains(type))
                 .findFirst();
     }
 
     /** The path of a type's source as handouts link to it. They name the kit as if it were in every pack. */
-    String path(Type type) {
+    String path(SourceType type) {
         Path folder =
                 folders.stream().filter(type.file()::startsWith).findFirst().orElseThrow();
         return "labs/%s/src/main/java/%s"
@@ -63,10 +63,10 @@ final class StepTypes {
      *
      * @param named the simple names that the author gave; they are not in the result
      */
-    List<Type> of(Step step, List<String> named) {
-        Set<Type> found = new HashSet<>();
-        Set<Type> injected = new HashSet<>();
-        for (Type type : skeleton) {
+    List<SourceType> of(Step step, List<String> named) {
+        Set<SourceType> found = new HashSet<>();
+        Set<SourceType> injected = new HashSet<>();
+        for (SourceType type : skeleton) {
             withNested(type.tree()).forEach(owner -> {
                 String prefix = owner.getSimpleName() + ".";
                 boolean isWritten = step.methods().stream().anyMatch(name -> name.startsWith(prefix));
@@ -86,12 +86,12 @@ final class StepTypes {
         found.addAll(injected);
         return found.stream()
                 .filter(type -> !named.contains(type.simpleName()))
-                .sorted(Comparator.comparing(Type::simpleName).thenComparing(Type::name))
+                .sorted(Comparator.comparing(SourceType::simpleName).thenComparing(SourceType::name))
                 .toList();
     }
 
     /** Students call all methods of a port, but write only some methods of their own interface in one step. */
-    private Stream<Type> inMethods(Type type, Step step) {
+    private Stream<SourceType> inMethods(SourceType type, Step step) {
         boolean isImplemented =
                 skeleton.stream().flatMap(own -> inSignature(own, own.tree())).anyMatch(type::equals);
         return members(type.tree(), MethodTree.class).stream().flatMap(method -> {
@@ -104,7 +104,7 @@ final class StepTypes {
         });
     }
 
-    private void addWithParts(Type type, Set<Type> found) {
+    private void addWithParts(SourceType type, Set<SourceType> found) {
         if (found.add(type)) {
             withNested(type.tree())
                     .flatMap(owner -> Stream.<Tree>concat(
@@ -115,11 +115,11 @@ final class StepTypes {
         }
     }
 
-    private Stream<Type> inSignature(Type type, Tree declaration) {
+    private Stream<SourceType> inSignature(SourceType type, Tree declaration) {
         return resolved(type, NAME, sources.signature(type, declaration));
     }
 
-    private Stream<Type> resolved(Type from, Pattern names, String text) {
+    private Stream<SourceType> resolved(SourceType from, Pattern names, String text) {
         return names.matcher(text)
                 .results()
                 .flatMap(name -> sources.resolve(from, name.group(1)).stream())

@@ -44,7 +44,7 @@ class StepListsTest {
                 .orElseThrow();
         List<String> found = new StepTypes(ROOT, ROOT, lab)
                 .of(step, List.of(named.split(" ", -1))).stream()
-                        .map(JavaSources.Type::simpleName)
+                        .map(JavaSources.SourceType::simpleName)
                         .toList();
         assertTrue(found.containsAll(List.of(needed.split(" ", -1))) && !found.contains(absent), found.toString());
     }

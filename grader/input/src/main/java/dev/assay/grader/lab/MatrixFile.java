@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * A lab's saved kill matrix. Its last line has a digest of the lab's sources, budget and buggy solutions, which shows
  * whether it is current. Changes to Assay itself are not covered.
  *
- * @param checkout the folder that contains {@code labs} and {@code solutions}
+ * @param checkout the root of the lab's repository or pack
  * @param lab the lab's manifest, without overrides
  */
 public record MatrixFile(Path checkout, LabManifest lab) {

@@ -21,7 +21,7 @@ import com.sun.source.tree.ModifiersTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import dev.assay.grader.handout.JavaSources;
-import dev.assay.grader.handout.JavaSources.Type;
+import dev.assay.grader.handout.JavaSources.SourceType;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -48,7 +48,7 @@ final class JavadocAppendix {
             new Cleaner(Safelist.relaxed().removeTags("img").addProtocols("a", "href", "#"));
 
     private final JavaSources sources;
-    private final List<Type> included = new ArrayList<>();
+    private final List<SourceType> included = new ArrayList<>();
     private final Set<String> ids = new HashSet<>();
 
     JavadocAppendix(JavaSources sources) {
@@ -56,7 +56,7 @@ final class JavadocAppendix {
     }
 
     /** Adds a type, and returns the link to it. */
-    String include(Type type) {
+    String include(SourceType type) {
         if (!included.contains(type)) {
             included.add(type);
         }
@@ -73,7 +73,7 @@ final class JavadocAppendix {
         Map<String, Element> sections = new TreeMap<>();
         // Describing a type includes further ones.
         for (int i = 0; i < included.size(); i++) {
-            Type type = included.get(i);
+            SourceType type = included.get(i);
             if (packages.add(type.file().getParent())) {
                 sources.packageJavadoc(type)
                         .ifPresent(
@@ -97,7 +97,7 @@ final class JavadocAppendix {
                 .forEach(link -> link.attr("href", link.attr("href").replaceFirst(":.*", "")));
     }
 
-    private void describe(Element section, Type type, Tree declaration) {
+    private void describe(Element section, SourceType type, Tree declaration) {
         Element signature = section.appendElement("div").addClass("member-signature");
         for (String word : sources.signature(type, declaration).splitWithDelimiters("\"[^\"]*\"|[\\w.]*\\w", 0)) {
             sources.resolve(type, word)
@@ -120,7 +120,7 @@ final class JavadocAppendix {
         }
     }
 
-    private void addMember(Element section, Type type, Tree member, ModifiersTree modifiers, CharSequence name) {
+    private void addMember(Element section, SourceType type, Tree member, ModifiersTree modifiers, CharSequence name) {
         if (!modifiers.getFlags().contains(Modifier.PRIVATE)
                 && !sources.signature(type, member).isEmpty()) {
             Element entry = section.appendElement("div").addClass("member");
@@ -129,7 +129,7 @@ final class JavadocAppendix {
         }
     }
 
-    private void addJavadoc(Element section, Type type, DocCommentTree javadoc) {
+    private void addJavadoc(Element section, SourceType type, DocCommentTree javadoc) {
         section.appendChild(cleaned(html(type, javadoc.getFullBody())).addClass("block"));
         for (DocTree tag : javadoc.getBlockTags()) {
             section.appendChild(cleaned(html(type, tag)).addClass("tag"));
@@ -142,7 +142,7 @@ final class JavadocAppendix {
         return block;
     }
 
-    private String html(Type type, List<? extends DocTree> parts) {
+    private String html(SourceType type, List<? extends DocTree> parts) {
         String html = parts.stream().map(part -> html(type, part)).collect(Collectors.joining());
         boolean isMarkdown = parts.stream().anyMatch(RawTextTree.class::isInstance);
         return isMarkdown
@@ -150,7 +150,7 @@ final class JavadocAppendix {
                 : html;
     }
 
-    private String html(Type type, DocTree part) {
+    private String html(SourceType type, DocTree part) {
         return switch (part) {
             case ErroneousTree text -> Entities.escape(text.getBody());
             case TextTree text -> text.getBody();
@@ -175,7 +175,7 @@ final class JavadocAppendix {
         };
     }
 
-    private String link(Type from, ReferenceTree reference, String label) {
+    private String link(SourceType from, ReferenceTree reference, String label) {
         String target = reference.getSignature();
         String words = label.isEmpty() ? code(target.replaceFirst("^#", "").replace('#', '.')) : label;
         String name = target.replaceFirst("(?s)#.*", "");

@@ -26,6 +26,7 @@ public final class ConstructorArguments {
     }
 
     /** Notes the source of a reader that reads ahead. */
+    @SuppressWarnings("ReferenceEquality") // equals could be student code
     public static InputStream filter(InputStream source) {
         if (source == System.in) {
             hasSeveralReaders = source == input;
