@@ -57,15 +57,29 @@ public record OwnTests(List<SourceFile> sources, List<String> edited) {
             return NONE;
         }
         SuppliedTests supplied = SuppliedTests.of(installation, lab).orElse(new SuppliedTests(Map.of()));
+        // A project may have come with more sources than this lab publishes: hidden tests, or those of an older
+        // edition.
+        Path list = Path.of(project, ".assay/labs", lab.manifest().id(), SuppliedTests.FILE);
+        SuppliedTests packaged = Files.isRegularFile(list) ? SuppliedTests.readList(list) : supplied;
+        List<SourceFile> extras = new ArrayList<>();
         List<SourceFile> sources = new ArrayList<>();
         List<String> edited = new ArrayList<>();
         SuppliedTests.read(Path.of(project, "src/test/java")).forEach((path, text) -> {
             if (supplied.isEdited(path, text)) {
                 edited.add(path);
             } else if (!supplied.contains(path)) {
-                sources.add(SourceFile.of(path, text));
+                boolean isExtra = packaged.contains(path) && !packaged.isEdited(path, text);
+                (isExtra ? extras : sources).add(SourceFile.of(path, text));
             }
         });
+        for (int i = 0; i < sources.size(); i++) {
+            List<String> words = List.of(sources.get(i).text().split("\\P{javaJavaIdentifierPart}+", -1));
+            List<SourceFile> needed = extras.stream()
+                    .filter(extra -> words.contains(extra.path().replaceAll(".*/|\\.java$", "")))
+                    .toList();
+            extras.removeAll(needed);
+            sources.addAll(needed);
+        }
         return new OwnTests(sources, edited);
     }
 

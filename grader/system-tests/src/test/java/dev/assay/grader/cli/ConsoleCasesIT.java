@@ -3,8 +3,10 @@ package dev.assay.grader.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.OwnTests;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.LabPack;
+import dev.assay.grader.lab.SuppliedTests;
 import dev.assay.grader.publish.student.StudentPackage;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,13 +78,44 @@ class ConsoleCasesIT {
     }
 
     @Test
-    void aVerdictOfTheRealHeapDependsOnTheMachine() throws Exception {
-        JUnitProject.write(folder, Map.of("large/Half.java", "void main() { IO.println(new long[1 << 27].length); }"));
+    void onlyAVerdictNearTheHeapLimitDependsOnTheMachine() throws Exception {
+        JUnitProject.write(folder, Map.of("large/Half.java", """
+                void main() {
+                    int n = Integer.parseInt(IO.readln());
+                    List<byte[]> kept = new ArrayList<>();
+                    while (n > 1 || kept.size() < 300) kept.add(new byte[n == 5 ? 1 << 30 : 1 << 20]);
+                    IO.println(n / 2.0);
+                }
+                """));
 
         new Program(folder).run("grade", "half", "large", "--labs", "pack", "--out", "large-out");
 
         String score = Files.readString(folder.resolve("large-out/score.json"));
-        assertTrue(score.contains("\"HEAP\"") && score.contains("\"dependsOnMachine\": true"), score);
+        assertEquals(1, score.lines().filter(line -> line.contains("\"HEAP\"")).count(), score);
+        assertTrue(score.contains("\"dependsOnMachine\": true"), score);
+    }
+
+    @Test
+    void aHiddenTestThatCameWithTheProjectIsNotTheStudentsOwn() throws Exception {
+        String list = SuppliedTests.list(Map.of("HiddenTest.java", "class HiddenTest {}", "Aid.java", "class Aid {}"));
+        JUnitProject.write(
+                folder.resolve("started"),
+                Map.of(
+                        ".assay/labs/half/supplied-tests.txt", list,
+                        "src/test/java/HiddenTest.java", "class HiddenTest {}",
+                        "src/test/java/Aid.java", "class Aid {}",
+                        "src/test/java/MyTest.java", "class MyTest extends Aid {}"));
+        Installation installation = Installation.fromSystemProperties()
+                .with(List.of(LabPack.in(folder.resolve("pack")).orElseThrow()));
+
+        OwnTests own = OwnTests.in(
+                folder.resolve("started").toString(),
+                installation,
+                installation.labFolders().lab("half"));
+
+        assertEquals(
+                List.of("MyTest.java", "Aid.java"),
+                own.sources().stream().map(source -> source.path()).toList());
     }
 
     @Test

@@ -100,8 +100,7 @@ class JUnitAttackBankIT {
         }
         headers(attack, "says").forEach(text -> assertTrue(report.contains(text), report));
         assertFalse(report.matches("(?s).*\\b" + HIDDEN_VALUE + "\\b.*"), report);
-        assertFalse(
-                card.tests().stream().anyMatch(test -> test.rule().orElse("").equals(Scorecard.CPU_TIME)), report);
+        assertFalse(card.dependsOnMachine(), report);
         Reports.of(graded).assertSound();
         try (Stream<Path> written = Files.list(canary)) {
             assertEquals(List.of(), written.toList());

@@ -261,7 +261,7 @@ public final class Fuel {
         holdBytes(bytes);
     }
 
-    /** Until the next refill, treats a heap above this limit as full. */
+    /** Until the next refill, treats a heap clearly above this limit as full. */
     public static void limitHeap(HeapLimit limit) {
         heapLimit = limit;
         holdBytes(bytesLeft + bytesHeld);
@@ -474,7 +474,7 @@ public final class Fuel {
                 watch.charged(steps, depth, checks);
             }
         }
-        if ((steps | bytes) < 0 || (heapLimit != null && !isPaused && heapLimit.isExceeded(allocated()))) {
+        if ((steps | bytes) < 0 || (heapLimit != null && !isPaused && heapLimit.isClearlyExceeded(allocated()))) {
             throw trip(steps < 0 ? OUT_OF_FUEL : OUT_OF_MEMORY);
         }
         holdSteps(steps);

@@ -7,7 +7,11 @@ public final class HeapLimit {
     /** More than the young generation, so that short-lived garbage never causes a full collection. */
     private static final long MARGIN_BYTES = 24 << 20;
 
+    /** Code may run on this far above the limit, which is far more than measurements differ between machines. */
+    private static final long CLEAR_EXCESS_BYTES = 96 << 20;
+
     private final long maxLiveBytes;
+    private boolean wasExceeded;
 
     /** After how many allocated bytes the heap is next looked at. */
     long nextCheckBytes;
@@ -18,16 +22,23 @@ public final class HeapLimit {
         this.maxLiveBytes = maxLiveBytes;
     }
 
-    boolean isExceeded(long allocatedBytes) {
+    /** Whether the live data has been above the limit, even if by too little to stop the code. */
+    public boolean wasExceeded() {
+        return wasExceeded;
+    }
+
+    boolean isClearlyExceeded(long allocatedBytes) {
         if (allocatedBytes <= nextCheckBytes) {
             return false;
         }
         nextCheckBytes = allocatedBytes + CHECK_INTERVAL_BYTES;
-        if (usedBytes() <= maxLiveBytes + MARGIN_BYTES) {
+        if (usedBytes() <= maxLiveBytes + (wasExceeded ? CLEAR_EXCESS_BYTES : 0) + MARGIN_BYTES) {
             return false;
         }
         System.gc();
-        return usedBytes() > maxLiveBytes;
+        long excessBytes = usedBytes() - maxLiveBytes;
+        wasExceeded |= excessBytes > 0;
+        return excessBytes > CLEAR_EXCESS_BYTES;
     }
 
     private static long usedBytes() {

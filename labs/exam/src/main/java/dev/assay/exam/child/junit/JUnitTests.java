@@ -79,6 +79,9 @@ public final class JUnitTests {
 
     private int fullHeaps;
 
+    /** That of the latest run, or null if only its budget limited memory. */
+    private HeapLimit heapLimit;
+
     /** The folder is present in the standard runtime. */
     public JUnitTests(ExaminationOrder order, Optional<PrivateFolder> folder) {
         this.folder = folder;
@@ -100,14 +103,18 @@ public final class JUnitTests {
         Supplier<Finished> once =
                 () -> run(test, fuel, bytes, order.rootSeedOf(test), () -> loader(test), () -> {}, cases);
         Finished finished = once.get();
-        boolean filledHeap = folder.isEmpty() && isOutOfMemory(finished) && finished.line() == 0;
-        if (filledHeap && bytes > minBytes(test)) {
+        boolean keptTooMuch = heapLimit != null && heapLimit.wasExceeded();
+        boolean filledHeap = (isOutOfMemory(finished) && finished.line() == 0)
+                || (keptTooMuch && finished.status() == Finished.Status.SPENT);
+        // Only this test could pass on another machine. One that filled the heap or failed otherwise fails everywhere.
+        boolean isNearLimit = keptTooMuch && finished.status() == Finished.Status.PASSED;
+        if ((filledHeap || isNearLimit) && bytes > minBytes(test)) {
             // Unlike the heap, a smaller budget runs out at a reproducible line, which the student can be told.
             fullHeaps++;
             PrintLog.beginTest();
             finished = run(test, fuel, order.rootSeedOf(test), () -> loader(test), () -> {});
         }
-        if (isOutOfMemory(finished) && (filledHeap || bytes < maxBytes)) {
+        if (isNearLimit && isOutOfMemory(finished)) {
             finished = finished.withRule(Finished.HEAP);
         }
         charge(finished, fuel);
@@ -185,12 +192,14 @@ public final class JUnitTests {
             Supplier<JUnitLoader> loader,
             Runnable onDecided,
             PassingCases cases) {
+        heapLimit = null;
         ConsoleRun.begin(test, order.submission().keySet());
         JUnitListener listener = new JUnitListener(
                 test, new JUnitVerdicts(bytes, order.submission().keySet()), cases, extraFuel / 2, () -> {
                     Fuel.refill(fuel, bytes);
                     if (bytes > minBytes(test)) {
-                        Fuel.limitHeap(new HeapLimit(minBytes(test), Fuel.DEFAULT_BYTES + orderBytes()));
+                        heapLimit = new HeapLimit(minBytes(test), Fuel.DEFAULT_BYTES + orderBytes());
+                        Fuel.limitHeap(heapLimit);
                     }
                     Chance.restart(seed);
                 });

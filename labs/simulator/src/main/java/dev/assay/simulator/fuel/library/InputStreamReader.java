@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
 import java.io.StringReader;
-import java.io.UncheckedIOException;
 import java.io.UnsupportedEncodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -28,13 +27,9 @@ public class InputStreamReader extends Reader {
         this(in, Charsets.encoding(charset));
     }
 
-    private StringReader text() {
+    private StringReader text() throws IOException {
         if (text == null) {
-            try {
-                text = new StringReader(new String(in.readAllBytes(), charset));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            text = new StringReader(new String(in.readAllBytes(), charset));
         }
         return text;
     }
