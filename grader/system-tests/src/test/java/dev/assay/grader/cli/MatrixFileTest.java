@@ -27,7 +27,6 @@ final class MatrixFileTest {
     private static final Set<String> WITHOUT_DIGEST = Set.of(
             "ad-click-aggregation",
             "chat",
-            "consistent-hashing",
             "file-storage",
             "hotel-booking",
             "leaderboard",
