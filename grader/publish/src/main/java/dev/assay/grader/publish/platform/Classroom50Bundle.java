@@ -51,7 +51,7 @@ public final class Classroom50Bundle {
         }
         Bundle program = new Bundle();
         new BuiltProgram(installation).addForFoldersTo(program, BuiltProgram.FOLDER, lab).addPublic(lab);
-        Bundle bundle = withLargeJarsUncompressed(program);
+        Bundle bundle = withJarsUncompressed(program);
         bundle.add("autograder.py", PackageTemplate.text("classroom50-autograder.py", lab.manifest()));
         long bytes = packedBytes(bundle);
         if (bytes > MOST_BYTES) {
@@ -63,7 +63,7 @@ public final class Classroom50Bundle {
     }
 
     /** A jar compresses each class separately. The platform's .tar.gz is smaller if it can compress them together. */
-    private static Bundle withLargeJarsUncompressed(Bundle program) throws IOException {
+    private static Bundle withJarsUncompressed(Bundle program) throws IOException {
         Bundle bundle = new Bundle();
         for (var item : program.items().entrySet()) {
             String path = item.getKey();
@@ -71,7 +71,7 @@ public final class Classroom50Bundle {
             if (item.getValue().isExecutable()) {
                 bundle.addProgram(path, bytes);
             } else {
-                bundle.add(path, path.matches(BuiltProgram.FOLDER + "(lib|box)/(assay|archunit)-[^/]*\\.jar") ? uncompressed(bytes) : bytes);
+                bundle.add(path, path.matches(BuiltProgram.FOLDER + "(lib|box)/[^/]*\\.jar") ? uncompressed(bytes) : bytes);
             }
         }
         return bundle;
