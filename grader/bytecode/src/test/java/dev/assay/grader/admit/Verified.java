@@ -17,7 +17,7 @@ final class Verified {
 
     /** @param contract jars or folders of what submissions may use */
     Verified(List<Path> contract) throws IOException {
-        Path cache = Path.of(System.getProperty("java.io.tmpdir"), "assay-test-library");
+        Path cache = Path.of(System.getProperty("java.io.tmpdir"), "assay-test-library-" + System.getProperty("user.name"));
         List<URL> urls = new ArrayList<>();
         for (Path each : contract) {
             urls.add(each.toUri().toURL());

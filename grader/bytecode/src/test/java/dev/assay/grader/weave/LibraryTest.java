@@ -108,7 +108,7 @@ class LibraryTest {
     void classesOnDemandAreThoseOfTheJarInAnyOrder() throws Exception {
         for (boolean hasThreads : List.of(false, true)) {
             Library jar = Library.in(
-                    Path.of(System.getProperty("java.io.tmpdir"), "assay-test-library"), TinyLab.runtime(), hasThreads, _ -> {});
+                    Path.of(System.getProperty("java.io.tmpdir"), "assay-test-library-" + System.getProperty("user.name")), TinyLab.runtime(), hasThreads, _ -> {});
             Map<String, byte[]> copies = classes(jar.jar());
             OnDemandLibrary library = new OnDemandLibrary(TinyLab.runtime(), hasThreads);
             assertEquals(List.of(), jar.exports().stream().filter(one -> !OnDemandLibrary.EXPORTS.contains(one)).toList());

@@ -26,7 +26,7 @@ final class Workshop {
     /** @param folder an empty folder that the workshop may fill */
     Workshop(Path folder) throws IOException {
         this.folder = folder;
-        library = Library.in(Path.of(System.getProperty("java.io.tmpdir"), "assay-test-library"), runtime, text -> {});
+        library = Library.in(Path.of(System.getProperty("java.io.tmpdir"), "assay-test-library-" + System.getProperty("user.name")), runtime, text -> {});
     }
 
     Library library() {
