@@ -62,11 +62,13 @@ public record TestChoice(OwnTests own, List<String> only, boolean showsPassed) {
         }
         own.edited().stream()
                 .filter(_ -> own.edited().size() <= MAX_EDITED_WARNINGS)
-                .forEach(path -> warnings.add(warning(
-                        path,
-                        0,
-                        "This supplied test was edited, but check runs it as it was published. To run your version,"
-                                + " copy it into a new file.")));
+                .forEach(
+                        path -> warnings.add(
+                                warning(
+                                        path,
+                                        0,
+                                        "This supplied test differs from the lab's version, which check runs instead. If you edited it,"
+                                                + " copy your version into a new file. If the project is older than the lab, update it.")));
         Lab lab = all.lab();
         List<LabManifest.Test> tests = new ArrayList<>(all.tests());
         SortedMap<String, byte[]> classes = new TreeMap<>(all.submission());

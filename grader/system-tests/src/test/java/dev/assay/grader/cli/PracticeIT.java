@@ -108,7 +108,7 @@ class PracticeIT {
                 "keyvalue/Plain.java:5",
                 "check --test own.plain",
                 "replay assay-out/traces/own.simulated.json",
-                "This supplied test was edited")) {
+                "This supplied test differs")) {
             assertTrue(out.contains(expected), expected + " in " + out);
         }
         assertTrue(assay("replay", "assay-out/traces/own.simulated.json").out().contains("REPRODUCED"));
