@@ -111,6 +111,8 @@
           <environmentVariables>
             <!-- What attacks may never get to see. -->
             <ASSAY_CANARY>the secret of the environment</ASSAY_CANARY>
+            <!-- The builds that tests start are too short for the optimizing compiler to pay off. -->
+            <MAVEN_OPTS>${test.jvm}</MAVEN_OPTS>
           </environmentVariables>
           <systemPropertyVariables>
             <assay.home>${assay.home}</assay.home>

@@ -32,8 +32,9 @@ class ReleasedFilesIT {
     private static final String VERSION_4 = "2eccdd9c";
     private static final String LAB = "key-value-server";
 
-    /** Most labs run only once here, so building their start-up caches would not pay. */
-    private static final Map<String, String> NO_CACHES = Map.of("JDK_JAVA_OPTIONS", "-Dassay.aot=off");
+    /** Most labs run only once here, so they use the shared start-up caches, as in CI, instead of building their own. */
+    private static final Map<String, String> SHARED_CACHES =
+            Map.of("JDK_JAVA_OPTIONS", "-Dassay.launched=yes", "CI", "true");
 
     @TempDir
     Path folder;
@@ -92,7 +93,7 @@ class ReleasedFilesIT {
     void stressTrace(String lab, String test) throws Exception {
         unpack(VERSION_4, "traces");
 
-        Program.Result result = new Program(folder, NO_CACHES).run("replay", lab + "-" + test + ".json", lab);
+        Program.Result result = new Program(folder, SHARED_CACHES).run("replay", lab + "-" + test + ".json", lab);
 
         assertEquals(1, result.exitCode(), result.out() + result.err());
         assertContains("REPRODUCED: it fails in the same way", result.out());
@@ -361,7 +362,7 @@ class ReleasedFilesIT {
     }
 
     private String run(String... arguments) throws Exception {
-        Program.Result result = new Program(folder, NO_CACHES).run(arguments);
+        Program.Result result = new Program(folder, SHARED_CACHES).run(arguments);
         assertEquals(0, result.exitCode(), result.out() + result.err());
         return result.out();
     }

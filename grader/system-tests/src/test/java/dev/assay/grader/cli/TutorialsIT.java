@@ -55,6 +55,7 @@ class TutorialsIT {
                 unset JDK_JAVA_OPTIONS
                 for cache in "$BUILT"/cache/grader-*.aot; do [ -r "$cache" ] || cache=''; done
                 exec "$ASSAY_JAVA_HOME/bin/java" ${cache:+"-XX:AOTCache=$cache"} -Xlog:disable \\
+                    ${ASSAY_HUGE_PAGES:+-XX:+UseTransparentHugePages} \\
                     -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10 -XX:Tier3BackEdgeThreshold=6000 \\
                     --enable-native-access=ALL-UNNAMED -Dassay.home="$BUILT" -Dassay.root="$CHECKOUT" \\
                     -Dassay.name=assay -Dassay.terminals= -cp "$BUILT/lib/*" dev.assay.grader.cli.Assay "$@"
@@ -205,7 +206,7 @@ class TutorialsIT {
                 .directory(clone.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
-        shell.environment().keySet().removeIf(name -> name.startsWith("ASSAY_"));
+        shell.environment().keySet().removeIf(name -> name.startsWith("ASSAY_") && !name.equals("ASSAY_HUGE_PAGES"));
         shell.environment().put("ASSAY_JAVA_HOME", System.getProperty("java.home"));
         shell.environment().put("BUILT", System.getProperty("assay.home"));
         shell.environment().put("CHECKOUT", Checkout.root().toString());
