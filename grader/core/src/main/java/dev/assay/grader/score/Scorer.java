@@ -90,7 +90,7 @@ public final class Scorer {
         boolean isUnfinished = tests.stream().anyMatch(test -> test.notStarted() && !test.isStretchGoal());
         return scorecard(
                 Optional.of(submission), Scorecard.Status.GRADED, tests, Stream.concat(warnings.stream(), races).toList(), trapped,
-                isUnfinished ? order.methodsLeft(outcomes) : List.of(), steps,
+                isUnfinished ? order.methodsLeft(outcomes, steps) : List.of(), steps,
                 goals.stream()
                         .flatMap(goal -> goal.missed().stream())
                         .distinct()

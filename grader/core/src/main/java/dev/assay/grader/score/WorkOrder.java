@@ -117,7 +117,7 @@ public final class WorkOrder {
                         state,
                         tests.stream().map(LabManifest.Test::id).toList(),
                         wholeStubs(guidance.newMethods(step)).stream()
-                                .filter(stub -> stub.stopsTests() || state != State.PASSED)
+                                .filter(stub -> state != State.PASSED || (stub.stopsTests() && !stub.isUnused()))
                                 .map(UnwrittenCode::method)
                                 .toList()));
             }
@@ -165,15 +165,20 @@ public final class WorkOrder {
     }
 
     /** The methods that are left to write, in the order of work. */
-    List<Scorecard.UnwrittenMethod> methodsLeft(ExaminationResult.Outcomes outcomes) {
+    List<Scorecard.UnwrittenMethod> methodsLeft(ExaminationResult.Outcomes outcomes, List<StepProgress> steps) {
         if (guidance.steps().isEmpty()) {
             return unwritten.methods(lab.tests().stream()
                     .filter(test -> !test.isHidden())
                     .flatMap(test -> outcomes.of(test.id()).stream())
                     .toList());
         }
+        Set<String> passed = steps.stream()
+                .filter(step -> step.state() == State.PASSED)
+                .map(StepProgress::id)
+                .collect(Collectors.toSet());
         return guidance.steps().stream()
                 .flatMap(step -> wholeStubs(guidance.newMethods(step)).stream()
+                        .filter(stub -> !stub.isUnused() || !passed.contains(step.id()))
                         .filter(stub -> stub.stopsTests() || isUntouched(step)))
                 .map(UnwrittenCode::method)
                 .toList();

@@ -9,6 +9,7 @@ import dev.assay.grader.lab.Lab;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.CodeModel;
 import java.lang.classfile.MethodModel;
+import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LineNumber;
 import java.lang.reflect.AccessFlag;
@@ -25,6 +26,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * What a lab says about the stubs of its skeleton: in its steps, or in two optional resources of its contract jar.
@@ -99,9 +101,15 @@ public record SkeletonStubs(List<String> methods, Set<String> starter) {
             if (texts.containsKey(file) && !classes.isGiven(name)) {
                 List<Stub> found = new ArrayList<>();
                 Set<String> written = new HashSet<>();
+                Set<Stub> unused = new HashSet<>();
                 methodsOf(bytes).forEach(method -> {
                     List<Stub> own = stubsOf(name, method, file, texts.get(file));
                     found.addAll(own);
+                    if (!own.isEmpty()
+                            && method.flags().has(AccessFlag.PRIVATE)
+                            && !isReferenced(method, file, classes)) {
+                        unused.addAll(own);
+                    }
                     if (own.isEmpty()
                             && methods.contains(
                                     Stub.name(name, method.methodName().stringValue()))
@@ -110,13 +118,30 @@ public record SkeletonStubs(List<String> methods, Set<String> starter) {
                     }
                 });
                 found.forEach(stub -> stubs.add(new Stub(
-                        name, stub.methodName(), file, stub.line(), stub.kind(), written.contains(stub.methodName()))));
+                        name,
+                        stub.methodName(),
+                        file,
+                        stub.line(),
+                        stub.kind(),
+                        written.contains(stub.methodName()),
+                        unused.contains(stub))));
             }
         });
         stubs.sort(Comparator.comparingInt((Stub stub) -> methods.indexOf(stub.name()))
                 .thenComparing(Stub::file)
                 .thenComparingInt(Stub::line));
         return stubs;
+    }
+
+    /** Whether a class of the method's source file has a call of it, or a method reference to it. */
+    private static boolean isReferenced(MethodModel method, String file, Compiled.Classes classes) {
+        return classes.bytes().entrySet().stream()
+                .filter(type -> file.equals(classes.sources().get(type.getKey())))
+                .map(type -> ClassFile.of().parse(type.getValue()).constantPool())
+                .flatMap(pool -> StreamSupport.stream(pool.spliterator(), false))
+                .anyMatch(entry -> entry instanceof MemberRefEntry member
+                        && member.name().equals(method.methodName())
+                        && member.type().equals(method.methodType()));
     }
 
     /** Only starter code has a list of signatures. Elsewhere, private methods and chained overloads count as supplied. */

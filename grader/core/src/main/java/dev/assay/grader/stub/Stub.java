@@ -11,11 +11,19 @@ import dev.assay.exam.protocol.Finished;
  * @param line counted from 1
  * @param kind what a test meets there
  * @param hasWrittenOverload whether the student has written another method of the same name
+ * @param isUnused whether it is in a private method that no code refers to
  */
-public record Stub(String className, String methodName, String file, int line, Kind kind, boolean hasWrittenOverload) {
-    /** A stub of a method without a written overload. */
+public record Stub(
+        String className,
+        String methodName,
+        String file,
+        int line,
+        Kind kind,
+        boolean hasWrittenOverload,
+        boolean isUnused) {
+    /** A stub of a method that can be called and has no written overload. */
     public Stub(String className, String methodName, String file, int line, Kind kind) {
-        this(className, methodName, file, line, kind, false);
+        this(className, methodName, file, line, kind, false, false);
     }
 
     /** The forms of a stub. */

@@ -335,7 +335,7 @@ class StepsTest {
 
     @Test
     void aWrittenOverloadStartsItsStep() {
-        Stub other = new Stub("s.Ring", "add", "s/Ring.java", 7, Stub.Kind.THROWS, true);
+        Stub other = new Stub("s.Ring", "add", "s/Ring.java", 7, Stub.Kind.THROWS, true, false);
         Scorecard card = check(
                 List.of(other, FILL),
                 failed("P1", "API", FILL),

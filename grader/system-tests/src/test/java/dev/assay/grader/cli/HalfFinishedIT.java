@@ -21,6 +21,7 @@ import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.score.Audience;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
+import dev.assay.grader.score.StepProgress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,6 +76,40 @@ class HalfFinishedIT {
         assertTrue(card.tests().stream()
                 .filter(test -> List.of("C", "D", "F").contains(test.part()))
                 .allMatch(TestScore::notStarted));
+    }
+
+    @ParameterizedTest
+    @DisplayName("a passed step asks for a suggested helper only if the student's code uses it")
+    @CsvSource(delimiter = '|', textBlock = """
+            ''                                            | false
+            Runnable later() { return this::pushFile; }   | true
+            class Later { void run() { pushFile(); } }    | true
+            """)
+    void suggestedHelper(String user, boolean isAskedFor) throws Exception {
+        String stub = "private void pushFile() { throw new UnsupportedOperationException(\"ThreeWaySync.pushFile\"); }";
+        List<SourceFile> files = new ArrayList<>();
+        for (SourceFile file : Overlay.flawed(Checkout.root(), "file-storage", "PlanIntOffsets")
+                .submission()
+                .files()) {
+            files.add(
+                    file.path().endsWith("/ThreeWaySync.java")
+                            ? SourceFile.of(
+                                    file.path(),
+                                    file.text().replace("pushFile", "send").replaceFirst("(?m)^}", stub + user + "}"))
+                            : file);
+        }
+        Lab whole = PROGRAM.labFolders().lab("file-storage");
+        Lab lab = new Lab(
+                whole.manifest().withTests(List.of(whole.manifest().test("P7").orElseThrow())), whole.folder());
+
+        Scorecard card = graded(GRADER, lab, SubmittedSources.of(files, List.of()));
+
+        assertEquals(StepProgress.State.PASSED, card.steps().getFirst().state());
+        assertEquals(
+                isAskedFor ? List.of("ThreeWaySync.pushFile") : List.of(),
+                card.steps().getFirst().unwritten().stream()
+                        .map(Scorecard.UnwrittenMethod::name)
+                        .toList());
     }
 
     /** Paxos and Raft leader election are missing, because no stub of their later steps throws. */
