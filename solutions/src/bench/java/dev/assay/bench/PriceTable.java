@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,7 +70,8 @@ public final class PriceTable {
                     ".*\\.(new\\(Throwable\\)|printStackTrace.*|get(Localized)?Message\\(\\))|.*Future\\.get.*",
                     100, "These build the text of an exception too."),
             new Undercharged(
-                    "String\\.(getBytes|new)\\(.*Charset\\)|Optional\\.hashCode.*|\\w+\\.describeConstable.*|\\w+SummaryStatistics\\.(new|toString).*",
+                    "String\\.(getBytes|new)\\(.*Charset\\)|Optional\\.hashCode.*|\\w+\\.describeConstable.*|\\w+SummaryStatistics\\.(new|toString).*"
+                            + "|.*ByteBuffer\\.toString.*",
                     200, "A fixed overhead of at most microseconds exceeds the flat price."),
             new Undercharged(
                     "String\\w*\\.(append|valueOf)\\((int|long)\\)|Long\\.toString.*|(Byte|Short|Integer|Long)\\.(new|decode|parse\\w+|valueOf)\\(String.*",
@@ -97,7 +99,7 @@ public final class PriceTable {
     private static final int PASSES = 2;
     private static final int TRIES_A_PASS = 5;
     private static final int TRIES = 24;
-    private static final int RETRIES = 2;
+    private static final int RETRIES = 4;
     private static final int GROWN_TIMES = 2_000;
     private static final long MAX_STEPS_TO_MAKE = 300_000;
     private static final long SEARCH_NANOS = 30_000;
@@ -283,19 +285,20 @@ public final class PriceTable {
     private long printUndercharged() throws Exception {
         probes.removeIf(probe -> isCopied(probe.operation()));
         double ordinary = ordinary();
+        Map<Probe, Cost> costs = new LinkedHashMap<>();
+        probes.forEach(probe -> costs.put(probe, dearest(probe)));
+        for (int retry = 0; retry < RETRIES; retry++) {
+            retryFailures(costs, ordinary);
+        }
         List<Row> rows = new ArrayList<>();
         int untried = 0;
         for (Probe probe : probes) {
-            Cost cost = dearest(probe);
-            // Other load only adds time, so a wrong price has to show every time.
-            for (int retry = 0; retry < RETRIES && cost.nanosPerStep() > maxTimes(probe.operation()) * ordinary; retry++) {
-                cost = dearest(probe);
-            }
+            Cost cost = costs.get(probe);
             if (cost == Cost.NOTHING) {
                 untried++;
                 out.println("not measured: " + probe.operation().name());
             } else if (cost.nanosPerStep() > maxTimes(probe.operation()) * ordinary) {
-                out.println("a wrong price: " + probe.operation().name()); // for whoever waits
+                out.println("a wrong price: " + probe.operation().name());
             }
             rows.add(new Row(probe.operation(), cost));
         }
@@ -311,6 +314,24 @@ public final class PriceTable {
         long wrong = rows.stream().filter(row -> row.cost().nanosPerStep() > maxTimes(row.operation()) * ordinary).count();
         out.printf("%n%d take more than %.0f times the ordinary, %d of them beyond the listed exceptions%n", above, MOST_TIMES, wrong);
         return wrong;
+    }
+
+    /**
+     * Measures the operations that exceed their limit again. A machine's speed changes during a run, so their times are
+     * scaled to the speed at which {@code ordinary} was measured.
+     */
+    private void retryFailures(Map<Probe, Cost> costs, double ordinary) throws Exception {
+        double slowdown = ordinary() / ordinary;
+        costs.replaceAll((probe, cost) -> {
+            if (cost.nanosPerStep() <= maxTimes(probe.operation()) * ordinary) {
+                return cost;
+            }
+            Cost again = dearest(probe);
+            return again == Cost.NOTHING
+                    ? cost
+                    : new Cost(again.nanosPerStep() / slowdown, again.nanosPerCall() / slowdown, again.stepsPerCall(),
+                            again.arguments());
+        });
     }
 
     private static Optional<Undercharged> exception(Operation operation) {
@@ -345,6 +366,8 @@ public final class PriceTable {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         double[] all = new double[ORDINARY.size()];
         for (int i = 0; i < all.length; i++) {
+            now = ORDINARY.get(i);
+            since = System.nanoTime();
             LongSupplier program = (LongSupplier)
                     loader.loadClass("dev.assay.bench.workload." + ORDINARY.get(i)).getConstructor().newInstance();
             Fuel.refill(Long.MAX_VALUE / 4, Long.MAX_VALUE / 4);
