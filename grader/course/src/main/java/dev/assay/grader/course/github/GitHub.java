@@ -1,9 +1,9 @@
 package dev.assay.grader.course.github;
 
+import dev.assay.grader.UserFacingException;
 import dev.assay.grader.course.TemporaryFolder;
 import dev.assay.grader.io.JsonValue;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -232,7 +232,7 @@ public final class GitHub {
                     .strip();
             git(List.of(folder, "push", "--quiet", "--", empty.cloneUrl(), commit + ":refs/heads/" + empty.branch()));
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot create a temporary folder", e);
+            throw new UserFacingException("cannot use a temporary folder (%s); check the free space".formatted(e), e);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.assay.grader.course.github;
 
 import dev.assay.grader.Parallel;
+import dev.assay.grader.UserFacingException;
 import dev.assay.grader.course.TemporaryFolder;
 import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.github.BranchHistory.Move;
@@ -13,7 +14,6 @@ import dev.assay.grader.course.model.UnreadTests;
 import dev.assay.grader.course.model.Upload;
 import dev.assay.grader.course.store.ClassStore;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -207,7 +207,7 @@ public record PushCollector(
             say.accept("cannot read %s: %s".formatted(lab.template(), e.getMessage()));
             return lab.template() + " was not read";
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot create a temporary folder", e);
+            throw new UserFacingException("cannot use a temporary folder (%s); check the free space".formatted(e), e);
         }
     }
 
@@ -332,7 +332,8 @@ public record PushCollector(
                 say.accept("cannot read %s: %s".formatted(remote.name(), e.getMessage()));
                 failure = "last push: " + remote.version();
             } catch (IOException e) {
-                throw new UncheckedIOException("cannot create a temporary folder", e);
+                throw new UserFacingException(
+                        "cannot use a temporary folder (%s); check the free space".formatted(e), e);
             }
         }
         String version = failure.isEmpty() && isComplete ? version(remote, branches) : "";

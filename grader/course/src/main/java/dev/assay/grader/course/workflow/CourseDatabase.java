@@ -4,11 +4,11 @@ import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Place;
 import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.course.store.StoreCheck;
+import dev.assay.grader.course.store.StoreException;
 import dev.assay.grader.course.store.StorePosition;
 import dev.assay.grader.io.Sha256;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,7 +85,10 @@ public record CourseDatabase(CourseFile course, String place, Consumer<String> s
             try {
                 write(store.position().orElseThrow().text());
             } catch (IOException e) {
-                throw new UncheckedIOException("the changes are stored, but %s cannot be written".formatted(file()), e);
+                throw new StoreException(
+                        "the changes are stored, but %s cannot be written (%s); check the free space and the permissions, and run `assay class update`"
+                                .formatted(file(), e.getMessage()),
+                        e);
             }
         });
     }

@@ -68,6 +68,11 @@ class FaultSweepTest {
         course = new SmallCourse(
                 folder, isFile ? folder.resolve("class.db").toString() : place + "&currentSchema=sweep");
         Callable<?> reset = prepare(isFile, isFirst);
+        if (isFirst) {
+            // The first update in a JVM makes calls that later ones do not repeat.
+            course.update();
+            reset.call();
+        }
         try (FaultyMachine machine = new FaultyMachine(course.url())) {
             List<String> calls = machine.run(Fault.NONE, this::update);
             String expected = result();
@@ -118,11 +123,12 @@ class FaultSweepTest {
         };
     }
 
-    /** Always includes a full disk under a download's transaction and under an archive that is being unpacked. */
+    /** Always includes a full disk under a download's transaction, an archive that is being unpacked, and the last file. */
     private static List<Fault> sample(List<String> calls, int stride) {
         List<Fault> all = faults(calls);
         return all.stream()
                 .filter(fault -> all.indexOf(fault) % stride == 0
+                        || (fault.index() == calls.lastIndexOf("file move") && fault.moment() == Moment.BEFORE)
                         || (fault.moment() == Moment.MIDWAY
                                 && calls.get(fault.index()).matches(".*(into delivery .*|createTempFile)")))
                 .toList();
