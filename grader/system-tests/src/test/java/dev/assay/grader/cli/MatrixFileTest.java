@@ -23,18 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class MatrixFileTest {
     private static final KillMatrix MATRIX = new KillMatrix(List.of("A1"), Map.of("Bug", Set.of("A1")));
 
-    /** These labs' matrices have no digest yet. Remove a lab from the list when you regenerate its matrix. */
-    private static final Set<String> WITHOUT_DIGEST = Set.of(
-            "ad-click-aggregation",
-            "chat",
-            "file-storage",
-            "hotel-booking",
-            "leaderboard",
-            "music-streaming",
-            "payment-gateway",
-            "raft-election",
-            "rate-limiter");
-
     @TempDir
     Path folder;
 
@@ -42,7 +30,7 @@ final class MatrixFileTest {
     @MethodSource("dev.assay.grader.cli.PapersTest#labs")
     void noBuiltInMatrixIsStale(String lab) throws IOException {
         assertEquals(
-                WITHOUT_DIGEST.contains(lab) ? State.UNKNOWN : State.CURRENT,
+                State.CURRENT,
                 new MatrixFile(Checkout.root(), manifest(lab)).state(),
                 "run: ./assay verify " + lab + " --matrix");
     }
