@@ -14,7 +14,7 @@
   <parent>
     <groupId>dev.assay</groupId>
     <artifactId>assay</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -215,6 +215,7 @@
                     <globmapper from="*-${project.version}.jar" to="*-0.2.0.jar"/>
                     <globmapper from="*-${project.version}.jar" to="*-0.3.0.jar"/>
                     <globmapper from="*-${project.version}.jar" to="*-0.4.0.jar"/>
+                    <globmapper from="*-${project.version}.jar" to="*-0.5.0.jar"/>
                   </compositemapper>
                 </copy>
                 <copy todir="${next}/run">

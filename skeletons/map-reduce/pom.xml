@@ -17,7 +17,7 @@
     <assay.lab>map-reduce</assay.lab>
     <!-- Assay's folder. You compile against the same jars that the grader uses. -->
     <assay.home>${project.basedir}/../../grader/cli/target/assay</assay.home>
-    <assay.version>0.5.0</assay.version>
+    <assay.version>0.6.0</assay.version>
   </properties>
 
   <dependencyManagement>

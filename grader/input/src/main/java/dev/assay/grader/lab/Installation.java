@@ -27,7 +27,7 @@ public record Installation(Path home, Optional<Path> root, List<LabPack> packs) 
     public static final String NO_LABS = "no-labs.txt";
 
     /** The versions of earlier releases, which the poms of their lab packs and student projects name. */
-    public static final List<String> EARLIER_VERSIONS = List.of("0.1.0", "0.2.0", "0.3.0", "0.4.0");
+    public static final List<String> EARLIER_VERSIONS = List.of("0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0");
 
     private static final String HOME_PROPERTY = "assay.home";
     private static final String ROOT_PROPERTY = "assay.root";
