@@ -36,7 +36,7 @@ jobs:
       - run: ./assay verify --only reference --root-seed "$(seq -s, "${GITHUB_RUN_ID}01" "${GITHUB_RUN_ID}60")"
       - run: ./assay verify --open-tests
       - run: ./assay verify --mutants --only reference
-      - run: ./assay verify --matrix
+      - run: ./assay verify --matrix --recompute
       - run: git diff --exit-code solutions
 
   # This also compiles all other benchmarks.

@@ -40,17 +40,21 @@ final class SurpriseCheck {
     }
 
     /**
-     * One sentence for each violation.
+     * How a buggy solution did in the graded tests.
      *
-     * @param graded the outcomes of all graded tests, for each buggy solution
+     * @param failed the ids of all tests that it does not pass
+     * @param outcomes of the tests that ran, which include all failed ones if the solution has a {@code rare} line
      */
-    List<String> run(Map<KnownSolution, List<Outcome>> graded) {
+    record Graded(Set<String> failed, List<Outcome> outcomes) {}
+
+    /** One sentence for each violation. */
+    List<String> run(Map<KnownSolution, Graded> graded) {
         List<KnownSolution> solutions = List.copyOf(graded.keySet());
         List<String> problems = new ArrayList<>();
         Parallel.map(solutions, options.atOnce(), solution -> check(solution, graded.get(solution)))
                 .forEach(problem -> problem.ifPresent(problems::add));
         long expensive = graded.values().stream()
-                .filter(outcomes -> loss(lab.manifest(), KnownSolution.notPassed(outcomes)) > MAX_UNANNOUNCED_LOSS)
+                .filter(one -> loss(lab.manifest(), one.failed()) > MAX_UNANNOUNCED_LOSS)
                 .count();
         long exceptions =
                 solutions.stream().filter(one -> one.rare().isPresent()).count();
@@ -76,8 +80,8 @@ final class SurpriseCheck {
         return points;
     }
 
-    private Optional<String> check(KnownSolution solution, List<Outcome> graded) {
-        int loss = loss(lab.manifest(), KnownSolution.notPassed(graded));
+    private Optional<String> check(KnownSolution solution, Graded graded) {
+        int loss = loss(lab.manifest(), graded.failed());
         Optional<String> needlessException = solution.rare()
                 .map(_ -> "%s: is cheap or fails a public test, so remove its `rare` line".formatted(solution.place()));
         if (loss <= MAX_UNANNOUNCED_LOSS) {
@@ -98,7 +102,7 @@ final class SurpriseCheck {
         if (solution.rare().isEmpty()) {
             return Optional.of(surprise + "; add a public example of the rule that it breaks");
         }
-        if (!passesMostSchedules(graded)) {
+        if (!passesMostSchedules(graded.outcomes())) {
             return Optional.of(
                     surprise + ". Its bug is not rare, because it fails most schedules; add a public example");
         }

@@ -16,6 +16,7 @@ import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.generated.GeneratedFiles;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
+import dev.assay.grader.lab.KillMatrix;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.MatrixFile;
@@ -24,10 +25,13 @@ import dev.assay.grader.verify.Verifier;
 import dev.assay.grader.verify.VerifyOptions;
 import dev.assay.grader.verify.VerifyReport;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -86,8 +90,14 @@ public final class VerifyCommand extends LabCommand {
     @Option(
             names = "--matrix",
             description = "Run every test on every buggy solution and print the kill matrix. It is also written to"
-                    + " solutions/LAB/matrix.txt, which `assay class report` reads.")
+                    + " solutions/LAB/matrix.txt, which `assay class report` reads. Rows of that file are reused if the lab and"
+                    + " their solution have not changed.")
     private boolean matrix;
+
+    @Option(
+            names = "--recompute",
+            description = "With --matrix, compute every row, even if its saved result is current. Use this after upgrading Assay.")
+    private boolean recompute;
 
     @Option(
             names = "--mutants",
@@ -176,6 +186,9 @@ public final class VerifyCommand extends LabCommand {
         }
         if (openTests && (stress || matrix || mutants || !onlyMutants.isEmpty())) {
             throw usage("--open-tests cannot be combined with --stress, --matrix or --mutants");
+        }
+        if (recompute && !matrix) {
+            throw usage("--recompute applies to the kill matrix; add --matrix");
         }
         if (check && writeManifest) {
             throw usage("--check writes nothing, so it cannot be combined with --write-manifest");
@@ -273,7 +286,6 @@ public final class VerifyCommand extends LabCommand {
                 line.show(id);
                 try {
                     VerifyReport report = verify(id);
-                    writeMatrix(report);
                     if (!report.results().isEmpty()) {
                         report = withMatrixState(report);
                     }
@@ -311,10 +323,8 @@ public final class VerifyCommand extends LabCommand {
                     return VerifyReport.notRun(id, head.title(), problems);
                 }
             }
-            VerifyReport report = verifier.verify(
-                    course.on(program.labFolders().lab(id)).withAllSteps(),
-                    options(),
-                    (name, done, count) -> line.show("%s: %d of %d: %s".formatted(id, done, count, name)));
+            boolean savesMatrix = matrix && !check && rootSeeds.isEmpty() && seedFactor == 1 && !course.hasKey() && !course.hasOverrides();
+            VerifyReport report = savesMatrix ? verifyAndSaveMatrix(id) : verify(id, Map.of());
             // The handout shows runs of buggy solutions, which mean nothing until the lab passes.
             if (check) {
                 return report.with(generated.checkSkeleton(), List.of())
@@ -325,21 +335,43 @@ public final class VerifyCommand extends LabCommand {
                     : report;
         }
 
-        private void writeMatrix(VerifyReport report) throws IOException {
-            boolean isStandard = only.isEmpty() && rootSeeds.isEmpty() && !course.hasKey() && !course.hasOverrides();
-            // With troubles there are gaps in it.
-            if (!check && isStandard && report.matrix().isPresent() && report.troubles().isEmpty()) {
-                matrixFile(report.labId()).write(report.matrix().get());
-            }
+        private VerifyReport verify(String id, Map<String, Set<String>> savedRows) throws IOException {
+            return verifier.verify(
+                    course.on(program.labFolders().lab(id)).withAllSteps(),
+                    options(),
+                    savedRows,
+                    (name, done, count) -> line.show("%s: %d of %d: %s".formatted(id, done, count, name)));
         }
 
-        private MatrixFile matrixFile(String id) {
+        private VerifyReport verifyAndSaveMatrix(String id) throws IOException {
+            MatrixFile file = matrixFile(id);
+            Map<String, Set<String>> savedRows = recompute || !only.isEmpty() ? Map.of() : file.currentRows();
+            if (!savedRows.isEmpty()) {
+                line.announce("%s: reusing %d of the kill matrix's rows; --recompute computes them again"
+                        .formatted(id, savedRows.size()));
+            }
+            VerifyReport report = verify(id, savedRows);
+            // With troubles there are gaps in it.
+            if (report.matrix().isPresent() && report.troubles().isEmpty()) {
+                if (only.isEmpty()) {
+                    file.write(report.matrix().get());
+                } else {
+                    file.update(report.matrix().get());
+                }
+            }
+            return report;
+        }
+
+        private MatrixFile matrixFile(String id) throws IOException {
             return new MatrixFile(program.checkout(id), program.labFolders().lab(id).manifest());
         }
 
         /** Only --check fails on a stale matrix, because recomputing it after each edit would take too long. */
         private VerifyReport withMatrixState(VerifyReport report) throws IOException {
             String id = report.labId();
+            if (Files.notExists(KillMatrix.file(program.checkout(id), id))) {
+                return report; // without reading all sources
+            }
             String file = "solutions/" + id + "/matrix.txt";
             String remedy = "; run `assay verify " + id + " --matrix`";
             String stale = file + " is out of date, because the lab or its solutions have changed" + remedy;
