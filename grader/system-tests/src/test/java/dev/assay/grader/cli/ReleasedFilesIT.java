@@ -1,11 +1,14 @@
 package dev.assay.grader.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.assay.grader.io.SearchPath;
+import dev.assay.grader.lab.LabManifest;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,6 +33,7 @@ class ReleasedFilesIT {
     private static final String VERSION_2 = "dc7988af";
     private static final String VERSION_3 = "a1fb2b8c";
     private static final String VERSION_4 = "2eccdd9c";
+    private static final String VERSION_5 = "90a483d3";
     private static final String LAB = "key-value-server";
 
     /** Most labs run only once here, so they use the shared start-up caches, as in CI, instead of building their own. */
@@ -88,10 +92,17 @@ class ReleasedFilesIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"raft-election, X1", "raft-election, E3", "file-storage, X5", "file-storage, C2"})
+    @CsvSource({
+        VERSION_4 + ", raft-election, X1",
+        VERSION_4 + ", raft-election, E3",
+        VERSION_4 + ", file-storage, X5",
+        VERSION_4 + ", file-storage, C2",
+        VERSION_5 + ", payment-gateway, X7",
+        VERSION_5 + ", raft-log, X3"
+    })
     @DisplayName("the trace of a stress workload reproduces its failure, also from inside a graded test")
-    void stressTrace(String lab, String test) throws Exception {
-        unpack(VERSION_4, "traces");
+    void stressTrace(String release, String lab, String test) throws Exception {
+        unpack(release, "traces");
 
         Program.Result result = new Program(folder, SHARED_CACHES).run("replay", lab + "-" + test + ".json", lab);
 
@@ -273,10 +284,11 @@ class ReleasedFilesIT {
     }
 
     @ParameterizedTest
-    @CsvSource({VERSION_3 + ", stack", VERSION_4 + ", sum"})
+    @CsvSource({VERSION_3 + ", stack", VERSION_4 + ", sum", VERSION_5 + ", box-a"})
     @DisplayName("a grade database of a pack's lab exports the grades that its release exported")
     void databaseOfPack(String release, String lab) throws Exception {
         unpack(release, "class");
+        unpack(release, "packs");
 
         for (String format : List.of("csv", "json")) {
             assertEquals(
@@ -331,6 +343,95 @@ class ReleasedFilesIT {
         String grades = run("class", "export", "--course", grading.toString(), "--format", "csv");
         assertContains("ada,ada,,stack,90,100,1,", grades);
         assertContains("bob,bob,,stack,100,100,0,", grades);
+    }
+
+    @Test
+    @DisplayName("a course with checkpoints and sections keeps its grades in an update")
+    void checkpointsAndSections() throws Exception {
+        unpack(VERSION_5, "class");
+        unpack(VERSION_5, "packs");
+
+        run("class", "update");
+
+        assertEquals(
+                Files.readAllLines(file(VERSION_5, "term.csv")),
+                run("class", "export", "--format", "csv").lines().toList());
+    }
+
+    @Test
+    @DisplayName("a course recognizes an older copy of its database")
+    void olderDatabase() throws Exception {
+        unpack(VERSION_5, "class");
+        unpack(VERSION_5, "packs");
+        Files.write(folder.resolve("class.db"), Files.readAllBytes(folder.resolve("older.db")));
+
+        Program.Result result = new Program(folder, SHARED_CACHES).run("class", "status");
+
+        assertNotEquals(0, result.exitCode());
+        assertContains("is an older copy", result.err());
+    }
+
+    @Test
+    @DisplayName("an import description yields the tests that its release imported")
+    void importDescription() throws Exception {
+        unpack(VERSION_5, "import");
+
+        run("new-lab", "crate", "--from", "imported/imports/crate.import.json", "--dir", "again");
+
+        assertEquals(
+                LabManifest.read(folder.resolve("imported/labs/crate/lab.json")).tests(),
+                LabManifest.read(folder.resolve("again/labs/crate/lab.json")).tests());
+    }
+
+    @Test
+    @DisplayName("a project with some of its lab's steps works with Maven, and is updated to the next checkpoint")
+    void projectWithSomeSteps() throws Exception {
+        unpack(VERSION_5, "student");
+        String lab = "rate-limiter";
+        String maven =
+                SearchPath.find("mvn").orElse(Checkout.root().resolve("mvnw")).toString();
+        execute(maven, "-q", "-B", "-f", lab, "-Dassay.home=" + HOME, "test-compile");
+        assertTrue(Files.exists(folder.resolve(lab + "/target/classes/ratelimiter/TokenBucket.class")));
+
+        Path source = folder.resolve(lab + "/src/main/java/ratelimiter/TokenBucket.java");
+        String work = Files.readString(source) + "// mine\n";
+        Files.writeString(source, work);
+        Files.writeString(folder.resolve("next.json"), """
+                { "schema": "assay/overrides/v1", "lab": "rate-limiter", "steps": ["A", "B", "D"] }
+                """);
+        run("publish", "students", lab, "--overrides", "next.json", "--out", "new");
+
+        assertContains("replaced  src/main/java/ratelimiter/Rules.java", run("update", "new/" + lab, lab));
+        assertEquals(work, Files.readString(source));
+    }
+
+    @Test
+    @DisplayName("a kill matrix stays current, and then grows row by row into the file that a full computation writes")
+    void killMatrix() throws Exception {
+        unpack(VERSION_5, "packs");
+        Path matrix = folder.resolve("pack/solutions/box/matrix.txt");
+        String bug = Files.readString(matrix.resolveSibling("flawed/Low.edit"));
+        String checked = verifyBox("--check --only Low");
+        assertFalse(checked.contains("out of date"), checked);
+
+        verifyBox("--matrix --only Low");
+        Files.writeString(
+                matrix.resolveSibling("flawed/Narrow.edit"),
+                bug.replace("Height", "Width").replace("A1", "C1"));
+        assertContains("reusing 1 of", verifyBox("--matrix"));
+        String grown = Files.readString(matrix);
+
+        assertFalse(verifyBox("--matrix --recompute").contains("reusing"));
+        assertContains("Narrow", grown);
+        assertEquals(Files.readString(matrix), grown);
+    }
+
+    /** Runs without start-up caches, which {@code verify} would otherwise build for the pack. */
+    private String verifyBox(String options) throws Exception {
+        Program.Result result = new Program(folder, Map.of("JDK_JAVA_OPTIONS", "-Dassay.aot=off"))
+                .run(("verify box --labs pack " + options).split(" ", -1));
+        assertEquals(0, result.exitCode(), result.out() + result.err());
+        return result.out() + result.err();
     }
 
     private Map<String, String> stack(String submission) throws Exception {
