@@ -106,13 +106,11 @@ public final class Grader implements AutoCloseable {
     }
 
     /**
-     * Like {@link #verdictFirst}, for one student's repeated checks. {@link #check} keeps its test process until it
+     * Prepares this grader for one student's repeated checks. {@link #check} keeps its test process until it
      * crashes or a test exhausts a budget. Grading still starts a new process for every submission.
      */
-    public static Grader forRepeatedChecks(Installation installation, Consumer<String> announce) {
-        Grader grader = verdictFirst(installation, announce);
-        grader.repeatedChecks = Optional.of(new RepeatedChecks(grader.examiner));
-        return grader;
+    public void expectRepeatedChecks() {
+        repeatedChecks = Optional.of(new RepeatedChecks(examiner));
     }
 
     /** Builds the missing start-up caches of the compiler and the lab's test process, unless they are postponed. */

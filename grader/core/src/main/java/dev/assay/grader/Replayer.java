@@ -5,6 +5,7 @@ import dev.assay.grader.admit.AdmissionCheck;
 import dev.assay.grader.admit.ReferenceSolution;
 import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.compile.CompilerPool;
 import dev.assay.grader.examine.DebugSession;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.ExaminationResult;
@@ -42,19 +43,16 @@ public final class Replayer implements AutoCloseable {
     /**
      * A replayer of an installation.
      *
+     * @param earlier a student's own solution of an earlier lab, if the runs use one
      * @param announce is told when something has to be made first that takes seconds and is kept for later
      */
-    public Replayer(Installation installation, Consumer<String> announce) {
-        this(installation, Optional.empty(), announce);
-    }
-
-    /** The same for runs on a student's own solution of an earlier lab, if there is one. */
-    public Replayer(Installation installation, Optional<EarlierSolution> earlier, Consumer<String> announce) {
+    public Replayer(
+            Installation installation, CompilerPool compilers, Optional<EarlierSolution> earlier, Consumer<String> announce) {
         this.earlier = earlier;
         this.installation = installation;
         this.announce = announce;
         this.caches = AotCaches.postponedIn(installation.cache(), announce);
-        this.compiler = new Compiler(caches);
+        this.compiler = compilers.compiler(caches);
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.assay.grader.cli.startup.BackgroundPreparation;
 import dev.assay.grader.cli.startup.FixedDefaults;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.compile.CompilerPool;
 import dev.assay.grader.examine.DiscoveryFailed;
 import dev.assay.grader.intake.DiskFailure;
 import dev.assay.grader.lab.Installation;
@@ -59,10 +60,14 @@ public final class Assay {
 
     /** Runs one command and leaves with its exit code. */
     public static void main(String[] arguments) {
+        // A person who presses Ctrl-C, and a supervisor that ends us, end what we have started too.
+        Runtime.getRuntime()
+                .addShutdownHook(Thread.ofPlatform().unstarted(
+                        () -> BackgroundPreparation.otherDescendants().forEach(ProcessHandle::destroyForcibly)));
         // After an uncaught error, Java would exit with 1, which means that a check failed.
         int exitCode = ExitCode.TROUBLE;
-        try {
-            exitCode = run(arguments);
+        try (CompilerPool compilers = new CompilerPool()) {
+            exitCode = run(arguments, compilers);
         } catch (RuntimeException | Error e) {
             System.err.println("assay: internal error; check the machine's memory and disk space, and Assay's files.");
             e.printStackTrace(System.err);
@@ -71,7 +76,8 @@ public final class Assay {
         }
     }
 
-    private static int run(String[] arguments) {
+    /** Runs one command and returns its exit code. */
+    static int run(String[] arguments, CompilerPool compilers) {
         FixedDefaults.set();
         Terminal terminal = Terminal.ofThisProcess();
         // OpenJ9 silently ignores the options that make a test process deterministic.
@@ -80,11 +86,7 @@ public final class Assay {
                     + " Temurin");
             return ExitCode.TROUBLE;
         }
-        // A person who presses Ctrl-C, and a supervisor that ends us, end what we have started too.
-        Runtime.getRuntime()
-                .addShutdownHook(Thread.ofPlatform().unstarted(
-                        () -> BackgroundPreparation.otherDescendants().forEach(ProcessHandle::destroyForcibly)));
-        CommandLine all = ofThisProcess(terminal, arguments.length == 0 ? "" : arguments[0]);
+        CommandLine all = ofThisProcess(terminal, compilers, arguments.length == 0 ? "" : arguments[0]);
         int exitCode = all.execute(arguments);
         // A PrintStream hides failed writes until it is asked.
         if (terminal.out().checkError() && exitCode == ExitCode.HOLDS) {
@@ -97,9 +99,9 @@ public final class Assay {
     }
 
     /** The commands that make sense where this process was started. */
-    static CommandLine ofThisProcess(Terminal terminal, String firstArgument) {
+    static CommandLine ofThisProcess(Terminal terminal, CompilerPool compilers, String firstArgument) {
         boolean hasCheckout = System.getProperty("assay.root") != null || System.getProperty("assay.home") == null;
-        return commandLine(terminal, Installation::fromSystemProperties, hasCheckout, firstArgument);
+        return commandLine(terminal, Installation::fromSystemProperties, compilers, hasCheckout, firstArgument);
     }
 
     /**
@@ -109,7 +111,7 @@ public final class Assay {
      * @param stage where the built program lies; asked only by commands that need it
      */
     static CommandLine commandLine(Terminal terminal, Supplier<Installation> stage) {
-        return commandLine(terminal, stage, true, "");
+        return commandLine(terminal, stage, new CompilerPool(), true, "");
     }
 
     /**
@@ -120,11 +122,12 @@ public final class Assay {
      * @param firstArgument of the command line; if it names a command, the others are left out
      */
     static CommandLine commandLine(
-            Terminal terminal, Supplier<Installation> stage, boolean hasCheckout, String firstArgument) {
+            Terminal terminal, Supplier<Installation> stage, CompilerPool compilers, boolean hasCheckout,
+            String firstArgument) {
         CommandLine all = new CommandLine(new Assay());
         CommandGroups groups = new CommandGroups(hasCheckout);
         groups.addTo(all, firstArgument);
-        CommandGroups.connect(all, terminal, stage);
+        CommandGroups.connect(all, terminal, stage, compilers);
         HelpLayout.apply(all, groups);
         if (!hasCheckout && !stage.get().hasHiddenTests()) {
             forStudents(all);

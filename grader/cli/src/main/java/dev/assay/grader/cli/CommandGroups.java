@@ -22,6 +22,7 @@ import dev.assay.grader.cli.student.StressCommand;
 import dev.assay.grader.cli.student.UpdateCommand;
 import dev.assay.grader.cli.support.AssayCommand;
 import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.compile.CompilerPool;
 import dev.assay.grader.lab.Installation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -91,10 +92,11 @@ final class CommandGroups {
     }
 
     /** Gives all commands below {@code parent} their surroundings. */
-    static void connect(CommandLine parent, Terminal terminal, Supplier<Installation> installation) {
+    static void connect(
+            CommandLine parent, Terminal terminal, Supplier<Installation> installation, CompilerPool compilers) {
         for (CommandLine line : parent.getSubcommands().values()) {
-            line.<AssayCommand>getCommand().connect(terminal, installation);
-            connect(line, terminal, installation);
+            line.<AssayCommand>getCommand().connect(terminal, installation, compilers);
+            connect(line, terminal, installation, compilers);
         }
     }
 

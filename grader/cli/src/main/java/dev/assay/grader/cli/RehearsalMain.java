@@ -3,6 +3,7 @@ package dev.assay.grader.cli;
 import dev.assay.grader.cli.startup.FixedDefaults;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.compile.CompilerPool;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -23,7 +24,7 @@ final class RehearsalMain {
             arguments = in.lines().toList();
         }
         System.setProperty("assay.home", arguments.getFirst());
-        int exitCode = Assay.ofThisProcess(Terminal.ofThisProcess(), arguments.get(1))
+        int exitCode = Assay.ofThisProcess(Terminal.ofThisProcess(), new CompilerPool(), arguments.get(1))
                 .execute(arguments.stream().skip(1).toArray(String[]::new));
         // A verdict is one whatever it says.
         System.exit(exitCode == ExitCode.DOES_NOT_HOLD || exitCode == ExitCode.UNGRADABLE ? 0 : exitCode);

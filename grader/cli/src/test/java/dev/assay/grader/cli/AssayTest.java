@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.compile.CompilerPool;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.report.format.ReportFormat;
 import java.io.ByteArrayOutputStream;
@@ -40,7 +41,7 @@ class AssayTest {
     @CsvSource({"grade, false", "grad, true", "--help, true", "reference, true"})
     void onlyTheNamedCommandIsBuilt(String firstArgument, boolean hasOthers) {
         Terminal terminal = new Terminal(stream(out), stream(err), false, 100, false);
-        var commands = Assay.commandLine(terminal, AssayTest::noStage, true, firstArgument).getSubcommands();
+        var commands = Assay.commandLine(terminal, AssayTest::noStage, new CompilerPool(), true, firstArgument).getSubcommands();
         assertTrue(commands.containsKey("grade"));
         assertEquals(hasOthers, commands.containsKey("class"));
     }

@@ -6,7 +6,6 @@ import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.cli.support.LabNames;
 import dev.assay.grader.cli.terminal.ProgressLine;
-import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.handout.Handout;
 import dev.assay.grader.handout.HandoutRuns;
@@ -54,7 +53,7 @@ public final class HandoutsCommand extends LabCommand {
         AotCaches caches = AotCaches.postponedIn(program.cache(), line::announce);
         // Handouts show runs of the lab's own solutions, which may share a test process as they do in `verify`.
         Examiner examiner = Examiner.on(program, caches, line::announce).keepingChildren();
-        try (Grader grader = new Grader(program, caches, new Compiler(caches), examiner)) {
+        try (Grader grader = new Grader(program, caches, compilers.compiler(caches), examiner)) {
             HandoutRuns trials = HandoutRuns.by(grader, program);
             for (String id : meant) {
                 line.show(id);

@@ -6,6 +6,7 @@ import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.compile.CompilerPool;
 import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.importer.ProjectImport;
 import dev.assay.grader.importer.description.ProjectDescription;
@@ -34,7 +35,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /** {@code assay new-lab --from}: imports a project, then builds and verifies the lab. */
-record ImportRun(Installation program, Terminal terminal, Path pack) {
+record ImportRun(Installation program, Terminal terminal, CompilerPool compilers, Path pack) {
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(15);
 
     /**
@@ -46,7 +47,7 @@ record ImportRun(Installation program, Terminal terminal, Path pack) {
         ProgressLine line = new ProgressLine(terminal, false);
         AotCaches caches = AotCaches.in(program.cache(), line::announce);
         Examiner examiner = Examiner.forEditedLabs(program, caches, line::announce);
-        try (Compiler compiler = new Compiler(caches)) {
+        try (Compiler compiler = compilers.compiler(caches)) {
             Consumer<String> progress = progress(line);
             ProjectImport.Result result;
             Optional<String> saved = Optional.empty();

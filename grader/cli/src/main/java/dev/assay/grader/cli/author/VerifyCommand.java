@@ -208,7 +208,7 @@ public final class VerifyCommand extends LabCommand {
         }
         ProgressLine line = new ProgressLine(terminal, verbose);
         AotCaches caches = AotCaches.in(installation.get().cache(), line::announce);
-        try (Compiler compiler = new Compiler(caches)) {
+        try (Compiler compiler = compilers.compiler(caches)) {
             Installation program = program(compiler);
             List<String> chosen = LabNames.writtenHere(spec, program, labIds);
             Examiner examiner = examiner(program, chosen, caches, line);

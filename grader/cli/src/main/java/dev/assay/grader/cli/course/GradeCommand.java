@@ -287,7 +287,7 @@ public final class GradeCommand extends LabCommand {
                 tellGitHub(content);
                 written.forEach(file -> terminal.say("wrote " + file));
                 if (card.status() == Scorecard.Status.GRADED) {
-                    BackgroundPreparation.afterCommand(program, lab, isCacheMissing, path, terminal::say);
+                    BackgroundPreparation.afterCommand(program, compilers, lab, isCacheMissing, path, terminal::say);
                 }
                 yield exitCode(card);
             }

@@ -114,7 +114,7 @@ public final class QuestionsCommand extends LabCommand {
         for (var file : files.items().entrySet()) {
             terminal.say("wrote " + folder.write(file.getKey(), file.getValue().bytes()));
         }
-        BackgroundPreparation.afterCommand(program, lab, false, path, terminal::say);
+        BackgroundPreparation.afterCommand(program, compilers, lab, false, path, terminal::say);
         return ExitCode.HOLDS;
     }
 

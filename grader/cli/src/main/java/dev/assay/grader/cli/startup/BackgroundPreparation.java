@@ -2,6 +2,7 @@ package dev.assay.grader.cli.startup;
 
 import dev.assay.grader.Grader;
 import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.compile.CompilerPool;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabPack;
@@ -48,7 +49,12 @@ public final class BackgroundPreparation {
      * @param path the submission that the command has run
      */
     public static void afterCommand(
-            Installation program, Lab lab, boolean isLabCacheMissing, String path, Consumer<String> announce) {
+            Installation program,
+            CompilerPool compilers,
+            Lab lab,
+            boolean isLabCacheMissing,
+            String path,
+            Consumer<String> announce) {
         if (System.getenv("CI") != null && !WAIT.equals(System.getenv(SETTING))) {
             return;
         }
@@ -57,6 +63,7 @@ public final class BackgroundPreparation {
         if (!isLabCacheMissing && !OwnStart.isMissing(program, lab, sample)) {
             return;
         }
+        compilers.endIdle();
         if (!isWanted()) {
             prepare(program, labId, sample, announce);
             return;

@@ -5,6 +5,7 @@ import dev.assay.grader.Grader;
 import dev.assay.grader.Grader.Graded;
 import dev.assay.grader.OwnTests;
 import dev.assay.grader.TestChoice;
+import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.cli.startup.BackgroundPreparation;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
@@ -120,9 +121,10 @@ public final class CheckCommand extends LabCommand {
         selection.explainPart(named.lab().manifest()).ifPresent(terminal::say);
         OutputFolder folder = OutputFolder.asked(spec, out);
         ProgressLine line = new ProgressLine(terminal, verbose);
-        try (Grader grader = watch
-                ? Grader.forRepeatedChecks(program, line::announce)
-                : Grader.verdictFirst(program, line::announce)) {
+        try (Grader grader = grader(program, AotCaches.postponedIn(program.cache(), line::announce), line::announce)) {
+            if (watch) {
+                grader.expectRepeatedChecks();
+            }
             if (watch) {
                 return watch(grader, program, subject, folder, line);
             }
@@ -183,7 +185,7 @@ public final class CheckCommand extends LabCommand {
     /** When all is said: who has checked once, will check again. */
     private void prepareStarts(Grader grader, Installation program, Subject subject, ProgressLine line) {
         BackgroundPreparation.afterCommand(
-                program, subject.lab(), grader.lacksFastStarts(), subject.path(), line::announce);
+                program, compilers, subject.lab(), grader.lacksFastStarts(), subject.path(), line::announce);
     }
 
     private TerminalCard.Style style(Subject subject) {

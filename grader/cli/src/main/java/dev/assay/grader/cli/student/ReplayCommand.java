@@ -185,7 +185,7 @@ public final class ReplayCommand extends LabCommand {
     private ReplayResult replay(Installation program, Lab lab, TraceFile trace) throws IOException {
         ProgressLine line = new ProgressLine(terminal, false);
         String code = path == null ? "." : path;
-        try (Replayer replayer = new Replayer(program, on.of(lab, program.labFolders()), line::announce)) {
+        try (Replayer replayer = new Replayer(program, compilers, on.of(lab, program.labFolders()), line::announce)) {
             LabManifest.Test test = OwnTests.isOwn(trace.test().id())
                     ? replayer.ownTest(OwnTests.in(code, program, lab), trace)
                     : test(lab, trace);

@@ -135,7 +135,7 @@ public final class StressCommand extends LabCommand {
         Examiner examiner = runs < MIN_RUNS_TO_OPTIMIZE
                 ? Examiner.on(program, caches, line::announce).keepingChildren()
                 : Examiner.forLongRuns(program, line::announce);
-        try (Compiler compiler = new Compiler(caches)) {
+        try (Compiler compiler = compilers.compiler(caches)) {
             line.show("compiling");
             SubmissionBuild build = new SubmissionBuilder(program, compiler).build(lab, named.path());
             if (build instanceof SubmissionBuild.Ready(var sources, var classes, var fit)) {

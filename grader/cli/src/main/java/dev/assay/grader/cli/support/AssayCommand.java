@@ -1,6 +1,7 @@
 package dev.assay.grader.cli.support;
 
 import dev.assay.grader.cli.terminal.Terminal;
+import dev.assay.grader.compile.CompilerPool;
 import dev.assay.grader.lab.Installation;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
@@ -32,6 +33,8 @@ public abstract class AssayCommand implements Callable<Integer> {
     /** Throws {@link IllegalStateException} if Assay has not been built. */
     protected Supplier<Installation> installation;
 
+    protected CompilerPool compilers;
+
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,
@@ -41,9 +44,10 @@ public abstract class AssayCommand implements Callable<Integer> {
     private boolean help;
 
     /** Gives the command its surroundings; called once, before it runs. */
-    public final void connect(Terminal terminal, Supplier<Installation> installation) {
+    public final void connect(Terminal terminal, Supplier<Installation> installation, CompilerPool compilers) {
         this.terminal = terminal;
         this.installation = installation;
+        this.compilers = compilers;
     }
 
     /** The exception that ends the command with this message and {@link ExitCode#USAGE}. */

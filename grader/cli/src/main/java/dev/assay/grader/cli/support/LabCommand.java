@@ -10,7 +10,6 @@ import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.report.TerminalCard;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import picocli.CommandLine.Mixin;
@@ -20,14 +19,9 @@ public abstract class LabCommand extends AssayCommand {
     @Mixin
     private LabPacks packs;
 
-    private Optional<Compiler> packCompiler = Optional.empty();
-
     /** The installation with the lab packs that the user has named. Builds packs that are out of date. */
     protected final Installation program() {
-        try (Compiler compiler =
-                new Compiler(AotCaches.postponedIn(installation.get().cache(), terminal::say))) {
-            return program(compiler);
-        }
+        return programForGrading(Set.of());
     }
 
     /** The same for a command that has a compiler of its own, which saves starting a second one. */
@@ -35,11 +29,12 @@ public abstract class LabCommand extends AssayCommand {
         return packs.on(installation.get(), compiler, terminal, Set.of());
     }
 
-    /** Like {@link #program()}, but builds only these labs, and keeps the compiler's process for {@link #grader}. */
+    /** Like {@link #program()}, but builds only these labs, or all if there are none. */
     protected final Installation programForGrading(Set<String> labIds) {
-        packCompiler = Optional.of(
-                new Compiler(AotCaches.postponedIn(installation.get().cache(), terminal::say)));
-        return packs.on(installation.get(), packCompiler.get(), terminal, labIds);
+        try (Compiler compiler =
+                compilers.compiler(AotCaches.postponedIn(installation.get().cache(), terminal::say))) {
+            return packs.on(installation.get(), compiler, terminal, labIds);
+        }
     }
 
     /** A grader that delays no verdict to build start-up caches, unless the user asks for that or it expects many. */
@@ -47,16 +42,19 @@ public abstract class LabCommand extends AssayCommand {
         AotCaches caches = BackgroundPreparation.isWanted()
                 ? AotCaches.postponedIn(program.cache(), announce)
                 : AotCaches.in(program.cache(), announce);
-        Compiler compiler = new Compiler(caches);
-        packCompiler.ifPresent(compiler::takeProcessOf);
-        return new Grader(program, caches, compiler, Examiner.on(program, caches, announce));
+        return grader(program, caches, announce);
     }
 
-    /** The same for a class. Closing it prepares the caches that the next command will need. */
+    /** A grader with these start-up caches. */
+    protected final Grader grader(Installation program, AotCaches caches, Consumer<String> announce) {
+        return new Grader(program, caches, compilers.compiler(caches), Examiner.on(program, caches, announce));
+    }
+
+    /** A grader for a class. Closing it prepares the caches that the next command will need. */
     protected final Grader graderForClass(Installation program, Consumer<String> announce) {
         Grader grader = grader(program, announce);
         grader.afterClose(lab -> BackgroundPreparation.afterCommand(
-                program, lab, grader.lacksFastStarts(), BackgroundPreparation.NO_SUBMISSION, announce));
+                program, compilers, lab, grader.lacksFastStarts(), BackgroundPreparation.NO_SUBMISSION, announce));
         return grader;
     }
 
