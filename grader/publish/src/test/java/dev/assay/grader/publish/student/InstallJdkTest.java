@@ -127,8 +127,11 @@ class InstallJdkTest {
 
         assertEquals(3, requests.get());
         assertEquals(List.of(jdks.resolve("temurin-25")), installed());
-        // This machine has another JDK 25, so the search is made to list all that it finds.
-        String listing = Files.readString(folder.resolve("checkout")).replace("each_jdk take", "false");
+        // This machine has another JDK 25, so the search is made to list all that it finds. Asking the
+        // package manager for advice would take seconds.
+        String listing = Files.readString(folder.resolve("checkout"))
+                .replace("each_jdk take", "false")
+                .replace("$(install_command)", "");
         assertTrue(run(4, kind, "sh", "-c", listing).contains(".jdks/temurin-25"));
     }
 
