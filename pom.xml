@@ -56,6 +56,7 @@
     <module>grader/questions</module>
     <module>grader/explore</module>
     <module>grader/cli</module>
+    <module>grader/unit-tests</module>
     <module>grader/system-tests</module>
   </modules>
 
@@ -63,11 +64,18 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- What takes minutes runs by itself, in the profile "long": tests with @Tag("slow"), and those that start the built
-         program (*IT). -->
+         program (*IT), except MainJobIT. -->
     <excludedGroups>slow</excludedGroups>
-    <skipITs>true</skipITs>
+    <it.included>MainJobIT</it.included>
+    <it.excluded>none</it.excluded>
+    <!-- How many JVMs share the integration tests. -->
+    <it.forks>1</it.forks>
     <!-- Most JVMs that run tests live for seconds, in which optimising costs more than it brings. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
+    <!-- The JVM warns if Mockito attaches itself, and if it extends the boot class path while classes are shared. -->
+    <mockito.agent>-Xshare:off "-javaagent:${settings.localRepository}/org/mockito/mockito-core/${mockito.version}/mockito-core-${mockito.version}.jar"</mockito.agent>
+    <!-- A module that always runs its own tests sets this to "none". -->
+    <delegate-tests.phase>process-test-classes</delegate-tests.phase>
     <!-- Same sources, same jars: every entry carries this time. -->
     <project.build.outputTimestamp>2025-11-01T00:00:00Z</project.build.outputTimestamp>
 
@@ -396,6 +404,29 @@
   </dependencyManagement>
 
   <build>
+    <plugins>
+      <!-- If grader/unit-tests is part of the build, it runs the fast tests of the other modules, which then skip them. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>delegate-tests</id>
+            <phase>${delegate-tests.phase}</phase>
+            <goals>
+              <goal>regex-property</goal>
+            </goals>
+            <configuration>
+              <name>skipTests</name>
+              <value>false in ${session.projects}</value>
+              <regex>.*:assay-grader-unit-tests:.*</regex>
+              <replacement>true</replacement>
+              <failIfNoMatch>false</failIfNoMatch>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -432,8 +463,11 @@
           <version>3.6.1</version>
           <configuration>
             <includes>
-              <include>**/*IT.java</include>
+              <include>**/${it.included}.java</include>
             </includes>
+            <excludes>
+              <exclude>**/${it.excluded}.java</exclude>
+            </excludes>
           </configuration>
           <executions>
             <execution>
@@ -461,6 +495,18 @@
               </manifest>
             </archive>
           </configuration>
+          <executions>
+            <!-- For grader/unit-tests, and for modules that use another's fixtures. -->
+            <execution>
+              <id>tests</id>
+              <goals>
+                <goal>test-jar</goal>
+              </goals>
+              <configuration>
+                <skipIfEmpty>true</skipIfEmpty>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
@@ -519,7 +565,10 @@
       <id>long</id>
       <properties>
         <excludedGroups>nightly</excludedGroups>
-        <skipITs>false</skipITs>
+        <it.included>*IT</it.included>
+        <it.excluded>MainJobIT</it.excluded>
+        <it.forks>2</it.forks>
+        <delegate-tests.phase>none</delegate-tests.phase>
       </properties>
       <build>
         <pluginManagement>
@@ -549,6 +598,9 @@
     <!-- The launcher's build: the program without its unit tests. The jars are the same as in a full build. -->
     <profile>
       <id>no-unit-tests</id>
+      <properties>
+        <delegate-tests.phase>none</delegate-tests.phase>
+      </properties>
       <build>
         <pluginManagement>
           <plugins>
@@ -583,7 +635,7 @@
               <artifactId>maven-jar-plugin</artifactId>
               <executions>
                 <execution>
-                  <id>default</id>
+                  <id>tests</id>
                   <phase>none</phase>
                 </execution>
               </executions>

@@ -26,6 +26,7 @@
     <!-- A build compiles the hidden tests, src/run and the reference solution separately. An IDE sees them as test sources. -->
     <hidden.apart>true</hidden.apart>
     <assay.reference.packed>false</assay.reference.packed>
+    <delegate-tests.phase>none</delegate-tests.phase>
   </properties>
 
   <dependencies>
@@ -76,7 +77,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- A lab's tests are part of the program, so the profile no-unit-tests must not switch these two steps off. -->
+      <!-- A lab's tests are part of the program, so the profile no-unit-tests must not switch their steps off. -->
       <plugin>
         <artifactId>maven-resources-plugin</artifactId>
         <executions>
@@ -134,10 +135,8 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <id>public</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
+            <id>tests</id>
+            <phase>package</phase>
           </execution>
           <execution>
             <id>hidden</id>

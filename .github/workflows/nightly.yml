@@ -31,7 +31,7 @@ jobs:
       - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends wine wine64 redis-server
       # The start-up caches that the integration tests share.
       - run: .ci/run grade
-      - run: .ci/with-postgres ./mvnw -B verify -Plong -DexcludedGroups=none
+      - run: .ci/with-postgres ./mvnw -B verify -Plong -DexcludedGroups=none -Dit.launch=always
       - run: ./assay verify --seed-factor 10 --root-seed "$GITHUB_RUN_ID"
       - run: ./assay verify --only reference --root-seed "$(seq -s, "${GITHUB_RUN_ID}01" "${GITHUB_RUN_ID}60")"
       - run: ./assay verify --open-tests

@@ -27,7 +27,7 @@ jobs:
       - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends wine wine64 redis-server nats-server
       # The start-up caches that the integration tests share.
       - run: .ci/run grade
-      - run: .ci/with-postgres ./mvnw -B verify -Plong -DexcludedGroups=none
+      - run: .ci/with-postgres ./mvnw -B verify -Plong -DexcludedGroups=none -Dit.launch=always
 
   as-root:
     runs-on: ubuntu-latest

@@ -261,17 +261,6 @@
           <argLine>${test.jvm} --enable-native-access=ALL-UNNAMED</argLine>
         </configuration>
       </plugin>
-      <!-- Tests of later modules use this one's fixtures. -->
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 

@@ -83,7 +83,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- SQLite is a library of the system's own kind. -->
-          <argLine>${test.jvm} --enable-native-access=ALL-UNNAMED</argLine>
+          <argLine>${test.jvm} ${mockito.agent} --enable-native-access=ALL-UNNAMED</argLine>
         </configuration>
       </plugin>
     </plugins>

@@ -67,7 +67,7 @@
         <configuration>
           <!-- Walls around children are system calls. -->
           <argLine>
-            ${test.jvm} --enable-native-access=ALL-UNNAMED
+            ${test.jvm} ${mockito.agent} --enable-native-access=ALL-UNNAMED
             -Djqwik.database="${project.build.directory}/jqwik-database-${surefire.forkNumber}"
           </argLine>
           <!-- Two JVMs share the classes, for most tests wait for children of their own. The longest come first. -->

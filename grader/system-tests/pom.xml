@@ -17,9 +17,8 @@
   <properties>
     <assay.root>${project.basedir}/../..</assay.root>
     <assay.home>${project.basedir}/../cli/target/assay</assay.home>
-    <!-- How many JVMs share the integration tests. -->
-    <it.forks>2</it.forks>
-    <!-- Each of them has its own temporary folder, because AttackBankIT looks for files that are left behind. -->
+    <delegate-tests.phase>none</delegate-tests.phase>
+    <!-- Each fork has its own temporary folder, because AttackBankIT looks for files that are left behind. -->
     <tests.tmp>${project.build.directory}/tmp/${surefire.forkNumber}</tests.tmp>
   </properties>
 
@@ -75,6 +74,8 @@
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <skipIfEmpty>true</skipIfEmpty>
+          <!-- No module needs a jar of these tests. -->
+          <skip>true</skip>
         </configuration>
       </plugin>
       <plugin>
@@ -89,6 +90,8 @@
               <target>
                 <!-- It is on the class path, and a forked javac warns if it is missing. -->
                 <mkdir dir="${project.build.outputDirectory}"/>
+                <!-- The class Program records here which commands have had their real launch. -->
+                <delete dir="${project.build.directory}/launched"/>
               </target>
             </configuration>
           </execution>
@@ -117,9 +120,17 @@
           <systemPropertyVariables>
             <assay.home>${assay.home}</assay.home>
             <assay.root>${assay.root}</assay.root>
-            <!-- A grader inside a test has other jars than the program, so each would replace the other's caches. -->
-            <assay.cache>${project.build.directory}/cache</assay.cache>
           </systemPropertyVariables>
+          <!-- The compiler's start-up cache depends on the paths of these two jars. With the program's own copies, a
+               grader inside a test shares the program's caches. -->
+          <classpathDependencyExcludes>
+            <classpathDependencyExclude>dev.assay:assay-grader-bytecode</classpathDependencyExclude>
+            <classpathDependencyExclude>dev.assay:assay-grader-input</classpathDependencyExclude>
+          </classpathDependencyExcludes>
+          <additionalClasspathElements>
+            <additionalClasspathElement>${assay.home}/lib/assay-grader-bytecode-${project.version}.jar</additionalClasspathElement>
+            <additionalClasspathElement>${assay.home}/lib/assay-grader-input-${project.version}.jar</additionalClasspathElement>
+          </additionalClasspathElements>
         </configuration>
       </plugin>
     </plugins>

@@ -16,6 +16,8 @@
 
   <properties>
     <maven.compiler.release>8</maven.compiler.release>
+    <!-- Its tests need a class path without JUnit 4. -->
+    <delegate-tests.phase>none</delegate-tests.phase>
   </properties>
 
   <dependencies>

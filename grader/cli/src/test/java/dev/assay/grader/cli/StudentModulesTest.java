@@ -47,7 +47,7 @@ final class StudentModulesTest {
         // `start` is not in those packages, and CourseChoices reads a course file only if it is given one.
         Pattern exempt = Pattern.compile("/cli/(course/(?!GradeCommand)|author/|publish/)|StartCommand|CourseChoices");
         List<Path> sources;
-        try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
+        try (Stream<Path> files = Files.walk(Path.of("../cli/src/main/java"))) {
             sources = files.filter(Files::isRegularFile)
                     .filter(file ->
                             !exempt.matcher(file.toString().replace('\\', '/')).find())

@@ -49,7 +49,7 @@ class CachesIT {
     private Grading grade(String... options) throws Exception {
         Path here = Files.createTempDirectory(folder, "run");
         List<String> all = Stream.concat(Stream.of("-Dassay.home=" + home), Stream.of(options)).toList();
-        Program.Result result = new Program(here).runIn(
+        Program.Result result = new Program(here).launch(
                 all, "grade", "raft-election", project.toString(), "--audience", "instructor", "--out", "out");
         assertEquals(0, result.exitCode(), () -> result.out() + result.err());
         JsonObject run = JsonParser.parseString(Files.readString(here.resolve("out/run.json"))).getAsJsonObject();

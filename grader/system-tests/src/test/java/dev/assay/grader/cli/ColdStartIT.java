@@ -33,7 +33,7 @@ class ColdStartIT {
         Path cache = folder.resolve("cache");
 
         Program.Result cold = new Program(folder, Map.of("CI", "true", "ASSAY_CACHES", ""))
-                .runIn(
+                .launch(
                         List.of("-Dassay.launched=yes", "-Dassay.cache=" + cache),
                         "grade",
                         "key-value-server",

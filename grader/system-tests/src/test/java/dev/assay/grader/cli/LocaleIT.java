@@ -41,7 +41,7 @@ class LocaleIT {
         Path here = Files.createTempDirectory(folder, "run");
         // No locale, and no home.
         Program assay = new Program(here, Map.of("LC_ALL", "C", "HOME", "", "XDG_CACHE_HOME", ""));
-        Program.Result result = assay.runIn(
+        Program.Result result = assay.launch(
                 List.of(options.split(" ")), "grade", "raft-election", project.toString(), "--audience", "instructor");
         assertEquals(0, result.exitCode(), result.out() + result.err());
         return result.out()

@@ -88,7 +88,7 @@ class PurityIT {
         if (flags.contains("ZGC")) {
             options.add("-Dassay.isolation=off");
         }
-        Program.Result result = new Program(here).runIn(
+        Program.Result result = new Program(here).launch(
                 options,
                 "grade", "raft-election", project.toString(), "--audience", "instructor", "--out", "out");
         assertEquals(0, result.exitCode(), () -> flags + "\n" + result.out() + result.err());

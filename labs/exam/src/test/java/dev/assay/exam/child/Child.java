@@ -14,6 +14,8 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -171,7 +173,16 @@ final class Child {
     }
 
     private void jar(String name, String packageFolder) throws IOException {
-        Path classes = Pupil.testClasses();
+        if (Files.isDirectory(Pupil.testClasses())) {
+            jar(name, packageFolder, Pupil.testClasses());
+        } else {
+            try (FileSystem testJar = FileSystems.newFileSystem(Pupil.testClasses())) {
+                jar(name, packageFolder, testJar.getPath("/"));
+            }
+        }
+    }
+
+    private void jar(String name, String packageFolder, Path classes) throws IOException {
         Path source = classes.resolve("dev/assay/exam").resolve(packageFolder);
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(folder.resolve(name + ".jar")));
                 Stream<Path> files = Files.list(source)) {

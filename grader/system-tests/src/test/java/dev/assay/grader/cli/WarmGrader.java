@@ -1,0 +1,118 @@
+package dev.assay.grader.cli;
+
+import dev.assay.grader.cli.support.ExitCode;
+import java.io.DataOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A JVM that runs one command of the built program after another, which saves warming up a grader and a compiler for
+ * each. Every grade still starts its own sandboxed test process. The JVM ends with that of the tests. Linux only.
+ */
+final class WarmGrader {
+    private static final int MAX_IDLE = 4;
+
+    /** The most recently used one comes first. */
+    private static final Deque<WarmGrader> IDLE = new ConcurrentLinkedDeque<>();
+
+    private final Map<String, String> environment;
+    private final Path out = Files.createTempFile("warm", ".out");
+    private final Path err = Files.createTempFile("warm", ".err");
+    private final Process process;
+
+    private WarmGrader(Map<String, String> environment) throws IOException {
+        this.environment = environment;
+        out.toFile().deleteOnExit();
+        err.toFile().deleteOnExit();
+        List<String> command =
+                new ArrayList<>(List.of("sh", "-c", "exec \"$@\" 3<&0 4>&1 < /dev/null >> \"$0\"", out.toString()));
+        command.addAll(Program.java());
+        command.addAll(WarmGraderMain.FLAGS);
+        Path testClasses = Checkout.root().resolve("grader/system-tests/target/test-classes");
+        command.addAll(
+                List.of("-cp", Program.classPath() + File.pathSeparator + testClasses, WarmGraderMain.class.getName()));
+        ProcessBuilder java = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(err.toFile()));
+        java.environment().putAll(environment);
+        process = java.start();
+        Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(this::end));
+    }
+
+    /**
+     * Runs a command in a JVM that has these additional environment variables and runs nothing else meanwhile.
+     *
+     * @param properties options of the form {@code -Dname=value}, which apply only to this command
+     */
+    static Program.Result run(
+            Map<String, String> environment, Path folder, List<String> properties, List<String> arguments)
+            throws IOException {
+        WarmGrader grader = borrow(environment);
+        Program.Result result = grader.execute(folder, properties, arguments);
+        if (result.exitCode() == ExitCode.TROUBLE) {
+            // An internal error may leave files open or locked.
+            grader.end();
+        } else {
+            IDLE.push(grader);
+        }
+        if (IDLE.size() > MAX_IDLE) {
+            IDLE.removeLast().end();
+        }
+        return result;
+    }
+
+    private static WarmGrader borrow(Map<String, String> environment) throws IOException {
+        for (WarmGrader idle : IDLE) {
+            if (idle.environment.equals(environment) && IDLE.remove(idle)) {
+                return idle;
+            }
+        }
+        return new WarmGrader(environment);
+    }
+
+    private Program.Result execute(Path folder, List<String> properties, List<String> arguments) throws IOException {
+        DataOutputStream command = new DataOutputStream(process.getOutputStream());
+        command.write(1);
+        command.writeUTF(folder.toRealPath().toString());
+        for (List<String> words : List.of(properties, arguments)) {
+            command.writeInt(words.size());
+            for (String word : words) {
+                command.writeUTF(word);
+            }
+        }
+        command.flush();
+        CompletableFuture<Void> timeout = CompletableFuture.runAsync(
+                () -> Program.kill(process),
+                CompletableFuture.delayedExecutor(Program.PATIENCE_SECONDS, TimeUnit.SECONDS));
+        int exitCode = process.getInputStream().read();
+        timeout.cancel(false);
+        if (exitCode < 0) {
+            throw new AssertionError("assay %s crashed, or ran for more than %d s: %s"
+                    .formatted(String.join(" ", arguments), Program.PATIENCE_SECONDS, drain(err)));
+        }
+        return new Program.Result(exitCode, drain(out), drain(err));
+    }
+
+    private static String drain(Path file) throws IOException {
+        String text = Files.readString(file);
+        Files.writeString(file, "");
+        return text;
+    }
+
+    /** Waits for the JVM, so that its CPU time counts as that of the tests. */
+    private void end() {
+        try {
+            process.getOutputStream().close();
+        } catch (IOException e) {
+            Program.kill(process);
+        }
+        process.onExit().join();
+    }
+}
