@@ -97,20 +97,20 @@ public final class PlainValues {
         if (depth > DEEPEST) {
             throw new NoValue("Data nested more than " + DEEPEST + " levels deep", "use a flatter structure");
         }
-        if (value != null && !declared.type.isInstance(value)) {
+        if (value != null && declared.type != value.getClass() && !declared.type.isInstance(value)) {
             throw new NoValue(
                     value.getClass().getName(), "the declared type is " + declared.type.getSimpleName());
         }
         if (value instanceof Record row) { // most values are, and the switch tries its cases one by one
             return copyOf(row, declared, depth);
         }
+        if (value instanceof String || value instanceof Long || value instanceof Integer) {
+            return value;
+        }
         return switch (value) {
             case null -> null;
-            case String text -> text;
             case Boolean bool -> bool;
             case Character character -> character;
-            case Long number -> number;
-            case Integer number -> number;
             case Short number -> number;
             case Byte number -> number;
             case Double number -> number;

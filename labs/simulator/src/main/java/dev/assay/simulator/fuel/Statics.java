@@ -224,12 +224,15 @@ public final class Statics {
      */
     public static <R> Supplier<R> atService(Supplier<R> work) {
         Statics caller = current;
-        return () -> {
-            Statics previous = enter(new Statics(true, caller.copies, caller.locals));
-            try {
-                return work.get();
-            } finally {
-                current = previous;
+        return new Supplier<>() { // C1 allocates a capturing lambda with a slow native call
+            @Override
+            public R get() {
+                Statics previous = enter(new Statics(true, caller.copies, caller.locals));
+                try {
+                    return work.get();
+                } finally {
+                    current = previous;
+                }
             }
         };
     }

@@ -60,7 +60,7 @@ public final class Transfers {
 
     /** Returns false if the value is nested too deeply, which ends the whole walk. */
     private static boolean payInside(Object value, int depth) {
-        if (value == null || value instanceof String || value instanceof Number) {
+        if (value == null || value instanceof String || value instanceof Number || value instanceof Boolean) {
             return true;
         }
         if (depth > MAX_DEPTH) {

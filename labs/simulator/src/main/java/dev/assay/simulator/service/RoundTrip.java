@@ -35,6 +35,9 @@ record RoundTrip<R>(
 
     /** Makes the call; gives the answer. What makes the process pause has happened before. */
     R under(Fault fault) {
+        if (fault instanceof Fault.None) { // most calls have no fault, and the switch tries its cases one by one
+            return reached(fault);
+        }
         return switch (fault) {
             case Fault.CrashBefore crash -> world.die(task);
             case Fault.Refused refused -> refused();

@@ -5,7 +5,6 @@ import dev.assay.kit.port.Blobs;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +28,7 @@ public final class SimulatedBlobs implements Blobs {
 
     private final World world;
     private final Service service;
-    private final NavigableMap<String, Blob> blobs = new TreeMap<>(
-            Comparator.comparing(key -> key.getBytes(StandardCharsets.UTF_8), Arrays::compareUnsigned));
+    private final NavigableMap<String, Blob> blobs = new TreeMap<>(SimulatedBlobs::compareUtf8);
     private final Map<String, Upload> uploads = new HashMap<>();
     private final List<Consumer<String>> listeners = new ArrayList<>();
     private long generations;
@@ -311,5 +309,20 @@ public final class SimulatedBlobs implements Blobs {
         if (number < 1 || number > MOST_PARTS) {
             throw new IllegalArgumentException("a part number must be 1 to " + MOST_PARTS + ", not " + number);
         }
+    }
+
+    /** Compares keys by their UTF-8 bytes. Only surrogates sort differently as characters, so only they are encoded. */
+    static int compareUtf8(String one, String other) {
+        int length = Math.min(one.length(), other.length());
+        for (int i = 0; i < length; i++) {
+            char a = one.charAt(i);
+            char b = other.charAt(i);
+            if (a != b) {
+                return Character.isSurrogate(a) || Character.isSurrogate(b)
+                        ? Arrays.compareUnsigned(one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8))
+                        : a - b;
+            }
+        }
+        return one.length() - other.length();
     }
 }

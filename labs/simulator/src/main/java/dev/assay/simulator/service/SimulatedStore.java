@@ -46,7 +46,8 @@ public final class SimulatedStore implements Store {
     private final Service service;
     private final RowLocks locks;
     private final Map<String, Relation> relations = new HashMap<>();
-    private final Set<Transaction> open = new LinkedHashSet<>();
+    /** Not a hash set, because all identity hash codes are equal in the test process. */
+    private final List<Transaction> open = new ArrayList<>();
     private final List<Consumer<List<Change>>> listeners = new ArrayList<>();
     private long commits;
     private long rowsRead;
@@ -198,7 +199,9 @@ public final class SimulatedStore implements Store {
                 changes.add(new Change(key.table(), key.id(), plain(key.id(), before), plain(key.id(), version)));
             }
         });
-        listeners.forEach(listener -> listener.accept(List.copyOf(changes)));
+        for (Consumer<List<Change>> listener : listeners) {
+            listener.accept(List.copyOf(changes));
+        }
     }
 
     private static Record value(Relation.Version version) {
@@ -218,21 +221,25 @@ public final class SimulatedStore implements Store {
     // statement
 
     private <R> R alone(String operation, Function<Transaction, R> statement) {
-        return world.call(service, operation, TIMEOUT_MILLIS, () -> {
-            Transaction transaction = new Transaction(this, Isolation.READ_COMMITTED, world.current());
-            if (transaction.task() != null) {
-                open.add(transaction);
-            }
-            try {
-                R result = transaction.run(() -> statement.apply(transaction));
-                transaction.commit();
-                return result;
-            } catch (Transaction.Cut late) {
-                transaction.rollBack();
-                return null; // nobody hears it
-            } catch (RuntimeException thrown) {
-                transaction.rollBack();
-                throw thrown;
+        // Not a lambda, which C1 would allocate with a slow native call.
+        return world.call(service, operation, TIMEOUT_MILLIS, new Supplier<R>() {
+            @Override
+            public R get() {
+                Transaction transaction = new Transaction(SimulatedStore.this, Isolation.READ_COMMITTED, world.current());
+                if (transaction.task() != null) {
+                    open.add(transaction);
+                }
+                try {
+                    R result = transaction.run(() -> statement.apply(transaction));
+                    transaction.commit();
+                    return result;
+                } catch (Transaction.Cut late) {
+                    transaction.rollBack();
+                    return null; // nobody hears it
+                } catch (RuntimeException thrown) {
+                    transaction.rollBack();
+                    throw thrown;
+                }
             }
         });
     }
