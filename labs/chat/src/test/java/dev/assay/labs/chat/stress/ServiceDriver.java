@@ -241,7 +241,7 @@ final class ServiceDriver {
         meanwhile.run();
         for (int tries = 1; tries <= MAX_TRIES; tries++) {
             var current = request;
-            messenger.world().runUntil(() -> current.endedNanos() >= 0, 30_000);
+            messenger.world().runUntilPure(() -> current.endedNanos() >= 0, 30_000);
             if (request.isAnswered()) {
                 return PlainData.copy(request.result());
             }

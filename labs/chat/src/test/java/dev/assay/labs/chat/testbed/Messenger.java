@@ -245,7 +245,7 @@ public final class Messenger {
     /** Asks any server, again and again until it answers, and lets time pass meanwhile. */
     public <R> R now(String what, Function<ChatService, R> call) {
         Answer<R> answer = ask(what, call);
-        world.runUntil(() -> answer.isThere, MOST_TRIES * (RETRY_MILLIS + TIMEOUT_MILLIS));
+        world.runUntilPure(() -> answer.isThere, MOST_TRIES * (RETRY_MILLIS + TIMEOUT_MILLIS));
         if (!answer.isThere) {
             throw Violation.of("answer",
                     "A request got no answer although it was retried many times.",
@@ -257,7 +257,7 @@ public final class Messenger {
     /** Asks one server once, which has to answer, and lets time pass meanwhile. */
     public <R> R now(int server, String what, Function<ChatService, R> call) {
         var request = servers.get(server).request(what, call);
-        world.runUntil(() -> request.state() != dev.assay.simulator.service.Request.State.RUNNING, TIMEOUT_MILLIS);
+        world.runUntilPure(() -> request.state() != dev.assay.simulator.service.Request.State.RUNNING, TIMEOUT_MILLIS);
         if (!request.isAnswered()) {
             throw Violation.of(
                     "answer",

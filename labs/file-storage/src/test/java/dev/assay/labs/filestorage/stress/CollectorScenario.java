@@ -208,7 +208,7 @@ final class CollectorScenario {
 
     private Request<?> collect() {
         Request<?> collection = ServiceStress.collect(collector, machine);
-        world.runUntil(() -> collection.state() != Request.State.RUNNING, 3_600_000);
+        world.runUntilPure(() -> collection.state() != Request.State.RUNNING, 3_600_000);
         Require.that("collect", collection.state() != Request.State.RUNNING, "collect() did not end within an hour.");
         return collection;
     }

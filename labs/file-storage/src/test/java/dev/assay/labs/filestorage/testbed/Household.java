@@ -147,7 +147,7 @@ public final class Household {
     /** One device synchronises once, undisturbed by others; a port's exception may come of it. */
     public Request<?> sync(int device) {
         Request<?> request = devices.get(device).sync();
-        world.runUntil(() -> request.state() != Request.State.RUNNING, 600_000);
+        world.runUntilPure(() -> request.state() != Request.State.RUNNING, 600_000);
         if (request.state() == Request.State.RUNNING) {
             throw Violation.of("sync", "syncOnce() did not return.");
         }

@@ -216,7 +216,7 @@ public final class Hotel {
 
     /** Asks, waits for the answer for at most ten minutes, and gives it. */
     public <R> R answer(Request<R> request) {
-        world.runUntil(() -> request.state() != Request.State.RUNNING, 600_000);
+        world.runUntilPure(() -> request.state() != Request.State.RUNNING, 600_000);
         witness.require();
         if (request.result() == null) {
             throw Violation.of(
