@@ -1,9 +1,11 @@
 package dev.assay.grader.report;
 
 import dev.assay.grader.examine.ExaminationResult;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** Writes run.json, schema {@code assay/run/v1} (run-v1.schema.json beside this class). */
 public final class RunJson {
@@ -54,7 +56,8 @@ public final class RunJson {
                             .put("id", outcome.testId())
                             .put("status", outcome.status().name().toLowerCase(Locale.ROOT))
                             .put("schedulesRun", outcome.schedulesRun())
-                            .put("fuelSpent", outcome.fuelSpent()))
+                            .put("fuelSpent", outcome.fuelSpent())
+                            .put("cpuMillis", cpuMillis(outcomes.facts(), outcome.testId())))
                     .put("printed", outcomes.printed())
                     .put("printedDroppedChars", outcomes.printedDroppedChars());
             case ExaminationResult.Trouble trouble -> examination(trouble.facts(), Optional.of(trouble.message()))
@@ -62,6 +65,11 @@ public final class RunJson {
                     .put("printed", "")
                     .put("printedDroppedChars", 0);
         };
+    }
+
+    private static OptionalInt cpuMillis(ExaminationResult.Facts facts, String testId) {
+        Duration time = facts.cpuTimes().get(testId);
+        return time == null ? OptionalInt.empty() : OptionalInt.of(Math.toIntExact(time.toMillis()));
     }
 
     private static Json examination(ExaminationResult.Facts facts, Optional<String> trouble) {

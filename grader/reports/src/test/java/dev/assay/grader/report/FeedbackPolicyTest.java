@@ -17,6 +17,7 @@ import dev.assay.grader.score.SampleOutcomes;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -110,12 +111,13 @@ class FeedbackPolicyTest {
         Outcome open = new Outcome("P1", Outcome.Status.FAILED, "M1", "m", "", 0, 0, 1, 100, "");
         Outcome hidden = new Outcome("A1", Outcome.Status.FAILED, "M1", "m", "", 0, 773, 774, 987_654_321, "");
         RunReport outcomes = run(new ExaminationResult.Outcomes(
-                List.of(open, hidden), "PRINTED", 3, new ExaminationResult.Facts("25", 1, 5, "STDERR")));
+                List.of(open, hidden), "PRINTED", 3,
+                new ExaminationResult.Facts("25", 1, 5, "STDERR", Map.of("P1", Duration.ofMillis(86_420)))));
         RunReport trouble = run(new ExaminationResult.Trouble("MESSAGE", new ExaminationResult.Facts("25", 2, 5, "STDERR")));
         for (RunReport run : List.of(outcomes, trouble)) {
             String whole = text(run.of(Audience.INSTRUCTOR, SampleLab.MANIFEST));
             String theirs = text(run.of(Audience.STUDENT, SampleLab.MANIFEST));
-            for (String secret : Set.of("774", "987654321", "PRINTED", "STDERR", "MESSAGE")) {
+            for (String secret : Set.of("774", "987654321", "86420", "PRINTED", "STDERR", "MESSAGE")) {
                 assertFalse(theirs.contains(secret), secret);
             }
             assertTrue(whole.contains("STDERR"));

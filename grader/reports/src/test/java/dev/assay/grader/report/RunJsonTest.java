@@ -10,7 +10,9 @@ import dev.assay.grader.isolate.SandboxStatus;
 import dev.assay.grader.score.SampleOutcomes;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -43,6 +45,17 @@ class RunJsonTest {
         assertTrue(json.contains("\"fuelSpent\": 100"), json);
         assertTrue(json.contains("\"printed\": \"printed\""), json);
         assertTrue(json.contains("\"wallMillis\": 1234"), json);
+    }
+
+    @Test
+    @DisplayName("has each test's CPU time, or null if it was not measured")
+    void cpuTimes() {
+        var outcomes = SampleOutcomes.mixed("Wrong.").outcomes();
+        var facts = new ExaminationResult.Facts("25", 1, 812, "", Map.of(outcomes.getFirst().testId(), Duration.ofMillis(70)));
+        String json = text(Optional.of(new ExaminationResult.Outcomes(outcomes.subList(0, 2), "", 0, facts)));
+        assertEquals(
+                List.of("\"cpuMillis\": 70", "\"cpuMillis\": null"),
+                json.lines().map(String::strip).filter(line -> line.contains("cpuMillis")).toList());
     }
 
     @Test

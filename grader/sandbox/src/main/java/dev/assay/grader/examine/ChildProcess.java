@@ -6,6 +6,7 @@ import dev.assay.grader.lab.Lab;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -30,6 +31,11 @@ interface ChildProcess extends AutoCloseable {
     /** The exit code of a child that has ended, after {@link #fate} has waited for that. */
     default OptionalInt exitCode() {
         return OptionalInt.empty();
+    }
+
+    /** The CPU time that the child has used so far; empty if it has ended or the system does not report it. */
+    default Optional<Duration> cpuTime() {
+        return Optional.empty();
     }
 
     /** The end of what the child has said on standard error. */

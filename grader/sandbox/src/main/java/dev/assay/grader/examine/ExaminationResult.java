@@ -1,6 +1,8 @@
 package dev.assay.grader.examine;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** What has come of an examination. */
@@ -41,6 +43,17 @@ public sealed interface ExaminationResult {
      * @param attempts how many children were started, 1 or 2
      * @param wallMillis how long that took altogether
      * @param errors the end of what it said on standard error, legible
+     * @param cpuTimes the child's CPU time during each test, by test id; has no entry for a test that was not measured
      */
-    record Facts(String javaVersion, int attempts, long wallMillis, String errors) {}
+    record Facts(String javaVersion, int attempts, long wallMillis, String errors, Map<String, Duration> cpuTimes) {
+        /** Copies the map. */
+        public Facts {
+            cpuTimes = Map.copyOf(cpuTimes);
+        }
+
+        /** Facts without CPU times. */
+        public Facts(String javaVersion, int attempts, long wallMillis, String errors) {
+            this(javaVersion, attempts, wallMillis, errors, Map.of());
+        }
+    }
 }

@@ -18,9 +18,12 @@ import dev.assay.exam.protocol.Working;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.trace.MalformedTrace;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -40,6 +43,8 @@ final class ExaminationTranscript {
     private final List<Outcome> outcomes = new ArrayList<>();
     private final Set<String> passed = new HashSet<>();
     private final List<String> brokenTests = new ArrayList<>();
+    private final Map<String, Duration> cpuTimes = new HashMap<>();
+    private Optional<Duration> cpuTimeAtStart = Optional.empty();
     private Optional<Ready> ready = Optional.empty();
     private Optional<Printed> printed = Optional.empty();
     private boolean isRunning;
@@ -127,6 +132,19 @@ final class ExaminationTranscript {
             case Discovered other -> throw nonsense(frame);
             case ExaminationOrder other -> throw nonsense(frame);
         }
+    }
+
+    /** Reads the child's CPU time if the frame that was just accepted starts or finishes a test. */
+    void measure(Frame frame, ChildProcess child) {
+        if (frame instanceof Started) {
+            cpuTimeAtStart = child.cpuTime();
+        } else if (frame instanceof Finished finished && cpuTimeAtStart.isPresent()) {
+            child.cpuTime().ifPresent(now -> cpuTimes.put(finished.testId(), now.minus(cpuTimeAtStart.get())));
+        }
+    }
+
+    Map<String, Duration> cpuTimes() {
+        return Map.copyOf(cpuTimes);
     }
 
     private Nonsense nonsense(Frame frame) {

@@ -106,6 +106,7 @@ final class StandardExamination {
                 } else {
                     take(frame);
                 }
+                transcript.measure(frame, child);
             }
             child.done();
             errors = PrintableText.lines(child.errors(), OutputTail.MOST_BYTES);
@@ -154,6 +155,6 @@ final class StandardExamination {
 
     private ExaminationResult.Facts facts(long start) {
         return new ExaminationResult.Facts(
-                transcript.javaVersion(), 1, (System.nanoTime() - start) / 1_000_000, errors);
+                transcript.javaVersion(), 1, (System.nanoTime() - start) / 1_000_000, errors, transcript.cpuTimes());
     }
 }

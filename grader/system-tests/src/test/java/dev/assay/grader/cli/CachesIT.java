@@ -55,7 +55,8 @@ class CachesIT {
         JsonObject run = JsonParser.parseString(Files.readString(here.resolve("out/run.json"))).getAsJsonObject();
         return new Grading(
                 Files.readString(here.resolve("out/score.json")),
-                run.getAsJsonArray("examinations").get(0).getAsJsonObject().get("tests").toString(),
+                run.getAsJsonArray("examinations").get(0).getAsJsonObject().get("tests").toString()
+                        .replaceAll(",\"cpuMillis\":\\w+", ""),
                 run.getAsJsonArray("starts").asList().stream()
                         .map(start -> start.getAsJsonObject())
                         .collect(Collectors.toMap(

@@ -98,7 +98,8 @@ class PurityIT {
                 .filter(start -> start.get("process").getAsString().equals("child"))
                 .allMatch(start -> start.get("cached").getAsBoolean());
         assertEquals(flags.equals(NONE), isCached, run::toString);
-        String tests = run.getAsJsonArray("examinations").get(0).getAsJsonObject().get("tests").toString();
+        String tests = run.getAsJsonArray("examinations").get(0).getAsJsonObject().get("tests").toString()
+                .replaceAll(",\"cpuMillis\":\\w+", "");
         assertTrue(tests.contains("fuelSpent"), tests);
         StringBuilder all = new StringBuilder(Files.readString(here.resolve("out/score.json")));
         try (Stream<Path> traces = Files.list(here.resolve("out/traces"))) {
