@@ -48,7 +48,9 @@ class ReferenceTrainingIT {
         assertEquals(0, process.exitValue(), Files.readString(log));
 
         try (var caches = Files.newDirectoryStream(home.resolve("cache"), "child-*.aot")) {
-            assertEquals(!isCi, Files.readString(caches.iterator().next(), ISO_8859_1).contains(SIGN_OF_A_SOLUTION));
+            assertEquals(
+                    !isCi,
+                    Files.readString(caches.iterator().next(), ISO_8859_1).contains(SIGN_OF_A_SOLUTION));
         }
         String run = Files.readString(folder.resolve("assay-out/run.json"));
         assertTrue(Pattern.compile("\"cpuMillis\": \\d").matcher(run).find(), run);

@@ -11,8 +11,9 @@ class BlobOrderTest {
     @Test
     void keysSortByTheirUtf8BytesEvenWithUnpairedSurrogates() {
         List<String> parts = List.of("", "0", "?", "a", "\u00e9", "\ud83d", "\ude00", "\uffff");
-        List<String> keys =
-                parts.stream().flatMap(first -> parts.stream().map(first::concat)).toList();
+        List<String> keys = parts.stream()
+                .flatMap(first -> parts.stream().map(first::concat))
+                .toList();
         for (String one : keys) {
             for (String other : keys) {
                 assertEquals(
