@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An installed program has no sources of solutions, and workflows upload its caches. */
 class ReferenceTrainingIT {
-    /** The test process loads this class only when a solution calls a port. */
-    private static final String SIGN_OF_A_SOLUTION = "Ldev/assay/simulator/service/RoundTrip<";
+    /** A cache contains the names of the classes that trained it. */
+    private static final String CLASS_OF_REFERENCE = "keyvalue/OnceOnly$Answered";
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
@@ -50,7 +50,7 @@ class ReferenceTrainingIT {
         try (var caches = Files.newDirectoryStream(home.resolve("cache"), "child-*.aot")) {
             assertEquals(
                     !isCi,
-                    Files.readString(caches.iterator().next(), ISO_8859_1).contains(SIGN_OF_A_SOLUTION));
+                    Files.readString(caches.iterator().next(), ISO_8859_1).contains(CLASS_OF_REFERENCE));
         }
         String run = Files.readString(folder.resolve("assay-out/run.json"));
         assertTrue(Pattern.compile("\"cpuMillis\": \\d").matcher(run).find(), run);
