@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Derives what a student has written after each step of a lab, from the reference solution and the skeleton. */
 public final class StepSolutions {
@@ -20,6 +22,7 @@ public final class StepSolutions {
     private final SubmittedSources reference;
     private final SubmittedSources skeleton;
     private final List<SourceMethod> stubs;
+    private final Map<SourceFile, List<SourceMethod>> methods = new ConcurrentHashMap<>();
 
     /** @param checkout the folder that contains solutions/ */
     public StepSolutions(Path checkout, LabManifest lab, SubmittedSources reference, SubmittedSources skeleton) {
@@ -90,16 +93,17 @@ public final class StepSolutions {
                 .toList();
     }
 
-    private static SubmittedSources withBodies(SubmittedSources sources, List<String> names, List<SourceMethod> from) {
+    private SubmittedSources withBodies(SubmittedSources sources, List<String> names, List<SourceMethod> from) {
         List<SourceMethod> bodies =
                 from.stream().filter(method -> names.contains(method.name())).toList();
         return SubmittedSources.of(
                 sources.files().stream().map(file -> withBodies(file, bodies)).toList(), List.of());
     }
 
-    private static SourceFile withBodies(SourceFile file, List<SourceMethod> bodies) {
+    private SourceFile withBodies(SourceFile file, List<SourceMethod> bodies) {
         StringBuilder text = new StringBuilder(file.text());
-        for (SourceMethod method : SourceMethod.in(List.of(file)).reversed()) {
+        for (SourceMethod method : methods.computeIfAbsent(file, _ -> SourceMethod.in(List.of(file)))
+                .reversed()) {
             bodies.stream()
                     .filter(method::hasSameSignature)
                     .findFirst()

@@ -29,7 +29,8 @@ public record ParsedSource(CompilationUnitTree unit, SourcePositions positions) 
     private static Optional<ParsedSource> of(String source, String release) {
         JavaFileObject file = SimpleJavaFileObject.forSource(URI.create("source:///Source.java"), source);
         DiagnosticCollector<JavaFileObject> messages = new DiagnosticCollector<>();
-        List<String> options = List.of("-proc:none", "-source", release);
+        // By default, javac would search all of Assay's jars for plugins, which takes longer than parsing.
+        List<String> options = List.of("-proc:none", "--processor-path", "", "-source", release);
         JavacTask task = (JavacTask) ToolProvider.getSystemJavaCompiler()
                 .getTask(Writer.nullWriter(), null, messages, options, null, List.of(file));
         try {
