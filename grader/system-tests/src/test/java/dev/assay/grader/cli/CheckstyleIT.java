@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A lab with a real Checkstyle, which Maven resolves once for all tests. */
 class CheckstyleIT {
-    private static final Compiler COMPILER = new Compiler();
+    private static final Compiler COMPILER = PreparedCache.compiler();
     private static final String CONFIG = "labs/count/config/checks.xml";
     private static final Map<String, String> PACK = JUnitProject.files("""
         //// labs/count/lab.json

@@ -105,7 +105,7 @@ class GoalsIT {
                         testClass(INSTRUCTORS)));
         Installation program = Installation.fromSystemProperties();
         LabPack labs = LabPack.in(pack).orElseThrow();
-        try (Compiler compiler = new Compiler()) {
+        try (Compiler compiler = PreparedCache.compiler()) {
             new PackBuild(program, compiler, _ -> {}).update(labs);
         }
         lab = new LabFolders(List.of(labs.built())).lab("sign");

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.Grader;
-import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Examiner;
@@ -42,10 +41,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Reports on half-written labs separate the bugs from the code that is not written yet. */
 class HalfFinishedIT {
     private static final Installation PROGRAM = Installation.fromSystemProperties();
-    private static final Compiler COMPILER = new Compiler();
+    private static final Compiler COMPILER = PreparedCache.compiler();
     private static final Examiner EXAMINER =
-            Examiner.on(PROGRAM, AotCaches.none(), _ -> {}).keepingChildren();
-    private static final Grader GRADER = new Grader(PROGRAM, AotCaches.none(), COMPILER, EXAMINER);
+            Examiner.on(PROGRAM, PreparedCache.existing(), _ -> {}).keepingChildren();
+    private static final Grader GRADER = new Grader(PROGRAM, PreparedCache.existing(), COMPILER, EXAMINER);
 
     @AfterAll
     static void end() {

@@ -57,14 +57,7 @@ class InstalledProgramIT {
         try (Stream<Path> unpacked = Files.list(tools)) {
             installed = unpacked.findFirst().orElseThrow();
         }
-        // What is made once a machine is here already; how it is made, other tests show.
-        Path made = Files.createDirectories(Path.of(System.getProperty("assay.home")).resolve("cache"));
-        Path caches = Files.createDirectories(installed.resolve("cache"));
-        try (Stream<Path> files = Files.list(made)) {
-            for (Path library : files.filter(file -> file.toString().endsWith(".jar")).toList()) {
-                Files.copy(library, caches.resolve(library.getFileName()));
-            }
-        }
+        PreparedCache.copyTo(installed.resolve("cache"));
     }
 
     private record Run(int exitCode, String output) {}
@@ -159,6 +152,7 @@ class InstalledProgramIT {
 
     /** Runs the launcher of the downloaded project. */
     private Run student(String... words) throws Exception {
+        PreparedCache.copyFor(folder.resolve("rate-limiter"), folder.resolve("caches"));
         List<String> command = new ArrayList<>(List.of("env", "XDG_CACHE_HOME=" + folder.resolve("caches"), "./assay"));
         command.addAll(List.of(words));
         return run(folder.resolve("rate-limiter"), command.toArray(String[]::new));

@@ -3,7 +3,6 @@ package dev.assay.grader.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Examiner;
@@ -85,12 +84,12 @@ class MetamorphicIT {
                 ? JUnitProject.importInto(folder, JUnitProject.RUNTIME).installation()
                 : Installation.fromSystemProperties();
         List<String> findings = new ArrayList<>();
-        try (Compiler compiler = new Compiler();
+        try (Compiler compiler = PreparedCache.compiler();
                 LabRuns runs = new LabRuns(
                         program,
                         labId,
                         compiler,
-                        Examiner.on(program, AotCaches.none(), _ -> {}).keepingChildren())) {
+                        Examiner.on(program, PreparedCache.existing(), _ -> {}).keepingChildren())) {
             LabManifest lab = runs.lab().manifest();
             String prefix = lab.isJUnit() ? "" : lab.studentPackage() + ".";
             SourceFile extra = SourceFile.of(

@@ -47,16 +47,7 @@ class StudentPackageIT {
                 new Program(folder).run("publish", "students", "raft-election", "--out", out.toString());
         assertEquals(0, result.exitCode(), result.out() + result.err());
         project = out.resolve("raft-election");
-        // What is made once a machine is here already; how it is made, other tests show.
-        Matcher program = Pattern.compile("/assay/([0-9a-f]{16})").matcher(Files.readString(project.resolve("assay")));
-        assertTrue(program.find(), "the launcher names the folder of its caches");
-        Path caches = Files.createDirectories(folder.resolve("caches/assay").resolve(program.group(1)));
-        Path ours = Files.createDirectories(Path.of(System.getProperty("assay.home")).resolve("cache"));
-        try (Stream<Path> made = Files.list(ours)) {
-            for (Path library : made.filter(file -> file.toString().endsWith(".jar")).toList()) {
-                Files.copy(library, caches.resolve(library.getFileName()));
-            }
-        }
+        PreparedCache.copyFor(project, folder.resolve("caches"));
     }
 
     /** Runs {@code ./assay} as from a terminal of one's own. */

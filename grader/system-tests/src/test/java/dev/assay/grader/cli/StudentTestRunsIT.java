@@ -73,7 +73,7 @@ class StudentTestRunsIT {
         installation = Installation.fromSystemProperties()
                 .with(List.of(LabPack.in(folder.resolve("pack")).orElseThrow()));
         lab = installation.labFolders().lab("stack");
-        compiler = new Compiler();
+        compiler = PreparedCache.compiler();
         runs = new StudentTestRuns(installation, compiler, Examiner.on(installation, _ -> {}));
     }
 

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.exam.protocol.ExaminationOrder;
-import dev.assay.grader.aot.AotCaches;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Examiner;
@@ -42,9 +41,9 @@ class TracedFailuresIT {
     private static final long SEED = Long.getLong("assay.fuzz.seed", 1);
     private static final int SOLUTIONS_PER_LAB = Integer.getInteger("assay.fuzz.cases", 3);
     private static final Installation PROGRAM = Installation.fromSystemProperties();
-    private static final Compiler COMPILER = new Compiler();
+    private static final Compiler COMPILER = PreparedCache.compiler();
     private static final Examiner EXAMINER =
-            Examiner.on(PROGRAM, AotCaches.none(), _ -> {}).keepingChildren();
+            Examiner.on(PROGRAM, PreparedCache.existing(), _ -> {}).keepingChildren();
 
     @AfterAll
     static void end() {

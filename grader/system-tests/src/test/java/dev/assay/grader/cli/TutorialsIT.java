@@ -194,6 +194,10 @@ class TutorialsIT {
             transcript.append(output.size() > paragraphs ? "\n...\n" : "");
             if (command.startsWith("cd ") || command.startsWith("export ")) {
                 shellState += command + " || exit 9\n";
+                Path current = Path.of(run("pwd").strip());
+                if (Files.isDirectory(current.resolve(".assay/lib"))) {
+                    PreparedCache.copyFor(current, temporary.resolve("caches"));
+                }
             }
         }
         return transcript.toString();

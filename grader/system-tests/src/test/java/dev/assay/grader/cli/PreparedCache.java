@@ -1,0 +1,50 @@
+package dev.assay.grader.cli;
+
+import dev.assay.grader.aot.AotCaches;
+import dev.assay.grader.compile.Compiler;
+import dev.assay.grader.lab.Installation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The built program's cache, which CI prepares once. Tests that are not about caches share it. */
+final class PreparedCache {
+    private static final Pattern PROJECT_CACHE = Pattern.compile("/(assay/[0-9a-f]{16})");
+
+    private PreparedCache() {}
+
+    /** The start-up caches that exist. A test that starts few processes would not repay training another. */
+    static AotCaches existing() {
+        return AotCaches.postponedIn(Installation.fromSystemProperties().cache(), _ -> {});
+    }
+
+    static Compiler compiler() {
+        return new Compiler(existing());
+    }
+
+    /** Copies the metered libraries into another cache folder. Start-up caches are valid for one path only. */
+    static void copyTo(Path cache) throws IOException {
+        Files.createDirectories(cache);
+        try (Stream<Path> files = Files.list(
+                Files.createDirectories(Installation.fromSystemProperties().cache()))) {
+            for (Path library :
+                    files.filter(file -> file.toString().endsWith(".jar")).toList()) {
+                if (Files.notExists(cache.resolve(library.getFileName()))) {
+                    Files.copy(library, cache.resolve(library.getFileName()));
+                }
+            }
+        }
+    }
+
+    /** Copies them to where a student project's launcher looks, given this {@code XDG_CACHE_HOME}. */
+    static void copyFor(Path project, Path cacheHome) throws IOException {
+        Matcher folder = PROJECT_CACHE.matcher(Files.readString(project.resolve("assay")));
+        if (!folder.find()) {
+            throw new AssertionError("the launcher in %s names no cache folder".formatted(project));
+        }
+        copyTo(cacheHome.resolve(folder.group(1)));
+    }
+}
