@@ -61,7 +61,9 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>25</maven.compiler.release>
+    <!-- The compiler is always a JDK 25. With "release", it would also open the API of older ones in every module. -->
+    <maven.compiler.source>25</maven.compiler.source>
+    <maven.compiler.target>25</maven.compiler.target>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- What takes minutes runs by itself, in the profile "long": tests with @Tag("slow"), and those that start the built
          program (*IT), except MainJobIT. -->
@@ -583,16 +585,16 @@
         </pluginManagement>
       </build>
     </profile>
-    <!-- See .ci/run. -->
+    <!-- Huge pages save page faults. Without -Xlog, the JVM would warn where the kernel has them switched off. -->
     <profile>
       <id>huge-pages</id>
       <activation>
-        <property>
-          <name>env.ASSAY_HUGE_PAGES</name>
-        </property>
+        <os>
+          <name>linux</name>
+        </os>
       </activation>
       <properties>
-        <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UseTransparentHugePages</test.jvm>
+        <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvm>
       </properties>
     </profile>
     <!-- The launcher's build: the program without its unit tests. The jars are the same as in a full build. -->

@@ -208,9 +208,10 @@
           </dependenciesToScan>
           <failIfNoTests>true</failIfNoTests>
           <forkCount>2</forkCount>
-          <!-- The options of all modules together. Two JVMs cannot share jqwik's database. -->
+          <!-- The options of all modules together, and JvmStart.LATE_JIT. Two JVMs cannot share jqwik's database. -->
           <argLine>
-            ${test.jvm} ${mockito.agent} --enable-native-access=ALL-UNNAMED -Xms1g
+            ${test.jvm} ${mockito.agent} --enable-native-access=ALL-UNNAMED -Xms1g -XX:NewRatio=1
+            -XX:MetaspaceSize=256m -XX:CompileThresholdScaling=10 -XX:Tier3BackEdgeThreshold=6000
             --add-opens=java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false
             -Djqwik.database="${project.build.directory}/jqwik-database-${surefire.forkNumber}"
           </argLine>

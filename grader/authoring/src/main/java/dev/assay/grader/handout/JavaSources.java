@@ -57,7 +57,7 @@ public final class JavaSources {
             }
         }
         JavacTask task = (JavacTask) ToolProvider.getSystemJavaCompiler()
-                .getTask(Writer.nullWriter(), null, null, List.of("-proc:none"), null, sources);
+                .getTask(Writer.nullWriter(), null, null, List.of("-proc:none", "--processor-path", ""), null, sources);
         trees = DocTrees.instance(task);
         for (CompilationUnitTree unit : sources.isEmpty() ? List.<CompilationUnitTree>of() : task.parse()) {
             JavaFileObject file = unit.getSourceFile();

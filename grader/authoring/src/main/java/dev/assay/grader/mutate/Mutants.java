@@ -67,7 +67,7 @@ public final class Mutants {
         DiagnosticCollector<JavaFileObject> said = new DiagnosticCollector<>();
         List<Text> texts = IntStream.range(0, sources.size()).mapToObj(at -> new Text(at, sources.get(at))).toList();
         JavacTask task = (JavacTask) ToolProvider.getSystemJavaCompiler().getTask(
-                Writer.nullWriter(), null, said, List.of("-proc:none"), null, texts);
+                Writer.nullWriter(), null, said, List.of("-proc:none", "--processor-path", ""), null, texts);
         List<CompilationUnitTree> units = new ArrayList<>();
         try {
             task.parse().forEach(units::add);
