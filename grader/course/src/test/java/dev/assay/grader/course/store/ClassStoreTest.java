@@ -55,7 +55,7 @@ class ClassStoreTest {
 
     static List<String> places() {
         List<String> places = new ArrayList<>(List.of("file"));
-        Optional.ofNullable(System.getenv("ASSAY_TEST_POSTGRES")).ifPresent(places::add);
+        TestDatabase.URL.ifPresent(places::add);
         return places;
     }
 
@@ -183,12 +183,13 @@ class ClassStoreTest {
     @EnabledIfEnvironmentVariable(named = "ASSAY_TEST_POSTGRES", matches = ".+")
     @DisplayName("outlives the connections to its server")
     void reconnects() throws Exception {
-        String place = System.getenv("ASSAY_TEST_POSTGRES");
+        String place = TestDatabase.URL.orElseThrow();
         try (ClassStore store = ClassStore.open(place);
                 Connection server = DriverManager.getConnection("jdbc:" + place);
                 Statement statement = server.createStatement()) {
             Fixtures.enroll(store, Student.of("zoe"));
-            statement.execute("select pg_terminate_backend(pid) from pg_stat_activity where pid <> pg_backend_pid()");
+            statement.execute("select pg_terminate_backend(pid) from pg_stat_activity where pid <> pg_backend_pid()"
+                    + " and datname = current_database()");
             assertTrue(Fixtures.ledger(store).students().contains(Student.of("zoe")));
         }
     }
@@ -222,7 +223,7 @@ class ClassStoreTest {
     @EnabledIfEnvironmentVariable(named = "ASSAY_TEST_POSTGRES", matches = ".+")
     @DisplayName("can be used by a role that may not create tables")
     void withoutRightToCreate() throws Exception {
-        String place = System.getenv("ASSAY_TEST_POSTGRES");
+        String place = TestDatabase.URL.orElseThrow();
         ClassStore.open(place).close();
         String role = "rows" + System.nanoTime();
         try (Connection server = DriverManager.getConnection("jdbc:" + place);
