@@ -115,7 +115,6 @@
     <slf4j.version>2.0.20</slf4j.version>
     <surefire-report-parser.version>3.6.0</surefire-report-parser.version>
     <japicmp.version>0.27.0</japicmp.version>
-    <error-prone.version>2.50.0</error-prone.version>
 
     <spotless.version>3.11.0</spotless.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
@@ -646,7 +645,7 @@
         </pluginManagement>
       </build>
     </profile>
-    <!-- Error Prone, run by .ci/style, which gives it access to javac's internal packages. -->
+    <!-- Error Prone, run by .ci/style, which supplies its jars and gives it access to javac's internal packages. -->
     <profile>
       <id>error-prone</id>
       <build>
@@ -664,13 +663,6 @@
                   <arg>-Xmaxwarns</arg>
                   <arg>10000</arg>
                 </compilerArgs>
-                <annotationProcessorPaths>
-                  <path>
-                    <groupId>com.google.errorprone</groupId>
-                    <artifactId>error_prone_core</artifactId>
-                    <version>${error-prone.version}</version>
-                  </path>
-                </annotationProcessorPaths>
               </configuration>
             </plugin>
           </plugins>

@@ -69,7 +69,7 @@ final class WarmGrader {
     }
 
     private static WarmGrader borrow(Map<String, String> environment) throws IOException {
-        for (WarmGrader idle : IDLE) {
+        for (WarmGrader idle : List.copyOf(IDLE)) {
             if (idle.environment.equals(environment) && IDLE.remove(idle)) {
                 return idle;
             }
