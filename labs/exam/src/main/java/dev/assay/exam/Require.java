@@ -14,6 +14,11 @@ import java.util.Objects;
 public final class Require {
     private Require() {}
 
+    /** Assertions whose failures are {@linkplain Violation#about about} the thing with these ids. */
+    public static SubjectAssertions about(String... ids) {
+        return new SubjectAssertions(ids, null);
+    }
+
     /** Requires a condition; the statement says what happened if it is false. */
     public static void that(String rule, boolean holds, String statement) {
         that(rule, holds, statement, statement);

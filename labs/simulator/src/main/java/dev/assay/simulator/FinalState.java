@@ -19,7 +19,7 @@ public record FinalState(List<Recording.Field> rows, int omitted) {
 
     /**
      * Picks at most {@code maxRows} rows: first those that the failure message names, then those that the failed check
-     * has read, then those that were written last.
+     * has read, then those that were written last. If rows are named after the declared subject, only those count.
      */
     public static FinalState of(Recording recording, Violation violation, int maxRows) {
         List<Recording.Field> all = new ArrayList<>(recording.rows().reversed());
@@ -32,7 +32,8 @@ public record FinalState(List<Recording.Field> rows, int omitted) {
             }
         }
         Subjects subjects = Subjects.of(violation);
-        List<Recording.Field> kept = all.stream()
+        List<Recording.Field> declared = all.stream().filter(row -> violation.subject().occursIn(row.name())).toList();
+        List<Recording.Field> kept = (declared.isEmpty() ? all : declared).stream()
                 .sorted(Comparator.comparing((Recording.Field row) ->
                                 !subjects.occurIn(row.name()) && !subjects.occurIn(row.value()))
                         .thenComparing(row -> !recording.rowsAskedFor().contains(row.name())))

@@ -1,5 +1,6 @@
 package dev.assay.simulator;
 
+import dev.assay.simulator.fuel.Caller;
 import dev.assay.simulator.text.DifferingText;
 import dev.assay.simulator.text.EventOutput;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
@@ -174,6 +176,9 @@ public final class Recording {
 
         int continued = NOTHING;
         boolean unanswered;
+        boolean beginsTransaction;
+        /** The student's frames of the port call that it makes. */
+        List<Caller> callers = List.of();
         List<Field> changes = List.of();
         List<Field> shownChanges = List.of();
         List<Field> stateBefore = List.of();
@@ -330,6 +335,7 @@ public final class Recording {
     /** By the first event of each request, the student's lines that it waits in; none once it has ended. */
     final Map<Integer, Supplier<List<String>>> running = new LinkedHashMap<>();
 
+    Optional<String> settings = Optional.empty();
     Event current;
     boolean complete = true;
 

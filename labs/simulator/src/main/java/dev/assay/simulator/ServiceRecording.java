@@ -1,8 +1,10 @@
 package dev.assay.simulator;
 
+import dev.assay.simulator.fuel.Caller;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -88,6 +90,9 @@ public final class ServiceRecording {
      * @param sentBy the event that sends it
      */
     public int sent(long timeNanos, String from, String to, boolean isCall, String type, Words words, int sentBy) {
+        if (isCall && sentBy >= 0) {
+            recorder.recording().events.get(sentBy).callers = Caller.ofThisCall();
+        }
         List<Recording.Field> body = body(words.brief());
         return recorder.sent(
                 timeNanos, lane(from, !isCall), lane(to, isCall), type, body, body(words.full()), sentBy);
@@ -225,5 +230,17 @@ public final class ServiceRecording {
         if (event >= 0) {
             recorder.recording().running.put(event, places);
         }
+    }
+
+    /** Notes that a request begins a transaction in this event; -1 stands for none. */
+    public void beganTransaction(int event) {
+        if (event >= 0) {
+            recorder.recording().events.get(event).beginsTransaction = true;
+        }
+    }
+
+    /** Sets the settings that a trace shows. Runs are not compared by them. */
+    public void configured(String settings) {
+        recorder.recording().settings = Optional.of(settings);
     }
 }

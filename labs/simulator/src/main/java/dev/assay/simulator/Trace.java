@@ -130,7 +130,7 @@ public record Trace(int size, List<Recording.Event> events, List<Recording.Messa
         }
     }
 
-    private static Trace of(Recording recording, Set<Integer> picked) {
+    static Trace of(Recording recording, Set<Integer> picked) {
         List<Recording.Event> all = recording.events();
         List<Recording.Event> events = picked.stream().map(all::get).toList();
         Set<Integer> handled = new TreeSet<>();

@@ -1,8 +1,10 @@
 package dev.assay.simulator;
 
 import dev.assay.simulator.fuel.CallPath;
+import dev.assay.simulator.fuel.Caller;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +44,21 @@ public record TraceNotes(Map<Integer, String> lines, Map<Integer, String> labels
             }
         }
         lines.putAll(waits(recording, violation));
+        addCallers(recording, trace, lines);
         return new TraceNotes(lines, labelRequests(recording, trace), busiest + findStuckRequest(recording, violation));
+    }
+
+    /** The journal has a call's innermost line, so a note is needed only where other methods have led to it. */
+    private static void addCallers(Recording recording, Trace trace, Map<Integer, String> lines) {
+        int[] starts = recording.requestStarts();
+        Set<List<String>> named = new HashSet<>();
+        CallerLines callers = new CallerLines();
+        for (Recording.Event event : trace.events()) {
+            if (event.callers.size() > 1 && named.add(event.callers.stream().map(Caller::method).toList())) {
+                callers.next(starts[event.id()], event.callers)
+                        .ifPresent(line -> lines.merge(event.id(), line, (note, _) -> line + "; " + note));
+            }
+        }
     }
 
     /** Only considers requests that the message names, because others, such as background loops, may wait forever. */

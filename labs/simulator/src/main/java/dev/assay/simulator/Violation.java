@@ -3,6 +3,8 @@ package dev.assay.simulator;
 import dev.assay.simulator.fuel.CallPath;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A rule of the lab was broken. This is the only way in which a check or a monitor fails a submission: whatever else is
@@ -20,6 +22,7 @@ public final class Violation extends AssertionError {
     private final String hint;
     private final List<ClientOperation> history;
     private String part = "";
+    private transient Subject subject = Subject.NONE;
     private transient Recording.Event event = Trial.currentEvent();
 
     /**
@@ -109,6 +112,36 @@ public final class Violation extends AssertionError {
         return same;
     }
 
+    /**
+     * The same failure, about one thing such as an order or a file. The replay of a run of services then shows only the
+     * requests, calls and rows in which one of its ids occurs as a whole word. Null and empty ids are ignored.
+     */
+    public Violation about(String... ids) {
+        Violation same = copy(statement, sentence, hint, history);
+        same.subject = new Subject(Stream.of(ids).filter(id -> id != null && !id.isEmpty()).toList(), subject.wrongValue());
+        return same;
+    }
+
+    /**
+     * The same failure with a value that should never have been stored for its {@linkplain #about subject}. The replay
+     * marks the write of that value. Do not declare a value that may only be out of date.
+     *
+     * @param value an enum constant, a string, an int or a long; anything else, including null, declares no value
+     */
+    public Violation found(Object value) {
+        Violation same = copy(statement, sentence, hint, history);
+        same.subject = new Subject(subject.ids(), switch (value) {
+            case Enum<?> constant -> Optional.of(constant.name());
+            case String _, Integer _, Long _ -> Optional.of(value.toString());
+            case null, default -> Optional.empty();
+        });
+        return same;
+    }
+
+    Subject subject() {
+        return subject;
+    }
+
     /** The id that was given to {@link #inPart}; empty if there is none. */
     public String part() {
         return part;
@@ -118,6 +151,7 @@ public final class Violation extends AssertionError {
         Violation same = new Violation(rule, newStatement, newSentence, newHint, operations);
         same.setStackTrace(getStackTrace());
         same.part = part;
+        same.subject = subject;
         same.event = event;
         return same;
     }

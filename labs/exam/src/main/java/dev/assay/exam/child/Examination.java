@@ -283,7 +283,8 @@ final class Examination {
         Optional<Traced> traced = tracer.trace(finished.testId(), failed, testContext.workloadActs());
         ofTraces.spent(Fuel.spentInAll() - before);
         return traced.map(one -> new TestResult(
-                finished.saying(CallPath.movedToEnd(one.message() + workloadNote(testContext))).printing(tracer.output()),
+                finished.saying(CallPath.movedToEnd(one.message() + workloadNote(testContext))).printing(tracer.output())
+                        .observing(seen -> seen.from(seen.origin().writtenBy(tracer.writers()))),
                 traced));
     }
 

@@ -38,6 +38,8 @@ public final class FrameCodec {
     private static final int COMPUTING = 12;
     private static final int TRACING = 13;
 
+    private static final int MAX_WRITERS = 16;
+
     private FrameCodec() {}
 
     // ------------------------------------------------------------------------------------------------------ writing
@@ -140,6 +142,7 @@ public final class FrameCodec {
                 .number(finished.observations().elapsedNanos())
                 .text(finished.observations().origin().workload(), MOST_NAME_CHARS)
                 .text(finished.observations().origin().part(), MOST_NAME_CHARS)
+                .texts(finished.observations().origin().writers(), MAX_WRITERS, MOST_NAME_CHARS)
                 .text(finished.observations().toleratedRace().orElse(""), MOST_MESSAGE_CHARS)
                 .texts(finished.observations().stubs(), Finished.MAX_STUBS, MOST_NAME_CHARS)
                 .count(finished.observations().passedCases())
@@ -302,7 +305,8 @@ public final class FrameCodec {
                 source.text(MOST_MESSAGE_CHARS),
                 new Observations(
                         source.number(),
-                        new Observations.Origin(source.text(MOST_NAME_CHARS), source.text(MOST_NAME_CHARS)),
+                        new Observations.Origin(source.text(MOST_NAME_CHARS), source.text(MOST_NAME_CHARS),
+                                source.texts(MAX_WRITERS, MOST_NAME_CHARS)),
                         Optional.of(source.text(MOST_MESSAGE_CHARS)).filter(race -> !race.isEmpty()),
                         source.texts(Finished.MAX_STUBS, MOST_NAME_CHARS),
                         source.count(),

@@ -51,8 +51,19 @@ public record Observations(
      *
      * @param workload the id of the stress test whose workload a graded test was running; empty if there is none
      * @param part the id of the part, step or graded test to which a stress test assigns the failure; empty if there is none
+     * @param writers the student's methods that were running when the wrong value was written; empty if not known
      */
-    public record Origin(String workload, String part) {}
+    public record Origin(String workload, String part, List<String> writers) {
+        /** The origin of a failure without a known wrong write. */
+        public Origin(String workload, String part) {
+            this(workload, part, List.of());
+        }
+
+        /** The same origin with these writers. */
+        public Origin writtenBy(List<String> methods) {
+            return new Origin(workload, part, List.copyOf(methods));
+        }
+    }
 
     /** Copies the collections. */
     public Observations {

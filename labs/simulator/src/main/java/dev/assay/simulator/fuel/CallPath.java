@@ -98,7 +98,7 @@ public final class CallPath {
         };
     }
 
-    private static boolean isLambda(StackTraceElement frame) {
+    static boolean isLambda(StackTraceElement frame) {
         return frame.getClassName().contains("$$Lambda")
                 || frame.getMethodName().startsWith("lambda$");
     }

@@ -255,4 +255,16 @@ final class Chronicle {
                             : Words.of("fails: " + failure.getClass().getSimpleName()));
         }
     }
+
+    void beginsTransaction(Task task) {
+        if (!isOff()) {
+            recording.beganTransaction(task.event);
+        }
+    }
+
+    void configures(Object settings) {
+        if (!isOff()) {
+            recording.configured(ValueText.shown(settings));
+        }
+    }
 }

@@ -309,6 +309,7 @@ public final class SimulatedStore implements Store {
         }
         Transaction transaction = new Transaction(this, isolation, task);
         transaction.rememberCaller();
+        world.chronicle().beginsTransaction(task);
         open.add(transaction);
         return new Connection(transaction);
     }

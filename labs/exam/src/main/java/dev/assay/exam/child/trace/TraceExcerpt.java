@@ -6,6 +6,7 @@ import dev.assay.simulator.CausalHistory;
 import dev.assay.simulator.ClientOperation;
 import dev.assay.simulator.FinalState;
 import dev.assay.simulator.Recording;
+import dev.assay.simulator.SubjectHistory;
 import dev.assay.simulator.Trace;
 import dev.assay.simulator.TraceNotes;
 import dev.assay.simulator.Violation;
@@ -25,8 +26,9 @@ import java.util.stream.IntStream;
  * @param recording the whole run
  * @param trace the part of it
  * @param notes what is added to the recorded text
+ * @param entries what replaces the recorded text of events, by their ids
  */
-public record TraceExcerpt(Recording recording, Trace trace, TraceNotes notes) {
+public record TraceExcerpt(Recording recording, Trace trace, TraceNotes notes, Map<Integer, SubjectHistory.Entry> entries) {
     private static final int MOST_MESSAGES = 200;
     private static final int MOST_LINES = 30;
     private static final int MOST_VALUES = 40;
@@ -38,7 +40,7 @@ public record TraceExcerpt(Recording recording, Trace trace, TraceNotes notes) {
 
     /** An excerpt without notes. */
     public TraceExcerpt(Recording recording, Trace trace) {
-        this(recording, trace, TraceNotes.NONE);
+        this(recording, trace, TraceNotes.NONE, Map.of());
     }
 
     public Traced frame(String testId, Violation violation, int schedule, ReplayOrder replay) {
@@ -171,6 +173,9 @@ public record TraceExcerpt(Recording recording, Trace trace, TraceNotes notes) {
     }
 
     private List<String> journal(Recording.Event event) {
+        if (entries.containsKey(event.id())) {
+            return lines(entries.get(event.id()).journal(), MOST_LINES);
+        }
         List<String> journal = lines(event.actions().stream().map(one -> one.locate(cut(one.text(), MAX_ACTION_CHARS))).toList(), MOST_LINES);
         label(event.id()).filter(_ -> event.kind() == Recording.Kind.TIMER).ifPresent(journal::addFirst);
         Optional.ofNullable(notes.lines().get(event.id())).ifPresent(note -> journal.add(cut(note, MOST_CHARS)));
@@ -195,8 +200,15 @@ public record TraceExcerpt(Recording recording, Trace trace, TraceNotes notes) {
                 event.message(),
                 journal(event),
                 event.remarks(),
-                values(event.changes().isEmpty() ? event.written() : event.changesWithin(MOST_CHARS / 2)),
+                values(changes(event)),
                 event.isStruck());
+    }
+
+    private List<Recording.Field> changes(Recording.Event event) {
+        if (entries.containsKey(event.id())) {
+            return entries.get(event.id()).changes();
+        }
+        return event.changes().isEmpty() ? event.written() : event.changesWithin(MOST_CHARS / 2);
     }
 
     private static List<String> lines(List<String> lines, int most) {

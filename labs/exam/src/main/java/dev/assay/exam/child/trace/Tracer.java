@@ -9,6 +9,7 @@ import dev.assay.exam.protocol.TestOutput;
 import dev.assay.exam.protocol.Traced;
 import dev.assay.simulator.Recording;
 import dev.assay.simulator.Shrinker;
+import dev.assay.simulator.SubjectHistory;
 import dev.assay.simulator.Trace;
 import dev.assay.simulator.TraceNotes;
 import dev.assay.simulator.Violation;
@@ -37,6 +38,7 @@ public final class Tracer {
     private final long fuel;
     private final Map<Recording, TestOutput> outputs = new HashMap<>();
     private TestOutput output = TestOutput.NONE;
+    private List<String> writers = List.of();
 
     /**
      * @param fuel how much all runs for one failure may use together, and the last one once more; at least 1
@@ -57,6 +59,8 @@ public final class Tracer {
                         failed.exploration(), keepingOutput(failed.body()), failed.schedule(), failed.index(), failed.violation())
                 .smallest(new Shrinker.Limits(MOST_RUNS, MOST_RUN_EVENTS, MOST_FAILURES, fuel));
         smallest.ifPresent(one -> output = outputs.get(one.recording()));
+        writers = smallest.flatMap(one -> SubjectHistory.of(one.recording(), one.violation()))
+                .map(SubjectHistory::writers).orElse(List.of());
         return smallest
                 .flatMap(one -> frame(
                         testId,
@@ -64,6 +68,11 @@ public final class Tracer {
                         failed.index(),
                         one.recording(),
                         new ReplayOrder(one.seed(), Stream.concat(one.acts().stream(), workloadActs.stream()).toList())));
+    }
+
+    /** The {@linkplain SubjectHistory#writers methods that wrote the wrong value} in the run of the last {@link #trace}. */
+    public List<String> writers() {
+        return writers;
     }
 
     /** What the run of the last {@link #trace} has printed. */
@@ -102,8 +111,11 @@ public final class Tracer {
         for (int most = MOST_EVENTS; most > 0; most /= 2) {
             // In a run that passes no event explains more than another, so a short one is shown completely.
             boolean isWhole = violation.isEmpty() && recording.eventCount() <= 2 * most;
-            Trace trace = isWhole ? Trace.between(recording, 0, recording.eventCount()) : Trace.of(recording, broken, most);
-            TraceExcerpt excerpt = new TraceExcerpt(recording, trace, TraceNotes.of(recording, trace, broken));
+            Optional<SubjectHistory> history = most == MOST_EVENTS ? SubjectHistory.of(recording, broken) : Optional.empty();
+            Trace trace = isWhole ? Trace.between(recording, 0, recording.eventCount())
+                    : history.isPresent() ? history.get().trace() : Trace.of(recording, broken, most);
+            TraceExcerpt excerpt = new TraceExcerpt(recording, trace, TraceNotes.of(recording, trace, broken),
+                    history.map(SubjectHistory::entries).orElse(Map.of()));
             Traced traced = excerpt.frame(testId, broken, schedule, replay);
             if (FrameCodec.size(traced) <= Traced.MOST_BYTES) {
                 return Optional.of(traced.folding(excerpt.folded()).endingIn(excerpt.finalState(broken)));

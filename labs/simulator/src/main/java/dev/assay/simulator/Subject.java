@@ -1,0 +1,37 @@
+package dev.assay.simulator;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a violation has declared that it is about.
+ *
+ * @param ids the ids of one thing, such as an order; none is empty
+ * @param wrongValue a value that should never have been stored for it
+ */
+record Subject(List<String> ids, Optional<String> wrongValue) {
+    static final Subject NONE = new Subject(List.of(), Optional.empty());
+
+    /** Whether a text has one of the ids as a whole word: {@code o1} is in {@code orders/o1}, but not in {@code o12}. */
+    boolean occursIn(String text) {
+        for (String id : ids) {
+            for (int at = text.indexOf(id); at >= 0; at = text.indexOf(id, at + 1)) {
+                if (isBoundary(text, at) && isBoundary(text, at + id.length())) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    boolean occursIn(Recording.Field field) {
+        return occursIn(field.name()) || occursIn(field.value());
+    }
+
+    private static boolean isBoundary(String text, int at) {
+        return at == 0
+                || at == text.length()
+                || !Character.isLetterOrDigit(text.charAt(at - 1))
+                || !Character.isLetterOrDigit(text.charAt(at));
+    }
+}

@@ -1,0 +1,29 @@
+package dev.assay.simulator.fuel;
+
+import java.util.List;
+
+/**
+ * A frame of the student's code on the stack of a port call. Internal: not part of the supported API.
+ *
+ * @param method such as {@code Charges.claim}
+ * @param line such as {@code Charges.java:48}
+ */
+public record Caller(String method, String line) {
+    private static final int MAX_FRAMES = 16;
+
+    /** The submission's running methods, innermost first. A lambda counts only if it makes the call. Empty in an IDE. */
+    public static List<Caller> ofThisCall() {
+        List<StackTraceElement> stack = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(frames -> frames.filter(frame -> StudentLine.isStudents(frame.getDeclaringClass()))
+                        .map(StackWalker.StackFrame::toStackTraceElement)
+                        .takeWhile(frame -> !CallPath.isOfReference(frame))
+                        .filter(frame -> CallPath.isSubmitted(frame) && frame.getLineNumber() > 0)
+                        .limit(MAX_FRAMES)
+                        .toList());
+        return stack.stream()
+                .filter(frame -> !CallPath.isLambda(frame) || frame.equals(stack.getFirst()))
+                .map(frame -> new Caller(CallPath.isLambda(frame) ? "a lambda" : CallPath.method(frame), frame.getFileName() + ":" + frame.getLineNumber()))
+                .distinct()
+                .toList();
+    }
+}
