@@ -90,7 +90,7 @@ final class Aggregation {
                     solution.restored(config, partition, snapshot).accept(log.get(i));
                     Situation.DUPLICATE_AFTER_RESTORE.reachedIf(oracle.verdict(i) == Verdict.DUPLICATE);
                     aggregator = solution.restored(config, partition, PlainData.copy(snapshot));
-                    where += ", right after a restart from a snapshot,";
+                    where += " (right after a restart from a snapshot)";
                 }
                 if (i > 0 && oracle.verdict(i - 1) != Verdict.REJECTED && random.chance(200)) {
                     requireRecordsChecked(aggregator, log.get(i - 1));
@@ -290,7 +290,7 @@ final class Aggregation {
                     aggregator = solution.restored(PATIENT, 0, aggregator.snapshot());
                 }
                 Compared.effect(
-                        "record " + i + (i < restartAt ? "" : ", after a restart from a snapshot,"),
+                        "record " + i + (i < restartAt ? "" : " (after a restart from a snapshot)"),
                         aggregator.accept(log.get(i)),
                         oracle.verdict(i),
                         oracle.results(i));

@@ -66,6 +66,7 @@ public final class Site {
         this.solution = solution;
         this.aggregators = aggregators;
         this.config = config;
+        world.showSettings(config);
         this.clicks = new SimulatedLog(world, "clicks", Entrance.LOG_TIMEOUT_MILLIS);
         this.results = new SimulatedTransactionalLog(world, "results");
         this.checkpoints = new SimulatedCheckpoints(world, "checkpoints");
@@ -223,12 +224,13 @@ public final class Site {
         Tier before = ((StoredRow) change.before().value()).tier();
         Row<?> after = change.after();
         if (after == null) {
-            wrong(Violation.of("tier", "A stored row was deleted.", "The row " + change.id() + " was deleted."));
+            wrong(Violation.of("tier", "A stored row was deleted.", "The row " + change.id() + " was deleted.")
+                    .about(change.id()));
         } else if (((StoredRow) after.value()).tier().compareTo(before) < 0) {
             wrong(Violation.of("tier", "A stored row went back to a lower tier.",
                     "The writer must never lower a tier, but it changed the row " + change.id() + " from " + before
                             + " to " + ((StoredRow) after.value()).tier()
-                    + "."));
+                    + ".").about(change.id()).found(((StoredRow) after.value()).tier()));
         }
     }
 

@@ -566,7 +566,8 @@ final class Devices {
             points = 2,
             schedules = 12,
             hint = "Connection names increase, and only the newest connection of a device counts. A closed connection"
-                    + " never reopens.",
+                    + " never reopens. Check that disconnected closes it, that a late connected or beat leaves it"
+                    + " closed, and that fan-out skips it.",
             hintFor = "closed")
     void oldConnections(ChatSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
@@ -612,8 +613,7 @@ final class Devices {
             Require.that(
                     "closed",
                     !isPushed,
-                    "A late request reopened a closed connection, and a frame was pushed to it. A closed connection"
-                            + " must stay closed.");
+                    "A frame was pushed to a device whose connections were all closed.");
             Presence presence = messenger.now("presence", service -> service.presence("u1"));
             Require.that("closed", presence != null && !presence.online(),
                     "presence() must report a user whose connection is closed as offline, but did not.");

@@ -102,7 +102,7 @@ final class Connections {
                 may |= state.isOpen() && sinceMillis - state.seenTo() < offlineMillis;
             }
         }
-        Require.that(
+        Require.about(user).that(
                 "presence",
                 presence != null
                         && (presence.online() ? may : !must)

@@ -288,7 +288,7 @@ final class ServiceDriver {
                             + (expected instanceof Reply.Accepted accepted
                                     ? "Accepted with seq " + accepted.seq()
                                     : expected)
-                            + ".");
+                            + ".").about(change.conversation());
         }
         requireTime(change, reply, since);
     }
@@ -356,7 +356,7 @@ final class ServiceDriver {
                         "The time in Accepted was not the time at which the request was first accepted.",
                         change + " answered " + reply + ", but it was first accepted "
                                 + (first == null ? "between " + sinceMillis + " and " + now() : "at " + first)
-                                + " ms.");
+                                + " ms.").about(change.conversation());
             }
         }
     }
@@ -488,7 +488,8 @@ final class ServiceDriver {
         if (!(reply instanceof Reply.Page(List<Message> messages, long covered, boolean more))
                 || messages == null
                 || messages.stream().anyMatch(Objects::isNull)) {
-            throw Violation.of("API", "sync did not answer with a Page.", what + " answered " + reply + ".");
+            throw Violation.of("API", "sync did not answer with a Page.", what + " answered " + reply + ".")
+                    .about(conversation);
         }
         List<Message> visible = model.visible(user, conversation);
         List<Message> wanted = visible.stream()
@@ -496,7 +497,7 @@ final class ServiceDriver {
                 .toList();
         Predicate<Message> isLater = message -> message.seq() > Math.max(after, covered);
         boolean isStranger = !model.participants(conversation).contains(user);
-        Require.that(
+        Require.about(conversation).that(
                 "page",
                 messages.stream().map(ServiceModel::timeless).toList().equals(wanted)
                         && messages.size() <= messenger.config().pageSize()
@@ -619,7 +620,7 @@ final class ServiceDriver {
         String what = "receipt" + Draws.inWords(Arrays.asList(conversation, seq));
         if (Names.isName(conversation) && seq >= 0) {
             Tick tick = ask(what, service -> service.receipt(conversation, seq), () -> {});
-            Require.matches(
+            Require.about(conversation).matches(
                     "tick",
                     "receipt() did not match the positions of the other users who may see the message, or"
                             + " was not NONE for a message that does not exist.",
@@ -719,7 +720,8 @@ final class ServiceDriver {
                             "I6",
                             "A message was pushed that is not stored, or to a user who may not see it.",
                             arrival.frame() + " was pushed to " + arrival.link()
-                                    + ". It is not stored, or this user may" + " not see it.");
+                                    + ". It is not stored, or this user may" + " not see it.")
+                            .about(message.conversation(), arrival.link().name());
                 }
             }
         }

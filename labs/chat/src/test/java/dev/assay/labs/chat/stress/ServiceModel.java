@@ -25,6 +25,16 @@ final class ServiceModel {
             List<Object> arguments,
             Function<ChatService, Reply> real,
             Function<ServiceModel, Reply> modelled) {
+        /** The conversation that the request names; it may be null or invalid. */
+        String conversation() {
+            int index = switch (name) {
+                case "create" -> 0;
+                case "add", "remove" -> 1;
+                default -> 2;
+            };
+            return (String) arguments.get(index);
+        }
+
         @Override
         public String toString() {
             return name + Draws.inWords(arguments);

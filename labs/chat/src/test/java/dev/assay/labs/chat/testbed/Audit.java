@@ -56,9 +56,10 @@ public final class Audit {
         }
     }
 
-    private static void that(String rule, boolean holds, String statement, Supplier<String> details, String hint) {
+    private static void that(
+            String conversation, String rule, boolean holds, String statement, Supplier<String> details, String hint) {
         if (!holds) {
-            throw Violation.of(rule, statement, details.get()).withHint(hint);
+            throw Violation.of(rule, statement, details.get()).about(conversation).withHint(hint);
         }
     }
 
@@ -145,7 +146,7 @@ public final class Audit {
             if (!(reply instanceof Reply.Page page) || page.messages() == null || page.messages().contains(null)) {
                 throw Violation.of("API",
                         "sync did not answer with a Page for a member.",
-                        "sync must return a Page to a member, but returned " + reply + ".");
+                        "sync must return a Page to a member, but returned " + reply + ".").about(conversation);
             }
             int size = page.messages().size();
             that("page", size <= messenger.config().pageSize(),
@@ -155,7 +156,7 @@ public final class Audit {
             if (!page.more()) {
                 break;
             }
-            Require.that(
+            Require.about(conversation).that(
                     "page",
                     page.coveredUpTo() > after,
                     "A page said that there is more, but its coveredUpTo did not advance.",
@@ -166,11 +167,11 @@ public final class Audit {
         Set<Long> seen = new HashSet<>();
         for (int i = 0; i < all.size(); i++) {
             long seq = all.get(i).seq();
-            that("I1", seen.add(seq),
+            that(conversation, "I1", seen.add(seq),
                     "Two messages of a conversation had the same seq.",
                     () -> "Reading " + conversation + " page by page, sync returned seq " + seq + " twice.", NUMBERING);
             int place = i + 1;
-            that("I1", seq == place,
+            that(conversation, "I1", seq == place,
                     "The messages of a conversation were not numbered 1, 2, 3 and so on without gaps.",
                     () -> "Message " + place + " that sync returned for " + conversation + " must have seq " + place
                             + ", but has seq " + seq + ".", NUMBERING);
@@ -252,16 +253,18 @@ public final class Audit {
                 throw Violation.of("I3",
                         "A message was stored twice with the same clientMessageId.",
                         "\"" + message.body() + "\" of " + phone.name() + " was stored twice, as seq "
-                        + before.seq() + " and as seq " + message.seq() + ", with one clientMessageId.");
+                        + before.seq() + " and as seq " + message.seq() + ", with one clientMessageId.")
+                        .about(message.body(), message.clientMessageId());
             }
             if (before != null) {
                 throw Violation.of("I3",
                         "A message was stored twice, because the device's retry used a new clientMessageId.",
                         "\"" + message.body() + "\" of " + phone.name() + " was stored twice, as seq "
-                        + before.seq() + " and as seq " + message.seq() + ": the retry used a new clientMessageId.");
+                        + before.seq() + " and as seq " + message.seq() + ": the retry used a new clientMessageId.")
+                        .about(message.body());
             }
             before = byId.putIfAbsent(message.clientMessageId(), message);
-            Require.that("I3", before == null,
+            Require.about(message.clientMessageId()).that("I3", before == null,
                     "Two different messages of one device had the same clientMessageId.",
                     "Two messages of " + phone.name() + " have one clientMessageId.");
             order.add(message.body());
@@ -304,6 +307,7 @@ public final class Audit {
             }
             long seq = one.reply().seq();
             that(
+                    conversation,
                     "I2",
                     seq >= 1 && seq <= transcript.size(),
                     "A message that a server had accepted was missing from its conversation.",
@@ -315,6 +319,7 @@ public final class Audit {
                     && there.at() == one.reply().at()
                     && (there.sender() + there.senderDevice()).equals(one.phone());
             that(
+                    conversation,
                     "I2",
                     isIt,
                     "The message stored at a seq was not the one that had been accepted with that seq and time.",
@@ -334,7 +339,7 @@ public final class Audit {
             there.add(message.seq());
             boolean isReal = message.seq() >= 1 && message.seq() <= transcript.size()
                     && transcript.get((int) message.seq() - 1).equals(message);
-            that("I5", isReal,
+            that(conversation, "I5", isReal,
                     "A device showed a message that differs from the one stored at its seq.",
                     () -> phone.name() + " showed " + message + ", which is not the message that sync returns at that"
                             + " seq.", "Show a message exactly as a server pushed or returned it, even one that this"

@@ -126,6 +126,7 @@ public final class Messenger {
         this.world = worlds.apply(World.Setup.quiet(schedule, students).withLatency(PORTS).withFaults(weather));
         this.handsets = setup.handsets();
         this.config = setup.config();
+        world.showSettings(config);
         this.phoneConfig = setup.phoneConfig();
         this.store = new SimulatedStore(world, "store");
         this.log = new SimulatedLog(world, "log");
@@ -236,7 +237,7 @@ public final class Messenger {
         if (!(reply instanceof Reply.Accepted)) {
             throw Violation.of("API",
                     "create did not accept a new conversation.",
-                    "create must return Accepted for a new conversation, but returned " + reply + ".");
+                    "create must return Accepted for a new conversation, but returned " + reply + ".").about(name);
         }
         audit.founded("c-" + name, creator, members);
         return "c-" + name;

@@ -174,6 +174,7 @@ final class CollectorScenario {
                             "J1",
                             "collect() deleted a chunk of an upload that was still open and could be committed.",
                             "collect() deleted the chunk of the upload \"" + upload.id() + "\", which was still open.")
+                    .about(key, upload.id())
                     .withHint(OPEN_HINT);
         }
     }

@@ -218,7 +218,7 @@ final class ServiceHistory {
         boolean answer = driver.ask("openUpload " + id, service -> service.openUpload(who, ns, id));
         driver.calm();
         UploadRow row = driver.verdicts.value(Schema.UPLOADS, id);
-        Require.that(
+        Require.about(id).that(
                 "commit",
                 answer == driver.verdicts.isOpen(id, ns)
                         && (isTaken[0] ? rivals.equals(row) : answer && row.createdAtMs() >= began),

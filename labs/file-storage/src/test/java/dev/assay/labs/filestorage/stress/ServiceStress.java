@@ -72,6 +72,7 @@ final class ServiceStress {
             long sessionMs = Draw.scaled(random, 10_000, 600_000);
             GcConfig config = new GcConfig(sessionMs, sessionMs + Draw.scaled(random, 10_000, 600_000));
             Cloud cloud = new Cloud(new World(Office.setup(solution, schedule)), schedule);
+            cloud.world().showSettings(config);
             Office office = new Office(solution, cloud);
             String ns = Draw.oneOf(random, "0", "zz", "\ud83d\ude00");
             cloud.store().seed(Schema.NAMESPACES, ns, new NamespaceRow(Cloud.OWNER, 0));

@@ -174,7 +174,7 @@ final class SyncStress {
         boolean isEditedHere = here != null && !here.equals(base);
         String story = "After " + one + " on device" + first + ", which synchronised first, and " + other
                 + " on the other device, ";
-        Require.matches(
+        Require.about(path).matches(
                 "J3",
                 "After two devices had called syncOnce(), a file did not have the content that the rules"
                         + " of SyncEngine give for its base, local and remote versions.",

@@ -66,6 +66,7 @@ public final class Cloud {
         this.blobs = new SimulatedBlobs(world, "blobs");
         this.notifier = new SimulatedNotifier(world, schedule, quality);
         this.config = new ServiceConfig(SESSION_MS, quotaBytes);
+        world.showSettings(config);
         store.seed(Schema.NAMESPACES, NS, new NamespaceRow(OWNER, 0));
         new Witness(store, blobs, quotaBytes);
     }

@@ -30,6 +30,7 @@ public final class Household {
     private final World world;
     private final List<Device> devices = new ArrayList<>();
     private final Map<String, String> saved = new LinkedHashMap<>();
+    private final Map<String, String> savedAt = new LinkedHashMap<>();
     private final Set<String> replaced = new HashSet<>();
     private int edits;
 
@@ -128,6 +129,7 @@ public final class Household {
         leaves(device, path);
         replaced.remove(content);
         saved.put(content, name);
+        savedAt.put(content, path);
         devices.get(device).folder().save(path, Cloud.bytes(content));
     }
 
@@ -179,7 +181,7 @@ public final class Household {
                         "After several syncs without faults, a device's files still differed from the service's.",
                         "After several syncOnce() calls without faults, " + name(d) + " must have the same files as"
                                 + " the service, but " + path + " is " + describe(shown.get(path)) + " on the device"
-                                + " and " + describe(tree.get(path)) + " on the service.");
+                                + " and " + describe(tree.get(path)) + " on the service.").about(path);
             }
         }
         Set<String> contents = new HashSet<>(tree.values());
@@ -189,7 +191,7 @@ public final class Household {
                         "J2",
                         "An edit was lost: its content is in no file, and no user who saw it replaced it.",
                         name.replace("edit", "The edit") + " was lost: its content is in no file, and no user who saw"
-                                + " it replaced it.");
+                                + " it replaced it.").about(savedAt.get(content));
             }
         });
     }

@@ -50,7 +50,8 @@ final class Witness {
                     "J1",
                     "A chunk was deleted although the current version of a file uses it.",
                     "The chunk " + shown(key) + " was deleted although the file "
-                            + files.keySet().iterator().next() + " uses it.");
+                            + files.keySet().iterator().next() + " uses it.")
+                    .about(key, files.keySet().iterator().next());
         }
     }
 
@@ -81,6 +82,7 @@ final class Witness {
                     "Two commits got the same journal entry, and the second overwrote the first.",
                     "commit() overwrote journal entry " + ((Change) change.before().value()).seq() + ", which another"
                             + " commit had written.")
+                    .about(change.id())
                     .withHint("Take the next seq from the namespace's row, and check that row in the transaction.");
         }
         entries.merge(change.id().substring(0, change.id().indexOf('/')), 1, Integer::sum);
@@ -93,7 +95,8 @@ final class Witness {
             throw Violation.of(
                     "J5",
                     "The row of a file was removed. A deleted file must keep its row and version as a tombstone.",
-                    "commit() removed the row of " + id + ". A deleted file must keep its row as a tombstone.");
+                    "commit() removed the row of " + id + ". A deleted file must keep its row as a tombstone.")
+                    .about(id);
         }
         FileEntry after = (FileEntry) change.after().value();
         if (after.version() != before.version() + 1) {
@@ -101,7 +104,7 @@ final class Witness {
                     "J5",
                     "The version of a file did not grow by exactly one.",
                     "commit() must raise a file's version by one, but " + id + " went from version "
-                            + before.version() + " to " + after.version() + ".");
+                            + before.version() + " to " + after.version() + ".").about(id);
         }
         hold(id, before.manifest(), -1);
         hold(id, after.manifest(), 1);
@@ -112,7 +115,7 @@ final class Witness {
                             "J1",
                             "A file was committed although one of its chunks was not stored.",
                             "commit() wrote version " + after.version() + " of " + id + " although its chunk "
-                                    + shown(chunk.hash()) + " is not stored.");
+                                    + shown(chunk.hash()) + " is not stored.").about(id, chunk.hash());
                 }
             }
         }
@@ -128,7 +131,8 @@ final class Witness {
                     "J5",
                     "A journal entry did not match the change of its file.",
                     "Journal entry " + namespace.lastSeq() + " must have that seq and the path and FileEntry of " + id
-                            + ", but commit() wrote " + entry + ".");
+                            + ", but commit() wrote " + entry + ".")
+                    .about(id, Schema.journalId(ns, namespace.lastSeq()));
         }
         long dense = entries.getOrDefault(ns, 0);
         if (dense != namespace.lastSeq()) {

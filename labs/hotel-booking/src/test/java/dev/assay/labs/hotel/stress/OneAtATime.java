@@ -123,7 +123,7 @@ final class OneAtATime {
         boolean begins = row != null && row.status() == Status.PENDING_HOLD && hotel.now() < row.expiresAt();
         int before = hotel.world().calls().size();
         PayReply reply = hotel.answer(chain.desk.pay(server, id, card));
-        Require.that(
+        Require.about(id).that(
                 "pay",
                 reply != PayReply.IN_PROGRESS,
                 "A payment was answered IN_PROGRESS although every call was answered at once.");
@@ -133,7 +133,7 @@ final class OneAtATime {
                 case CardBank.REFUSED -> PayReply.CANCELED;
                 default -> PayReply.CONFIRMED;
             };
-            Require.matches(
+            Require.about(id).matches(
                     "pay",
                     "For a payment in time, pay() did not return what the bank decided: CONFIRMED for a good card,"
                             + " DECLINED for a declined one, or CANCELED if the capture was refused.",
@@ -144,7 +144,7 @@ final class OneAtATime {
         if (begins && reply == PayReply.CONFIRMED) {
             requireCost(hotel, before, "store", 24, "A payment");
             requireCost(hotel, before, "psp", 2, "A payment");
-            Require.matches(
+            Require.about(id).matches(
                     "pay",
                     "Without faults, pay() returned CONFIRMED before the provider had exactly one payment for the"
                             + " reservation, in the status CAPTURED.",

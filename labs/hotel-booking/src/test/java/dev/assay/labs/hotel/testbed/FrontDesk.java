@@ -123,6 +123,7 @@ public final class FrontDesk {
                                 "hold returned " + reply + " for " + request + ", which does not match what was"
                                         + " stored. " + history(id, from)
                                         + (rooms.isEmpty() ? "" : " Rooms left in that time: " + rooms + "."))
+                        .about(reply instanceof HoldReply.SoldOut ? null : id)
                         .withHint("A new request is answered from the rooms that are left, and a repeated one from its"
                                 + " stored reservation, whatever state that is in by then.");
             }
@@ -185,7 +186,7 @@ public final class FrontDesk {
                 case IN_PROGRESS -> true;
                 case INVALID -> false;
             };
-            Require.that(
+            Require.about(id).that(
                     "pay",
                     isTrue,
                     "pay's reply did not match the stored status or the bank's decision.",
@@ -207,7 +208,7 @@ public final class FrontDesk {
                     (refused.status() == Status.PENDING_PAYMENT || refused.status() == Status.EXPIRED)
                             && was(id, from, refused.status());
             };
-            Require.that(
+            Require.about(id).that(
                     "cancel",
                     isTrue,
                     "cancel's reply did not match the stored status or the bank's decision.",
@@ -228,7 +229,7 @@ public final class FrontDesk {
         }
         String situation =
                 isFree ? "was confirmed and canceled in time" : "was not both confirmed and canceled in time";
-        Require.matches(
+        Require.about(id).matches(
                 "cancel",
                 "cancel() must promise the full price if the reservation was confirmed and canceled in the free"
                         + " period, and 0 otherwise. It promised another refund.",
@@ -243,7 +244,7 @@ public final class FrontDesk {
             boolean isTrue = reply.isEmpty()
                     ? reservations.at(id, from) == null
                     : reservations.since(id, from).stream().anyMatch(row -> mayBeReportedAs(row, reply.get()));
-            Require.that(
+            Require.about(id).that(
                     "status",
                     isTrue,
                     "The result of status() did not match the stored status.",
@@ -266,7 +267,7 @@ public final class FrontDesk {
                     ? nights.at(id, from) == null
                     : rows.stream()
                             .anyMatch(row -> row.total() == total && reply.getAsInt() == Math.max(0, -left(row)));
-            Require.that(
+            Require.about(id).that(
                     "adjust",
                     isTrue,
                     "The result of adjust does not match the night as it was committed.",
@@ -332,7 +333,7 @@ public final class FrontDesk {
                         own.checkIn(),
                         own.checkOut(),
                         own.rooms())));
-        Require.that(
+        Require.about(id).that(
                 "pay",
                 hotel.answer(pay(server, id, "another")) != PayReply.IN_PROGRESS,
                 "pay() returned IN_PROGRESS although every payment had finished.");
@@ -340,7 +341,7 @@ public final class FrontDesk {
             hotel.answer(cancel(server, id));
         }
         hotel.runFor(0);
-        Require.that(
+        Require.about(id).that(
                 "cancel",
                 refundsPromised.getOrDefault(id, Set.of()).size() <= 1,
                 "A repeated cancel() promised a different refund than an earlier one.");

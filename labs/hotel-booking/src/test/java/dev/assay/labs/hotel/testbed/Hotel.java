@@ -79,6 +79,7 @@ public final class Hotel {
         this.world = world;
         this.schedule = schedule;
         this.config = config;
+        world.showSettings(config);
         this.store = new SimulatedStore(world, "store");
         this.psp = new SimulatedPsp(world, recording(bank));
         this.ids = new SimulatedIds(schedule);
@@ -261,6 +262,7 @@ public final class Hotel {
                     "I7",
                     "A reservation that had to exist has no row in Schema.RESERVATIONS.",
                     "Schema.RESERVATIONS must have a row for the reservation " + id + ", but has none.")
+                    .about(id)
                     .withHint("hold must insert the reservation and commit before it replies Held.");
         }
         return row.value();
@@ -321,6 +323,7 @@ public final class Hotel {
                             "The provider has a payment whose reference is not the id of a reservation.",
                             "The provider has a payment with the reference '" + payment.reference() + "', which is not"
                                     + " the id of a reservation.")
+                            .about(payment.reference())
                             .withHint("Pass the reservation's id as the reference of PspCreate.");
                 }
             });
@@ -338,6 +341,7 @@ public final class Hotel {
                     "A reservation was still PENDING_PAYMENT when every payment had to be finished.",
                     "The reservation " + id + " is still PENDING_PAYMENT long after the last fault. It must become"
                             + " CONFIRMED or CANCELED.")
+                    .about(id)
                     .withHint("tick must resume an interrupted payment within two minutes, on any instance. Keep a due"
                             + " row for it from the transaction that starts it until the one that finishes it.");
         }
@@ -349,7 +353,7 @@ public final class Hotel {
             throw Violation.of(
                     "I5",
                     "The card of one reservation was authorized more than once.",
-                    "The card of reservation " + id + " was authorized " + payments.size() + " times.");
+                    "The card of reservation " + id + " was authorized " + payments.size() + " times.").about(id);
         }
         PspPayment payment = payments.isEmpty() ? null : payments.getFirst();
         if (payment != null
@@ -360,6 +364,7 @@ public final class Hotel {
                     "A payment was not made in USD, or not for the price fixed at the time of the hold.",
                     "The reservation " + id + " costs " + dollars(row.totalCents()) + " USD, but its payment is for "
                             + dollars(payment.amount().minor()) + " " + payment.amount().currency() + ".")
+                    .about(id)
                     .withHint("Charge the reservation's totalCents, in USD.");
         }
         requireMoney(id, row, payment);
@@ -373,7 +378,7 @@ public final class Hotel {
                     "I6",
                     "A hold still had its rooms more than ten seconds after its end.",
                     "The hold " + id + " ended " + (now() - row.expiresAt()) / 1_000 + " s ago and still has its"
-                            + " rooms.").inPart("C")
+                            + " rooms.").about(id).inPart("C")
                     .withHint("tick must find and expire every hold that is due, even if a payment fails in the same"
                             + " tick.");
         }
@@ -420,6 +425,7 @@ public final class Hotel {
                     "An authorization was still open when every payment had to be captured or voided.",
                     "The reservation " + id + " is " + row.status() + ", but its payment is still only authorized. It"
                             + " must be captured or voided.")
+                    .about(id, payment.id())
                     .withHint("Every authorization must end as captured or voided. After a timeout, the outcome is"
                             + " unknown: keep the payment due, and retry the step until the provider responds.");
         }
@@ -428,6 +434,7 @@ public final class Hotel {
         boolean isDue = row.status() == Status.CONFIRMED || row.status() == Status.CANCELED && isLate(id, row);
         boolean isRefused = row.status() == Status.CANCELED && wasGiven(id, CardBank.REFUSED);
         long due = isDue && !isRefused ? row.totalCents() : 0;
+        String paymentId = payment == null ? null : payment.id();
         if (kept != due && isDue && row.status() == Status.CANCELED) {
             throw Violation.of(
                     "I6",
@@ -435,6 +442,7 @@ public final class Hotel {
                             + " price.",
                     "The reservation " + id + " was canceled too late for a refund, but the guest paid "
                             + dollars(kept) + " instead of " + dollars(due) + ".")
+                    .about(id, paymentId)
                     .withHint("After the free period, do not void or refund the payment, and finish a capture that is"
                             + " outstanding.");
         }
@@ -446,6 +454,7 @@ public final class Hotel {
                             + " canceled in time.",
                     "The reservation " + id + " is " + row.status() + " but the guest paid " + dollars(kept)
                             + " instead of " + dollars(due) + ".")
+                    .about(id, paymentId)
                     .withHint(isDue
                             ? "Authorize with the reservation's id as the reference, and capture the payment. If the"
                                     + " bank refuses the capture, cancel the reservation."

@@ -102,6 +102,7 @@ public final class Witness {
                         "I1",
                         "A reservation was made for a night that is not on sale.",
                         "A reservation was made for the night " + date(id) + ", which is not on sale.")
+                        .about(subject(id, changes))
                         .withHint("Every night of the stay needs a row in Schema.INVENTORY. If one is missing, reply"
                                 + " NOT_ON_SALE.");
             }
@@ -110,7 +111,8 @@ public final class Witness {
                         "I1",
                         "A commit changed the reserved count of a night without changing any reservation.",
                         "After a commit that changed no reservation, the night " + date(id) + " has reserved = "
-                                + row.value().reserved() + ", but its active reservations add up to " + expected + ".");
+                                + row.value().reserved() + ", but its active reservations add up to " + expected + ".")
+                        .about(id);
             }
             if (row.value().reserved() != expected) {
                 throw Violation.of(
@@ -119,9 +121,20 @@ public final class Witness {
                                 + " the rooms of its active reservations.",
                         "After a commit that changed reservation " + String.join(", ", why) + ", the night "
                                 + date(id) + " has reserved = " + row.value().reserved() + ", but its"
-                                + " active reservations add up to " + expected + ".");
+                                + " active reservations add up to " + expected + ".").about(subject(id, changes));
             }
         }
+    }
+
+    /** The ids of a night and of the reservations in a commit, which may have failed to write that night. */
+    private static String[] subject(String nightId, List<Change> changes) {
+        List<String> ids = new ArrayList<>(List.of(nightId));
+        for (Change change : changes) {
+            if (change.table().equals(Schema.RESERVATIONS.name())) {
+                ids.add(change.id());
+            }
+        }
+        return ids.toArray(new String[0]);
     }
 
     private void night(Change change) {
@@ -130,6 +143,7 @@ public final class Witness {
                     "I1",
                     "A night was deleted from the inventory.",
                     "The night " + date(change.id()) + " was deleted.")
+                    .about(change.id())
                     .withHint("Never delete a row of Schema.INVENTORY.");
         }
         NightRow after = (NightRow) change.after().value();
@@ -139,7 +153,7 @@ public final class Witness {
                     "I3",
                     "A commit made the reserved count of a night negative.",
                     "The night " + date(change.id()) + " has reserved = " + after.reserved() + " after a commit. It"
-                            + " must never be negative.");
+                            + " must never be negative.").about(change.id()).found(after.reserved());
         }
         int was = before == null ? 0 : before.reserved();
         if (after.reserved() > was && after.reserved() > capacity(after)) {
@@ -147,13 +161,15 @@ public final class Witness {
                     "I2",
                     "A night was oversold: a commit raised its reserved count above its capacity.",
                     "The night " + date(change.id()) + " was oversold: " + after.reserved() + " rooms are reserved,"
-                            + " but its capacity is " + capacity(after) + ".");
+                            + " but its capacity is " + capacity(after) + ".")
+                    .about(change.id()).found(after.reserved());
         }
         if (before != null && before.rateCents() != after.rateCents()) {
             throw Violation.of(
                     "I1",
                     "A commit changed the rate of an existing night.",
                     "The rate of the night " + date(change.id()) + " was changed.")
+                    .about(change.id()).found(after.rateCents())
                     .withHint("roll must only insert missing nights, and the other methods must keep the rate when"
                             + " they write a night.");
         }
@@ -165,6 +181,7 @@ public final class Witness {
                     "I7",
                     "A reservation was deleted. Reservations must be kept forever.",
                     "The reservation " + id + " was deleted.")
+                    .about(id)
                     .withHint("To end a reservation, change its status to CANCELED or EXPIRED.");
         }
         if (before == null) {
@@ -174,6 +191,7 @@ public final class Witness {
                         "A reservation was created with a status other than PENDING_HOLD.",
                         "The reservation " + id + " must be created as PENDING_HOLD, but was created as "
                                 + after.status() + ".")
+                        .about(id).found(after.status())
                         .withHint("Insert a reservation only when its rooms are held. A request that is turned away"
                                 + " leaves no reservation.");
             }
@@ -183,6 +201,7 @@ public final class Witness {
                         "A reservation was stored under a row id other than its reservation id.",
                         "The reservation " + after.request().reservationId() + " must be stored under that id, but was"
                                 + " stored under " + id + ".")
+                        .about(id, after.request().reservationId())
                         .withHint("Use the request's reservationId as the row id.");
             }
             return;
@@ -193,6 +212,7 @@ public final class Witness {
                     "The request or the price of a reservation was changed after the hold.",
                     "The request or the price of reservation " + id + " was changed after the hold. Both must stay as"
                             + " they were.")
+                    .about(id)
                     .withHint("Two requests with the same id can run at once. Only one of them may create the reservation.");
         }
         if (!isLegal(before.status(), after.status())) {
@@ -201,7 +221,7 @@ public final class Witness {
                     FixedText.of("A reservation went from ", before.status().name(),
                             " to a status that Status does not allow from there."),
                     "The reservation " + id + " went from " + before.status() + " to " + after.status() + ", which"
-                            + " Status does not allow.");
+                            + " Status does not allow.").about(id).found(after.status());
         }
         if (before.status() == Status.CONFIRMED && after.status() == Status.CANCELED) {
             canceledAt.put(id, clock.getAsLong());

@@ -124,7 +124,7 @@ final class Audience {
                         "publish() pushed a nickname that the user did not have within the last time to live + throttle + 1 s.",
                         "publish() pushed " + row + " in version "
                                 + frame.snapshot().version() + ", but that user had no such nickname in the "
-                                + renameMillis() + " ms before.");
+                                + renameMillis() + " ms before.").about(row.userId());
             }
         }
     }

@@ -113,7 +113,7 @@ final class InterruptedMoves {
                                             "gone",
                                             "A user was on no shard at some moment during move().",
                                             "A user must always be on at least one shard, but '" + user
-                                                    + "' was on none.");
+                                                    + "' was on none.").about(user);
                                 }
                             }
                             return bench.mover().isIdle() && bench.reader().isIdle();

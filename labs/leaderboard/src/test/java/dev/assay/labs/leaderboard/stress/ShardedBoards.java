@@ -140,7 +140,7 @@ final class ShardedBoards {
                         "gone",
                         "A user was on no shard at some moment during move().",
                         "A user must always be on at least one shard, but '" + user + "' was on none during " + call
-                                + ".");
+                                + ".").about(user);
             }
         }
         Require.that(

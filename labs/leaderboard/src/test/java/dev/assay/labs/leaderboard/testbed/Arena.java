@@ -71,6 +71,7 @@ public final class Arena {
         this.parts = ListParts.unlessWritten(parts);
         this.world = world;
         this.config = config;
+        world.showSettings(config);
         this.clock = clock;
         this.store = new SimulatedStore(world, "store");
         this.log = new SimulatedLog(world, "log");

@@ -115,14 +115,14 @@ public final class ShardBench {
             for (Scored one : shards.get(i).members(KEY)) {
                 members++;
                 Long total = totals.get(one.member());
-                Require.that(
+                Require.about(one.member()).that(
                         "content",
                         total != null && total == one.score(),
                         "After every move() had succeeded, a shard held a total other than the user's latest.",
                         "The last move() gave '" + one.member() + "' the total " + total + ", but shard " + i
                                 + " of the " + (isHashed ? "hash board" : "bands " + bounds) + " holds " + one.score()
                                 + " for that user.");
-                Require.that(
+                Require.about(one.member()).that(
                         "content",
                         isHashed || band(total) == i,
                         "After all moves had succeeded, a user was in a band that does not contain the user's"
@@ -133,7 +133,7 @@ public final class ShardBench {
         }
         for (String user : totals.keySet()) {
             long copies = copies(user);
-            Require.that(
+            Require.about(user).that(
                     "content",
                     copies == 1,
                     "After all moves had succeeded, a user was not on exactly one shard.",

@@ -125,7 +125,7 @@ final class EdgeDriver implements Origin, SegmentCache {
                 + (isHit
                         ? ""
                         : "After " + delayMs + " ms the origin's status was " + burst.status() + " (0: no answer). ");
-        Require.matches(
+        Require.about(path).matches(
                 "coalesce",
                 "For concurrent requests of one path, the edge did not fetch as required: never for a"
                         + " fresh entry, and otherwise once, with the etag of an expired body.",
@@ -157,7 +157,7 @@ final class EdgeDriver implements Origin, SegmentCache {
             leaders += follows ? 0 : 1;
             EdgeResponse expected =
                     new EdgeResponse(entry.status(), entry.body(), follows ? CacheStatus.COALESCED : from);
-            Require.matches(
+            Require.about(path).matches(
                     "edge",
                     "get() did not return the status, body and cache status that EdgeServer specifies for"
                             + " the entry's age and the origin's answer.",
@@ -170,7 +170,7 @@ final class EdgeDriver implements Origin, SegmentCache {
             long freshMs = Math.max(0, entry.expiresAtMs() - (isHit ? beganMs : now));
             boolean hasIt = entry.body() != null
                     && asked.getValue().equals(Optional.of(entry.body().etag()));
-            Require.matches(
+            Require.about(path).matches(
                     "shield",
                     "fetch() did not return the entry with its remaining freshness, or 304 if the caller has its etag.",
                     story + "The answer to an edge with the etag " + asked.getValue(),
@@ -237,7 +237,7 @@ final class EdgeDriver implements Origin, SegmentCache {
     @Override
     public OriginResponse fetch(String path, Optional<String> ifNoneMatch) {
         Burst burst = bursts.get(path);
-        Require.that(
+        Require.about(path).that(
                 "cookie",
                 burst != null,
                 "The origin was asked for a request that had to be refused.",

@@ -148,6 +148,7 @@ final class EdgeTraffic implements Origin, SegmentCache {
             accepted = signatures.cookie(
                     path.substring(0, path.indexOf("/r")) + "/*", now + Draw.oneOf(random, 305, 30_005));
             expect(
+                    path,
                     edge.get(path, accepted),
                     old,
                     new EdgeResponse(
@@ -160,6 +161,7 @@ final class EdgeTraffic implements Origin, SegmentCache {
                     entry.body() != null && etag.equals(Optional.of(entry.body().etag()));
             long freshMs = Math.max(0, entry.expiresAtMs() - (isHit ? now : fetch.endMs()));
             expect(
+                    path,
                     neighbour.begin(
                             "fetch " + path + " " + etag.orElse("without an etag"),
                             () -> edge.origin().fetch(path, etag)),
@@ -167,11 +169,11 @@ final class EdgeTraffic implements Origin, SegmentCache {
                     new OriginResponse(hasIt ? 304 : entry.status(), hasIt ? null : entry.body(), freshMs));
         }
         world.runFor(0);
-        Require.that(
+        Require.about(path).that(
                 "coalesce", due.isEmpty(), "The edge did not fetch a path that was neither fresh nor being fetched.");
     }
 
-    private void expect(Request<?> request, CacheEntry old, Record expected) {
+    private void expect(String path, Request<?> request, CacheEntry old, Record expected) {
         long beganMs = world.nowMillis();
         requests.add(request);
         request.whenEnded(() -> world.after(0, () -> {
@@ -180,7 +182,8 @@ final class EdgeTraffic implements Origin, SegmentCache {
                         "edge",
                         "get() or fetch() did not answer as EdgeServer specifies for the entry's age and the origin's answer.",
                         "At " + beganMs + " ms the cache had " + old + ", with " + config + ". The answer to "
-                                + request.what() + " must be " + expected + ", but was " + request.result() + ".");
+                                + request.what() + " must be " + expected + ", but was " + request.result() + ".")
+                        .about(path);
             }
         }));
     }
@@ -222,12 +225,12 @@ final class EdgeTraffic implements Origin, SegmentCache {
 
     @Override
     public OriginResponse fetch(String path, Optional<String> ifNoneMatch) {
-        Require.that(
+        Require.about(path).that(
                 "fetch",
                 due.remove(path),
                 "The edge fetched a path that was fresh or already being fetched, or for a request that it had to refuse.");
         Fetch fetch = inFlight.get(path);
-        Require.matches(
+        Require.about(path).matches(
                 "etag",
                 "A fetch must have the etag of the edge's own expired body, and otherwise none.",
                 "The etag in the fetch of " + path,

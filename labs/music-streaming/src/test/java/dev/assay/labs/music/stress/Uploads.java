@@ -123,7 +123,8 @@ final class Uploads {
             throw Violation.of(
                     "status",
                     "A song was marked FAILED although the source of its latest revision was good.",
-                    "After " + job + " the row is " + row + ", but the latest revision has a good source.");
+                    "After " + job + " the row is " + row + ", but the latest revision has a good source.")
+                    .about(job.songId()).found(SongStatus.FAILED);
         }
         SongStatus due = latest == Source.GOOD || latest == Source.LATE ? SongStatus.READY : SongStatus.FAILED;
         if (isAcknowledged && row.latestRevision() == job.revision() && row.status() != due) {
@@ -131,7 +132,7 @@ final class Uploads {
                     "song",
                     "handle() had acknowledged the job of the latest revision, but the song did not have its final status.",
                     "handle() has acknowledged " + job + ", so the song must be " + due + ", but its row is " + row
-                            + ".");
+                            + ".").about(job.songId());
         }
     }
 

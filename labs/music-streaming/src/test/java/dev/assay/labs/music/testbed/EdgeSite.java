@@ -32,6 +32,7 @@ public final class EdgeSite {
     public EdgeSite(
             MusicSolution solution, World world, String name, Origin origin, SegmentCache cache, EdgeConfig config) {
         this.instance = world.instance(name);
+        world.showSettings(config);
         this.edge = solution.edge(config, origin, cache, signatures, instance.clock(),
                 new SimulatedFibers(world, instance));
     }

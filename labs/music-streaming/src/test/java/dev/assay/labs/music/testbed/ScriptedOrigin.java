@@ -76,7 +76,8 @@ public final class ScriptedOrigin implements Origin {
         if (!underWay.add(path)) {
             throw Violation.of("coalesce",
                     "Two fetches of one path were in flight at the same time.",
-                    "The edge called origin.fetch for " + path + " while another fetch of that path was in flight.");
+                    "The edge called origin.fetch for " + path + " while another fetch of that path was in flight.")
+                    .about(path);
         }
         fetches.merge(path, 1, Integer::sum);
         try {

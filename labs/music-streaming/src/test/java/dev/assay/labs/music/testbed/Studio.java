@@ -176,7 +176,7 @@ public final class Studio {
         if (change.after() == null) {
             throw Violation.of("catalog",
                     "A worker deleted a song from the catalogue.",
-                    "The song " + change.id() + " is deleted.");
+                    "The song " + change.id() + " is deleted.").about(change.id());
         }
         SongRow after = (SongRow) change.after().value();
         SongRow before = change.before() == null ? after : (SongRow) change.before().value();
@@ -187,26 +187,26 @@ public final class Studio {
                     "A worker changed the latest revision of a song.",
                     "A worker changes the latest revision of " + change.id() + " from "
                     + before.latestRevision() + " to "
-                    + after.latestRevision() + ".");
+                    + after.latestRevision() + ".").about(change.id());
         }
         if (after.readyRevision() < before.readyRevision()) {
             throw Violation.of("monotone",
                     "The ready revision of a song decreased.",
                     "handle lowered the readyRevision of " + change.id() + " from " + before.readyRevision() + " to "
-                            + after.readyRevision() + ". It must never decrease.");
+                            + after.readyRevision() + ". It must never decrease.").about(change.id());
         }
         if (after.status() == SongStatus.FAILED && after.readyRevision() == after.latestRevision()) {
             throw Violation.of("status",
                     "A worker wrote FAILED for a revision that was ready.",
                     "FAILED is written over revision " + after.readyRevision() + " of "
-                    + change.id() + ", which is READY.");
+                    + change.id() + ", which is READY.").about(change.id()).found(after.status());
         }
         if (after.status() == SongStatus.READY && after.readyRevision() != after.latestRevision()) {
             throw Violation.of("status",
                     "A song was marked READY although its latest revision was not the ready one.",
                     "handle wrote READY for " + change.id() + ", but its latestRevision is " + after.latestRevision()
                             + " and its readyRevision is "
-                    + after.readyRevision() + ".");
+                    + after.readyRevision() + ".").about(change.id()).found(after.status());
         }
         if (after.readyRevision() > 0) {
             requirePublished(change.id(), after);
@@ -220,7 +220,7 @@ public final class Studio {
             throw Violation.of("master",
                     "The masterUri of a song was not the master playlist of its ready revision.",
                     "The masterUri of revision " + row.readyRevision() + " must be " + folder + "master.m3u8, but is "
-                    + row.masterUri() + ".");
+                    + row.masterUri() + ".").about(song);
         }
         String sound = blobs.bytes("uploads/" + song + "/" + row.readyRevision())
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8)).orElse(NOISE);
@@ -230,13 +230,13 @@ public final class Studio {
                 throw Violation.of("published",
                         "A revision was ready while one of its playlists or segments was missing.",
                         song + " is ready at revision " + row.readyRevision() + ", but " + key
-                        + " is missing.");
+                        + " is missing.").about(song);
             }
             if (!Arrays.equals(bytes, there.get())) {
                 throw Violation.of("published",
                         "A revision was ready while one of its playlists or segments had the wrong content.",
                         song + " is ready at revision " + row.readyRevision() + ", but " + key
-                        + " has the wrong content: " + excerpt(there.get()));
+                        + " has the wrong content: " + excerpt(there.get())).about(song);
             }
         });
     }

@@ -253,7 +253,7 @@ final class Gateway {
         shop.audit().requireStatus(id, lateMillis == 0 ? OrderStatus.NEEDS_REVIEW : told);
         for (LogEntry<DeadLetter> entry : shop.log().entries(Schema.DLQ, 0)) {
             DeadLetter letter = entry.value();
-            Require.that(
+            Require.about(id).that(
                     "letters",
                     id.equals(letter.orderId()) && letter.attempts() == maxAttempts && letter.lastError() != null,
                     "A dead letter had the wrong order or number of attempts, or a null lastError.",

@@ -131,7 +131,7 @@ final class QuietDay {
                         random, number, Draw.oneOf(random, 1, 1, 1, 1, 2, 3, 20), Draw.from(random, Inputs.CARDS)));
             case 3 -> repeat(known);
             case 4 ->
-                Require.matches(
+                Require.about(known.checkoutId()).matches(
                         "name",
                         "pay() did not return Rejected with KEY_REUSED for a different request with a known checkout"
                                 + " id.",
@@ -140,7 +140,7 @@ final class QuietDay {
                         answer(shop.payAt(0, Inputs.namesake(random, known))));
             case 5 -> {
                 PaymentRequest rival = Inputs.rival(random, number, known);
-                Require.matches(
+                Require.about(rival.checkoutId(), known.checkoutId()).matches(
                         "order",
                         "pay() did not return Rejected with ORDER_EXISTS for a checkout that contains another"
                                 + " checkout's order.",
@@ -195,7 +195,7 @@ final class QuietDay {
     private void payWithin(PaymentRequest request, int maxStatements, int maxProviderCalls) {
         int before = shop.world().calls().size();
         PayReply reply = answer(shop.payAt(0, request));
-        Require.that(
+        Require.about(request.checkoutId()).that(
                 "B",
                 reply instanceof PayReply.Accepted,
                 "A valid request was not accepted.",
@@ -237,7 +237,7 @@ final class QuietDay {
         OrderView view = shop.audit().view(order.orderId());
         boolean waitsForBuyer =
                 view.status() == OrderStatus.PENDING && request.cardToken().equals(Cards.PAGE);
-        Require.that(
+        Require.about(order.orderId()).that(
                 "redirect",
                 view.redirectUrl().isEmpty() != waitsForBuyer,
                 "An order must have a redirect URL while it waits for the buyer, and only then.",
@@ -250,11 +250,15 @@ final class QuietDay {
         for (OrderSpec order : request.orders()) {
             OrderView view = view(request, order);
             String what = "order " + order.orderId() + ", paid with the card '" + request.cardToken() + "',";
+            OrderStatus decided = switch (view.status()) {
+                case SUCCESS, FAILED, NEEDS_REVIEW -> view.status();
+                default -> null; // an intermediate status may have been correct when it was written
+            };
             // The provider decides at once for these two cards. For the others, a webhook brings the outcome.
             boolean isImmediate = List.of(Cards.GOOD, Cards.DECLINED).contains(request.cardToken());
             WorkloadPart.run(
                     isImmediate ? "B" : "C",
-                    () -> Require.matches(
+                    () -> Require.about(order.orderId()).found(decided).matches(
                             "status",
                             "Without faults, status() of an order was not the status that the provider's response or"
                                     + " event calls for.",
@@ -262,7 +266,7 @@ final class QuietDay {
                             outcome(request),
                             view.status()));
             if (request.cardToken().equals(Cards.DECLINED)) {
-                Require.matches(
+                Require.about(order.orderId()).matches(
                         "reason",
                         "For a declined order, status() did not give the provider's decline code as the reason.",
                         "The reason of a declined order",
@@ -270,7 +274,7 @@ final class QuietDay {
                         view.reason());
             }
             if (request.cardToken().equals(Cards.STUCK)) {
-                Require.matches(
+                Require.about(order.orderId()).matches(
                         "tries",
                         "The service did not call create exactly once for an order that became PENDING. A PENDING"
                                 + " order must not be retried.",
@@ -306,7 +310,7 @@ final class QuietDay {
         PayoutStatus first = send(id, payout);
         String what = "With " + balance + " in the wallet, the answer to " + payout;
         if (minor > balance) {
-            Require.matches(
+            Require.about(id, Schema.wallet(seller, currency)).matches(
                     "payouts",
                     "payout() did not return INSUFFICIENT_FUNDS for more money than the wallet holds.",
                     what,
@@ -315,7 +319,7 @@ final class QuietDay {
             return;
         }
         if (first != PayoutStatus.IN_PROGRESS) {
-            Require.matches(
+            Require.about(id).matches(
                     "payouts",
                     "For a payout that the wallet covers, payout() returned neither IN_PROGRESS nor the bank's"
                             + " decision (PAID or FAILED).",
@@ -325,7 +329,7 @@ final class QuietDay {
         }
         payouts.put(id, payout);
         waitUntil(() -> shop.ledger().committed(Schema.JOURNAL, "settle:" + id) != null, MAX_WAIT_SECONDS);
-        Require.matches(
+        Require.about(id).matches(
                 "payouts",
                 "After the bank had decided, a repeated payout() did not return its decision (PAID or FAILED).",
                 "The answer to a repeated payout after the bank has decided",
@@ -335,13 +339,13 @@ final class QuietDay {
                 .filter(transfer -> transfer.reference().equals(id))
                 .map(PspTransfer::amount)
                 .toList();
-        Require.matches(
+        Require.about(id).matches(
                 "payouts",
                 "The provider did not get exactly one transfer, of the requested amount, for a payout.",
                 "The list of amounts that were transferred for a payout",
                 List.of(payout.amount()),
                 transferred);
-        Require.matches(
+        Require.about(id, Schema.wallet(seller, currency)).matches(
                 "payouts",
                 "After a payout was settled, balance() was not reduced by its amount if it was PAID, or restored if"
                         + " it FAILED.",
@@ -357,7 +361,7 @@ final class QuietDay {
     private long balance(String seller, String currency) {
         Row<WalletRow> wallet = shop.ledger().committed(Schema.WALLET, Schema.wallet(seller, currency));
         Money expected = new Money(wallet == null ? 0 : wallet.value().minor(), currency);
-        Require.matches(
+        Require.about(Schema.wallet(seller, currency)).matches(
                 "balance",
                 "PaymentService.balance() did not return the amount in the seller's wallet, in the requested"
                         + " currency.",

@@ -147,7 +147,7 @@ public final class Audit {
         switch (answered.result()) {
             case null -> throw Violation.of(
                     "API", "pay returned null.", "pay(" + request.checkoutId() + ") returned null instead of a"
-                            + " PayReply.");
+                            + " PayReply.").about(request.checkoutId());
             case PayReply.Rejected rejected -> rejected(request, rejected.code());
             case PayReply.Accepted reply -> {
                 PaymentRequest other = accepted.put(request.checkoutId(), request);
@@ -155,7 +155,8 @@ public final class Audit {
                     throw Violation.of(
                             "B",
                             "One checkout id was accepted for two different requests.",
-                            "The checkout " + request.checkoutId() + " was accepted for two different requests.");
+                            "The checkout " + request.checkoutId() + " was accepted for two different requests.")
+                            .about(request.checkoutId());
                 }
                 List<String> names = request.orders().stream().map(OrderSpec::orderId).toList();
                 List<OrderView> views = Returned.list("The list of orders in the answer to pay(" + request.checkoutId()
@@ -167,7 +168,8 @@ public final class Audit {
                             "The answer to pay did not contain the request's checkout id and its orders, in the order"
                                     + " of the request.",
                             "pay(" + request.checkoutId() + ") must reply with that checkout id and the orders "
-                                    + names + ", in that order, but returned " + reply + ".");
+                                    + names + ", in that order, but returned " + reply + ".")
+                            .about(request.checkoutId());
                 }
                 for (int i = 0; i < names.size(); i++) {
                     Order order = orders.get(names.get(i));
@@ -182,7 +184,7 @@ public final class Audit {
                             "In the answer to pay, done did not say whether all orders are SUCCESS.",
                             "pay(" + request.checkoutId() + ") returned done = " + reply.done() + ", but done must be"
                                     + " true exactly if all orders are SUCCESS. The orders are " + reply.orders()
-                                    + ".");
+                                    + ".").about(request.checkoutId());
                 }
             }
         }
@@ -203,7 +205,7 @@ public final class Audit {
                     FixedText.of("A valid request was rejected as ", code == null ? "null" : code.name(),
                             " although no other request gave a reason for that."),
                     "pay(" + request.checkoutId() + ") was rejected as " + code + ", but the request is valid and no"
-                            + " other request has used its checkout id or its orders.");
+                            + " other request has used its checkout id or its orders.").about(request.checkoutId());
         }
     }
 
@@ -214,13 +216,13 @@ public final class Audit {
                     "API",
                     "An answer described a different order from the one that was asked for.",
                     "The view of order " + name + " was requested, but the reply describes another order: " + view
-                            + ".");
+                            + ".").about(name);
         }
         if (view.status() == null || view.reason() == null || view.redirectUrl() == null) {
             throw Violation.of(
                     "API",
                     "An OrderView had a null component.",
-                    "The view of order " + name + " has a component that is null: " + view + ".");
+                    "The view of order " + name + " has a component that is null: " + view + ".").about(name);
         }
         boolean isFinal = view.status() == OrderStatus.SUCCESS || view.status() == OrderStatus.FAILED;
         if (order.finalStatus != null && order.finalStatus != view.status()
@@ -229,7 +231,7 @@ public final class Audit {
                     "I4",
                     "A client saw an order as SUCCESS or FAILED, and later with another status.",
                     "Order " + name + " was reported as " + order.finalStatus + ", which is final, but later as "
-                            + view.status() + ".");
+                            + view.status() + ".").about(name);
         }
         if (isFinal && order.finalStatus == null) {
             order.finalStatus = view.status();
@@ -257,7 +259,7 @@ public final class Audit {
                         "B",
                         "status() returned null for an order that a client had already seen.",
                         "status(" + order.spec.orderId() + ") returned null, but the order was reported earlier as "
-                                + order.last + ".");
+                                + order.last + ".").about(order.spec.orderId());
             }
         });
     }
@@ -284,7 +286,8 @@ public final class Audit {
     void requestedOnce() {
         chargedOnce();
         for (PspPayment payment : shop.psp().payments()) {
-            Require.that("I3", orders.containsKey(payment.reference()), "A payment's reference is not an order's id.");
+            Require.about(payment.reference())
+                    .that("I3", orders.containsKey(payment.reference()), "A payment's reference is not an order's id.");
             if (shop.psp().payments(payment.reference()).size() > 1) {
                 throw requestedTwice("I3", "create", payment.reference());
             }
@@ -303,6 +306,7 @@ public final class Audit {
                         FixedText.of("The provider carried out ", operation, " twice for the same reference."),
                         "The provider carried out " + operation + " twice for " + reference + ". "
                                 + attempts(operation, reference).text(operation))
+                .about(reference)
                 .withHint("Use one key for all attempts. Once it may have expired, repeat the call only if a lookup"
                         + " returns null: not if the lookup throws, and not if its result is still open or declined.");
     }
@@ -327,7 +331,8 @@ public final class Audit {
                 attempts.hasKeyExpired()
                         ? "An order was charged again after the provider had forgotten its idempotency key."
                         : "An order was charged more than once.",
-                "Order " + order + " was charged " + captured(order).size() + " times. " + attempts.text("create"));
+                "Order " + order + " was charged " + captured(order).size() + " times. " + attempts.text("create"))
+                .about(order);
         return attempts.hasKeyExpired()
                 ? twice.inPart("D").withHint("The provider forgets a key after pspKeyTtlMillis. If an order's first"
                         + " attempt is nearly that old, call find, and call create only if that returns null.")
@@ -343,6 +348,7 @@ public final class Audit {
                                 : "A payout was transferred more than once.",
                         "The payout " + payout + " was transferred " + transfers(payout, TransferStatus.PAID).size()
                                 + " times. " + attempts.text("transfer"))
+                .about(payout)
                 .withHint(attempts.hasKeyExpired()
                         ? "The provider forgets a key after pspKeyTtlMillis. If a payout's first attempt is nearly that"
                                 + " old, call findTransfer, and call transfer only if that returns null."
@@ -443,7 +449,8 @@ public final class Audit {
             return isUnknown ? null : Violation.of(
                     "I5",
                     "status() returned null for an order that had been accepted, charged or booked.",
-                    "status(" + name + ") returned null, but the order was accepted, charged or booked.").inPart("B")
+                    "status(" + name + ") returned null, but the order was accepted, charged or booked.")
+                    .about(name).inPart("B")
                     .withHint("Commit the checkout with all its orders before you call the provider or reply.");
         }
         OrderStatus status = order.last.status();
@@ -453,7 +460,7 @@ public final class Audit {
                     "I5",
                     "An order was still NOT_STARTED or EXECUTING long after the last fault.",
                     "Order " + name + " is still " + status + " long after the last fault. It must become SUCCESS,"
-                            + " FAILED, PENDING or NEEDS_REVIEW.").inPart("D")
+                            + " FAILED, PENDING or NEEDS_REVIEW.").about(name).inPart("D")
                     .withHint("tick must find and continue every unfinished order. Keep an order in the index of due"
                             + " work from the transaction that stores it until the one that records its result or"
                             + " gives it up.");
@@ -466,7 +473,7 @@ public final class Audit {
                             + " NEEDS_REVIEW.",
                     "The provider captured " + text(captured.getFirst().amount()) + " for order " + name + ", whose"
                             + " amount is " + text(amount) + ". The order must be NEEDS_REVIEW, but is " + status
-                            + ".").inPart("C")
+                            + ".").about(name).found(ifFinal(status)).inPart("C")
                     .withHint("Compare the captured amount and currency with those of the order, in responses and in"
                             + " events. If they differ, the order becomes NEEDS_REVIEW, and a later processing event"
                             + " must not change that.");
@@ -476,7 +483,7 @@ public final class Audit {
                     "I5",
                     "The provider captured an order's money, but the order ended as FAILED or PENDING.",
                     "Order " + name + " is " + status + " but the provider captured "
-                            + text(captured.getFirst().amount()) + ".").inPart("C")
+                            + text(captured.getFirst().amount()) + ".").about(name).found(ifFinal(status)).inPart("C")
                     .withHint(status == OrderStatus.FAILED ? NOT_DECLINED_HINT : PENDING_HINT);
         }
         if (captured.isEmpty() && status == OrderStatus.SUCCESS) {
@@ -484,7 +491,7 @@ public final class Audit {
                     "I5",
                     "An order is SUCCESS although the provider captured nothing for it.",
                     "Order " + name + " is SUCCESS, but the provider captured nothing. The provider's payments for it"
-                            + " are " + statuses(all) + ".").inPart("B")
+                            + " are " + statuses(all) + ".").about(name).found(status).inPart("B")
                     .withHint("Only CAPTURED from the provider makes an order SUCCESS. After an exception the outcome"
                             + " is unknown.");
         }
@@ -495,6 +502,7 @@ public final class Audit {
                     "I5",
                     "An order is FAILED although its payment can still be captured.",
                     "Order " + name + " is FAILED but its payment can still be captured: " + statuses(all) + ".")
+                    .about(name).found(status)
                     .inPart("B")
                     .withHint(NOT_DECLINED_HINT);
         }
@@ -503,14 +511,15 @@ public final class Audit {
                     "I5",
                     "An order is still PENDING although the provider has no open payment for it.",
                     "Order " + name + " is still PENDING, but the provider is not processing any payment for it. The"
-                            + " provider's payments for it are " + statuses(all) + ".").inPart("C")
+                            + " provider's payments for it are " + statuses(all) + ".").about(name).inPart("C")
                     .withHint(PENDING_HINT);
         }
         if (all.isEmpty() && status == OrderStatus.FAILED) {
             return Violation.of(
                     "I5",
                     "An order is FAILED although the provider never declined it.",
-                    "Order " + name + " is FAILED, but the provider never declined it.").inPart("B")
+                    "Order " + name + " is FAILED, but the provider never declined it.")
+                    .about(name).found(status).inPart("B")
                     .withHint(NOT_DECLINED_HINT);
         }
         boolean hasLetter = shop.log().entries(Schema.DLQ, 0).stream().anyMatch(entry -> name.equals(entry.value()
@@ -519,14 +528,15 @@ public final class Audit {
             return Violation.of(
                     "I5",
                     "An order is NEEDS_REVIEW, but there is no dead letter for it.",
-                    "Order " + name + " is NEEDS_REVIEW, but Schema.DLQ has no dead letter for it.").inPart("D")
+                    "Order " + name + " is NEEDS_REVIEW, but Schema.DLQ has no dead letter for it.")
+                    .about(name).inPart("D")
                     .withHint("Write the dead letter to the outbox in the transaction that gives the order up, and"
                             + " keep it there until the log has confirmed the append.");
         }
         if (status == OrderStatus.SUCCESS && !isBooked) {
             return Violation.of(
                     "I5", "A SUCCESS order has no journal entry.", "Order " + name + " is SUCCESS, but Schema.JOURNAL"
-                            + " has no entry pay:" + name + ".").inPart("E")
+                            + " has no entry pay:" + name + ".").about(name).inPart("E")
                     .withHint("Write the outbox row in the transaction that makes the order SUCCESS. In relay, post"
                             + " the entry first and delete the row afterwards.");
         }
@@ -535,10 +545,15 @@ public final class Audit {
                     "I5",
                     "An order that is not SUCCESS has a journal entry.",
                     "Order " + name + " is " + status + ", but Schema.JOURNAL has an entry for it. Only a SUCCESS"
-                            + " order may have one.").inPart("E");
+                            + " order may have one.").about(name).inPart("E");
         }
         return isBooked ? books.sale(name, order.request.buyer(), order.spec.seller(), amount, shop.config().feeBps())
                 : null;
+    }
+
+    /** Returns null for a status that can still change, because it may have been correct when it was written. */
+    private static OrderStatus ifFinal(OrderStatus status) {
+        return status == OrderStatus.SUCCESS || status == OrderStatus.FAILED ? status : null;
     }
 
     private static List<PspStatus> statuses(List<PspPayment> payments) {
@@ -554,7 +569,8 @@ public final class Audit {
             return Violation.of(
                     "I6",
                     "A payout was transferred or settled without being taken from the wallet.",
-                    "The payout " + payout + " was transferred or settled, and never taken from the wallet.");
+                    "The payout " + payout + " was transferred or settled, and never taken from the wallet.")
+                    .about(payout);
         }
         if (isTaken && !isSettled && !(isOpen && allowsOpenTransfers)) {
             return Violation.of(
@@ -562,6 +578,7 @@ public final class Audit {
                     "A payout was still in transit long after the last fault.",
                     "The payout " + payout + " was taken from the wallet, but long after the last fault the journal"
                             + " has no entry settle:" + payout + ".")
+                    .about(payout)
                     .withHint("Store the payout as due in the transaction that debits the wallet. tick must retry it"
                             + " until the provider responds PAID or REJECTED.");
         }
@@ -571,7 +588,8 @@ public final class Audit {
                     isPaid ? "A payout was returned to the wallet although the provider paid it."
                             : "A payout was settled as paid although the provider did not pay it.",
                     isPaid ? "The payout " + payout + " was returned to the wallet, but the provider paid it."
-                            : "The payout " + payout + " was settled as paid but the provider did not pay it.");
+                            : "The payout " + payout + " was settled as paid but the provider did not pay it.")
+                    .about(payout);
         }
         PayoutStatus wrong = isPaid ? PayoutStatus.FAILED : PayoutStatus.PAID;
         if (payouts.get(payout).stream().anyMatch(one -> one.answer().orElse(null) == wrong)) {
@@ -580,7 +598,7 @@ public final class Audit {
                     isPaid ? "A payout was answered FAILED although the provider paid it."
                             : "A payout was answered PAID although the provider did not pay it.",
                     "The payout " + payout + " was answered " + wrong + ", but the provider "
-                            + (isPaid ? "paid it." : "did not pay it."));
+                            + (isPaid ? "paid it." : "did not pay it.")).about(payout);
         }
         return isSettled ? books.payout(payout) : null;
     }
@@ -590,7 +608,7 @@ public final class Audit {
     /** Requires that an order was last seen in this state. */
     public void requireStatus(String orderId, OrderStatus status) {
         OrderView view = view(orderId);
-        Require.matches(
+        Require.about(orderId).found(view == null ? null : ifFinal(view.status())).matches(
                 "status",
                 FixedText.of(
                         "status() had to report an order as ",
@@ -632,7 +650,8 @@ public final class Audit {
                 throw Violation.of(
                         "D",
                         "The provider was asked to create a payment for one order more often than allowed.",
-                        "create was called " + count + " times for order " + name + ", but the limit is " + most + ".");
+                        "create was called " + count + " times for order " + name + ", but the limit is " + most + ".")
+                        .about(name);
             }
             OrderView last = orders.get(name).last;
             boolean isReviewed = last != null && last.status() == OrderStatus.NEEDS_REVIEW && captured(name).isEmpty();
@@ -641,7 +660,7 @@ public final class Audit {
                         "D",
                         "An order was given up before it had been tried maxAttempts times.",
                         "Order " + name + " was given up after " + count + " attempts, but maxAttempts is " + least
-                                + ".");
+                                + ".").about(name).found(OrderStatus.NEEDS_REVIEW);
             }
         });
     }

@@ -68,7 +68,7 @@ final class Bookkeeper {
                         "I2",
                         "A commit made a wallet negative.",
                         "The wallet " + wallet + " must never be negative, but a commit set it to "
-                                + text(wallet, holds) + ".");
+                                + text(wallet, holds) + ".").about(wallet).found(holds);
             }
             if (holds != owed.getOrDefault(wallet, 0L)) {
                 throw Violation.of(
@@ -76,7 +76,7 @@ final class Bookkeeper {
                         "After a commit, a wallet did not hold what the journal says its seller has.",
                         "After a commit, the wallet " + wallet + " holds " + text(wallet, holds) + ", but the seller's"
                                 + " legs in the journal add up to " + text(wallet, owed.getOrDefault(wallet, 0L))
-                                + ".");
+                                + ".").about(seller(wallet));
             }
         }
     }
@@ -88,7 +88,8 @@ final class Bookkeeper {
                     "A journal entry was changed or removed.",
                     "The journal entry " + change.id() + " was " + (change.after() == null
                             ? "removed. The journal is append-only."
-                            : "written again. The journal is append-only, so each entry is written once."));
+                            : "written again. The journal is append-only, so each entry is written once."))
+                    .about(reference(change.id()));
         }
         JournalEntry entry = (JournalEntry) change.after().value();
         if (!change.id().equals(entry.id()) || entry.legs() == null || entry.legs().size() < 2
@@ -99,7 +100,7 @@ final class Bookkeeper {
                     "A journal row is not an entry with the row's id and at least two complete legs.",
                     "The journal's row " + change.id() + " must hold an entry with the same id and at least two"
                             + " complete legs, but holds " + entry
-                            + ".");
+                            + ".").about(reference(change.id()));
         }
         long now = clock.getAsLong();
         if (entry.postedAt() < openedAt - SKEW_MILLIS || entry.postedAt() > now + SKEW_MILLIS) {
@@ -107,7 +108,8 @@ final class Bookkeeper {
                     "I1",
                     "A journal entry's postedAt is not the time at which it was made.",
                     "The journal entry " + entry.id() + " has postedAt = " + entry.postedAt() + ", but it must be the"
-                            + " time at which the entry was created. The clock now shows " + now + ".");
+                            + " time at which the entry was created. The clock now shows " + now + ".")
+                    .about(reference(change.id()));
         }
         Map<String, Long> sums = new TreeMap<>();
         for (Leg leg : entry.legs()) {
@@ -116,6 +118,7 @@ final class Bookkeeper {
                         "I1",
                         "A journal entry has a leg of zero.",
                         "The journal entry " + entry.id() + " has a leg of 0 for the account " + leg.account() + ".")
+                        .about(reference(change.id()))
                         .withHint("Leave out a leg whose amount is 0. The fee can be 0, and it can be the whole"
                                 + " amount.");
             }
@@ -132,10 +135,19 @@ final class Bookkeeper {
                         "I1",
                         "A journal entry is not balanced in one of its currencies.",
                         "The journal entry " + entry.id() + " is not balanced in " + currency + ": its legs sum to "
-                                + sum + " minor units.");
+                                + sum + " minor units.").about(reference(change.id()));
             }
         });
         entries.put(entry.id(), entry);
+    }
+
+    /** The order id or payout id in the id of a journal entry. */
+    private static String reference(String entryId) {
+        return entryId.substring(entryId.indexOf(':') + 1);
+    }
+
+    private static String seller(String wallet) {
+        return wallet.split("\\|", 2)[0];
     }
 
     private static String text(String wallet, long minor) {
@@ -176,7 +188,7 @@ final class Bookkeeper {
                 return Violation.of(
                         "I5",
                         "The journal has an entry that belongs to no order and no payout.",
-                        "The journal has an entry " + id + ", which belongs to no order and no payout.");
+                        "The journal has an entry " + id + ", which belongs to no order and no payout.").about(name);
             }
         }
         return null;
@@ -208,7 +220,8 @@ final class Bookkeeper {
                         id.startsWith("pay:") ? "The journal entry of a sale does not have the legs that the contract"
                                 + " lists for buyer, seller and fee."
                                 : "A journal entry of a payout does not have the legs that the contract lists.",
-                        "The journal entry " + id + " must have the legs " + expected + ", but has " + legs + ".");
+                        "The journal entry " + id + " must have the legs " + expected + ", but has " + legs + ".")
+                        .about(reference(id));
     }
 
     private static List<Leg> sorted(List<Leg> legs) {

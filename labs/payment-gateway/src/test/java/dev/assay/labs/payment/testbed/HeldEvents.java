@@ -88,6 +88,7 @@ final class HeldEvents {
                                 "I5",
                                 "An order is still NEEDS_REVIEW although an event has reported its outcome.",
                                 "Order " + id + " is still NEEDS_REVIEW after the event " + event.type() + ".")
+                        .about(id)
                         .withHint("A final event also settles an order that was given up, and giving up must not"
                                 + " overwrite a final status.");
             }
@@ -97,6 +98,7 @@ final class HeldEvents {
                                 "redirect",
                                 "A PENDING order did not have the redirect URL of its payment.",
                                 "Order " + id + " must have the redirect URL '" + page + "', but is " + view + ".")
+                        .about(id)
                         .withHint("Store the URL that create or find returns. A processing event must not erase it.");
             }
         }

@@ -168,7 +168,7 @@ public final class History {
             cleanRounds = found == null ? cleanRounds + 1 : 0;
         }
         for (String id : inReview) {
-            Require.that(
+            Require.about(id).found(OrderStatus.PENDING).that(
                     "status",
                     !has(id, OrderStatus.PENDING),
                     "An order went back from NEEDS_REVIEW to PENDING. A late processing event must undo nothing.",

@@ -92,14 +92,14 @@ final class Sellers {
         for (History.Payout payout : sent.stream().map(Sent::payout).distinct().toList()) {
             if (entry("payout:", payout) != null) {
                 Situation.SHARED_NAME.reachedIf(entry("pay:", payout) != null);
-                Require.matches(
+                Require.about(payout.id()).matches(
                         "payouts",
                         "A repeated payout() did not return the bank's decision, or REJECTED for other arguments.",
                         "The reply to the repeated " + payout,
                         outcome(payout).orElse(PayoutStatus.REJECTED),
                         shop.await(payout(instance, payout)));
             }
-            Require.matches(
+            Require.about(payout.seller()).matches(
                     "balance",
                     "With no work left, balance() did not return the amount in the seller's wallet.",
                     "The balance of " + payout.seller(),
@@ -119,7 +119,7 @@ final class Sellers {
     private void requireTrueReply(Sent one) {
         Optional<PayoutStatus> outcome = outcome(one.payout());
         PayoutStatus reply = one.request().result();
-        Require.that("API", reply != null, "payout returned null.");
+        Require.about(one.payout().id()).that("API", reply != null, "payout returned null.");
         boolean isTrue = switch (reply) {
             case IN_PROGRESS -> outcome.isPresent();
             case PAID, FAILED -> outcome.equals(Optional.of(reply));
@@ -135,6 +135,7 @@ final class Sellers {
                             one.payout() + " returned " + reply + ". "
                                     + outcome.map(status -> "It is stored, and " + status + " at the bank.")
                                             .orElse("No payout with these arguments was both debited and transferred."))
+                    .about(one.payout().id(), one.payout().seller())
                     .withHint(
                             "Check the id, its arguments and the balance in the transaction that debits the wallet. A known"
                                     + " id takes precedence over the balance. If the commit throws, let the exception propagate.");

@@ -42,8 +42,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A gateway with everything around it: instances, two databases, a provider with webhooks, clients that ask again, and
- * an audit.
+ * The test environment of a gateway: its instances, two databases, a provider with webhooks, clients that retry, and an
+ * {@link Audit}. Create one with a {@link Plan}. Requests make progress only while virtual time advances.
  */
 public final class Shop {
     private static final long TICK_MILLIS = 1_000;
@@ -66,7 +66,7 @@ public final class Shop {
     private int turn;
     private Consumer<WebhookEvent> diverted;
 
-    /** What a shop is made of. */
+    /** A builder for a shop. Set its options, and then call {@link #open}. */
     public static final class Plan {
         private final PaymentSolution solution;
         private final MoneyCodec money;
@@ -81,7 +81,7 @@ public final class Shop {
         private int eventsTo = -1;
         private PaymentConfig config = PaymentConfig.standard();
 
-        /** One instance, a provider that thinks for 20 to 200 ms, nothing goes wrong, clients ask up to ten times. */
+        /** The defaults are one instance, no faults, a provider delay of 20 to 200 ms, and ten tries per client. */
         public Plan(PaymentSolution solution, MoneyCodec money, Schedule schedule) {
             this.solution = solution;
             this.money = LenientMoney.unlessWritten(money);
@@ -90,65 +90,65 @@ public final class Shop {
             this.bank = new Cards(schedule);
         }
 
-        /** So many instances, {@code a}, {@code b} and so on. */
+        /** Sets the number of instances. They are named {@code a}, {@code b} and so on. */
         public Plan instances(int count) {
             instances = count;
             return this;
         }
 
-        /** Instances' clocks are so far off, each second one behind. */
+        /** Sets the clock skew: instances 0, 2 and so on are ahead by this much, and the others are behind. */
         public Plan skew(long millis) {
             skewMillis = millis;
             return this;
         }
 
-        /** Another bank. */
+        /** Sets the bank, which decides the outcome of each payment and transfer. */
         public Plan bank(Bank other) {
             bank = other;
             return this;
         }
 
-        /** Events come in another manner. */
+        /** Sets how long webhook events are delayed, and how often they are duplicated. */
         public Plan events(Webhooks.Manner other) {
             manner = other;
             return this;
         }
 
-        /** Clients ask at most so often. */
+        /** Sets the maximum number of times that a client sends a request. */
         public Plan tries(int most) {
             tries = most;
             return this;
         }
 
-        /** Instances tick only when they are told to. */
+        /** Turns off the automatic tick every second. Use {@link Shop#tick} instead. */
         public Plan withoutTicks() {
             tickMillis = 0;
             return this;
         }
 
-        /** All events come to this instance. */
+        /** Sends all webhook events to the instance with this index. */
         public Plan eventsTo(int instance) {
             eventsTo = instance;
             return this;
         }
 
-        /** Something else was agreed on. */
+        /** Sets the gateway's configuration. The default is {@link PaymentConfig#standard}. */
         public Plan config(PaymentConfig other) {
             config = other;
             return this;
         }
 
-        /** What goes wrong. */
+        /** Returns the fault plan, to which a test adds the faults to inject. */
         public Trouble trouble() {
             return trouble;
         }
 
-        /** Virtual milliseconds since it was opened. */
+        /** Returns the virtual time since the shop was opened, in milliseconds. */
         public long now() {
             return trouble.nowMillis();
         }
 
-        /** Opens it: after 1 s its instances run. */
+        /** Creates the shop, and simulates one second so that its instances can start. */
         public Shop open() {
             return openIn(new World(setup(solution, schedule, trouble)));
         }
@@ -169,6 +169,7 @@ public final class Shop {
         schedule = plan.schedule;
         eventsTo = plan.eventsTo;
         config = plan.config;
+        world.showSettings(config);
         plan.trouble.in(world);
         payments = new SimulatedStore(world, "payments");
         ledger = new SimulatedStore(world, "ledger");
@@ -212,30 +213,30 @@ public final class Shop {
         return servers.get(turn++ % servers.size());
     }
 
-    /** A buyer pays, and asks again until there is an answer; any instance may be asked. */
+    /** Sends a checkout to the instances in turn, until one replies or the client has used all its tries. */
     public Client.Conversation<PayReply> pay(PaymentRequest request) {
         return audit.noted(request, client.ask(() -> next().request("pay " + request.checkoutId(), service ->
                 service.pay(request))));
     }
 
-    /** A buyer pays at one instance, once. */
+    /** Sends a checkout to one instance, without retries. */
     public Request<PayReply> payAt(int instance, PaymentRequest request) {
         return audit.noted(request, servers.get(instance).request("pay " + request.checkoutId(), service ->
                 service.pay(request)));
     }
 
-    /** Somebody looks at an order. */
+    /** Requests the status of an order from the next instance. */
     public Request<OrderView> status(String orderId) {
         return next().request("status " + orderId, service -> service.status(orderId));
     }
 
-    /** A seller is paid out; whoever asks, asks again until there is an answer. */
+    /** Sends a payout to the instances in turn, until one replies or the client has used all its tries. */
     public Client.Conversation<PayoutStatus> payout(String payoutId, String seller, String bankAccount, Money amount) {
         return audit.noted(payoutId, amount, client.ask(() -> next().request("payout " + payoutId, service ->
                 service.payout(payoutId, seller, bankAccount, amount))));
     }
 
-    /** A seller is paid out at one instance, asked once. */
+    /** Sends a payout to one instance, without retries. */
     public Request<PayoutStatus> payoutAt(int instance, String payoutId, String seller, String bankAccount,
             Money amount) {
         audit.noted(payoutId, amount, null);
@@ -243,12 +244,12 @@ public final class Shop {
                 bankAccount, amount));
     }
 
-    /** What a request was answered; a failure if it was not. */
+    /** Returns the reply to a request. The test fails if there is none. */
     public static <R> R answer(Request<R> request) {
         return request.result();
     }
 
-    /** An instance ticks now. */
+    /** Starts a call of {@code tick} on one instance. */
     public Request<Object> tick(int instance) {
         return servers.get(instance).request("tick", service -> {
             service.tick();
@@ -256,17 +257,17 @@ public final class Shop {
         });
     }
 
-    /** An event comes to one instance, however it is signed. */
+    /** Sends a webhook event to one instance. The signature may be invalid. */
     public Request<WebhookReply> webhook(int instance, long timestampMillis, String signature, String body) {
         return servers.get(instance).request("webhook", service -> service.webhook(timestampMillis, signature, body));
     }
 
-    /** The signature that the provider gives. */
+    /** Returns the valid signature of a webhook event. */
     public String signature(long timestampMillis, String body) {
         return Signatures.hmacHex(config.webhookSecret(), timestampMillis + "." + body);
     }
 
-    /** A machine's clock on some day. */
+    /** Shifts a simulated clock to a realistic date. */
     private static Time dated(Time clock) {
         return new Time() {
             @Override
@@ -281,7 +282,7 @@ public final class Shop {
         };
     }
 
-    /** Milliseconds on an instance's clock. */
+    /** Returns the time on an instance's clock, in milliseconds since 1970. */
     public long clockMillis(int instance) {
         return dated(servers.get(instance).instance().time()).now();
     }
@@ -332,7 +333,7 @@ public final class Shop {
 
     // --------------------------------------------------------------------------------------------------------- time
 
-    /** Lets so much time pass, and looks at the books on the way. */
+    /** Advances virtual time. About every five seconds, the audit checks replies, statuses and charges. */
     public void runFor(long millis) {
         long end = world.nowMillis() + millis;
         while (world.nowMillis() < end) {
@@ -342,7 +343,8 @@ public final class Shop {
     }
 
     /**
-     * Lets time pass until all is settled, and a little longer; at most so long. What is not settled then is a failure.
+     * Advances virtual time until all requests, orders and payouts pass the audit, and checks again five seconds later.
+     * The test fails if the audit still finds a problem after {@code mostMillis}.
      */
     public void settle(long mostMillis) {
         long end = world.nowMillis() + mostMillis;
@@ -352,7 +354,7 @@ public final class Shop {
             while (audit.complaint() != null && world.nowMillis() < end) {
                 runFor(LOOK_MILLIS);
                 if (end - world.nowMillis() < mostMillis - 90_000) {
-                    // Whoever is not done yet is slow, or never will be.
+                    // After 90 s the gateway is slow or stuck, so simulate fewer ticks.
                     servers.forEach(server -> server.tickEvery(10 * TICK_MILLIS));
                 }
             }
@@ -368,7 +370,7 @@ public final class Shop {
         }
     }
 
-    /** Kills every instance. They start again after so many milliseconds. */
+    /** Crashes every instance, and restarts them after the given time. */
     public void crashAll(long millis) {
         servers.forEach(server -> server.downFor(millis));
     }
@@ -400,7 +402,7 @@ public final class Shop {
                 "With nothing due, tick may read 10 rows, but it read " + rows + ".");
     }
 
-    /** Puts money into a seller's wallet, with an entry that says where it came from; before anything runs. */
+    /** Gives a seller an opening balance and a matching journal entry. Call it before the first request. */
     public void fund(String seller, Money amount) {
         JournalEntry entry = new JournalEntry("opening:" + seller + "|" + amount.currency(), List.of(
                 new Leg("platform:opening", amount.minor(), amount.currency()),
@@ -412,22 +414,22 @@ public final class Shop {
 
     // ------------------------------------------------------------------------------------------------------- looking
 
-    /** What is agreed on. */
+    /** Returns the gateway's configuration. */
     public PaymentConfig config() {
         return config;
     }
 
-    /** Milliseconds on a clock that is right. */
+    /** Returns the time without skew, in milliseconds since 1970. */
     long clockMillis() {
         return EPOCH_MILLIS + world.nowMillis();
     }
 
-    /** The world that all this is in. */
+    /** Returns the simulation that runs the shop. */
     public World world() {
         return world;
     }
 
-    /** An instance, by its place. */
+    /** Returns the instance with this index, counting from 0. */
     public Server<PaymentService> server(int instance) {
         return servers.get(instance);
     }
@@ -447,7 +449,7 @@ public final class Shop {
         return psp;
     }
 
-    /** Where dead letters go. */
+    /** The log that receives dead letters. */
     public SimulatedLog log() {
         return log;
     }
@@ -457,7 +459,7 @@ public final class Shop {
         return webhooks;
     }
 
-    /** What must hold. */
+    /** Returns the audit, which checks the lab's invariants and has assertions about single orders. */
     public Audit audit() {
         return audit;
     }
