@@ -5,6 +5,7 @@ import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.score.WorkOrder;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
@@ -62,6 +64,7 @@ public record StressSearch(long seed, int runs, int atOnce) {
      * their code may be the cause. A test that needs unwritten code does not end the search for the others.
      *
      * @param limit may end the search early, and tells afterwards how many runs were made
+     * @param meanwhile is given the first bug at once, if the search goes on after it
      * @return the run that found the earliest step's bug, or else the first run that met unwritten code, with the
      *     failures of all runs as its outcomes; empty if all runs pass
      */
@@ -70,7 +73,8 @@ public record StressSearch(long seed, int runs, int atOnce) {
             WorkOrder order,
             WorkLimit limit,
             Function<ExaminationRequest, ExaminationResult> examine,
-            IntConsumer progress) {
+            IntConsumer progress,
+            Consumer<Outcome> meanwhile) {
         Map<String, Outcome> outcomes = new LinkedHashMap<>();
         Optional<Stop> found = Optional.empty();
         List<LabManifest.Test> tests = request.tests();
@@ -83,6 +87,7 @@ public record StressSearch(long seed, int runs, int atOnce) {
             if (!(next.get().result() instanceof ExaminationResult.Outcomes result)) {
                 return next;
             }
+            boolean isFirstBug = outcomes.values().stream().noneMatch(order::isBug);
             result.outcomes().forEach(outcome -> outcomes.put(outcome.testId(), outcome));
             OptionalInt failedStep = result.outcomes().stream()
                     .filter(order::isBug)
@@ -102,6 +107,9 @@ public record StressSearch(long seed, int runs, int atOnce) {
                     .filter(test -> order.stepIndex(test.id()) < failedStep.orElse(Integer.MAX_VALUE))
                     .toList();
             runsDone = next.get().run();
+            if (isFirstBug && !tests.isEmpty() && runsDone < runs) {
+                result.outcomes().stream().filter(order::isBug).min(Comparator.comparingInt(order::stepToFix)).ifPresent(meanwhile);
+            }
         }
         return found;
     }

@@ -50,13 +50,25 @@ public final class WorkOrder {
             return Optional.empty();
         }
         String part = outcome.observations().origin().part();
-        return guidance.steps().stream()
+        return stepOfWrongWrite(outcome).or(() -> guidance.steps().stream()
                 .filter(step -> step.has(test(outcome))
                         || step.id().equals(part)
                         || step.parts().contains(part))
                 .findFirst()
-                .map(step -> guidance.stepOfRule(outcome.rule(), step))
+                .map(step -> guidance.stepOfRule(outcome.rule(), step)))
                 .filter(step -> !step.has(test(outcome)) && !isUntouched(step));
+    }
+
+    /**
+     * The latest step that adds one of the methods which wrote the wrong value; earlier ones supply its utilities. A grade
+     * does not use it, because standard feedback reveals nothing from a trace.
+     */
+    private Optional<Step> stepOfWrongWrite(Outcome outcome) {
+        List<String> writers = isStress(test(outcome)) ? outcome.observations().origin().writers() : List.of();
+        return guidance.steps().reversed().stream()
+                .filter(step -> guidance.newMethods(step).stream().anyMatch(writers::contains))
+                .findFirst()
+                .filter(step -> guidance.steps().indexOf(step) <= stepIndex(outcome.testId()));
     }
 
     /** Whether a test ran and failed for another reason than unwritten code. */
@@ -160,7 +172,8 @@ public final class WorkOrder {
                 .filter(this::isBug)
                 .min(order.thenComparing(this::isStressWithoutTrace)
                         .thenComparingInt(
-                                outcome -> stubOf(outcome).isPresent() ? 0 : guidance.distance(outcome.rule())))
+                                outcome -> stubOf(outcome).isPresent() ? 0 : guidance.distance(outcome.rule()))
+                        .thenComparingInt(this::stressTraceLength))
                 .map(Outcome::testId);
     }
 
@@ -224,6 +237,10 @@ public final class WorkOrder {
 
     private boolean isStressWithoutTrace(Outcome outcome) {
         return isStress(test(outcome)) && outcome.trace().isEmpty();
+    }
+
+    private int stressTraceLength(Outcome outcome) {
+        return outcome.trace().filter(_ -> isStress(test(outcome))).map(run -> run.events().size()).orElse(0);
     }
 
     private static boolean hasFailed(Outcome outcome) {

@@ -36,4 +36,9 @@ public final class ServiceEvents {
     public static boolean isWholeBody(List<FailedRun.Field> fields) {
         return fields.size() == 1 && fields.getFirst().name().equals("of");
     }
+
+    /** Whether the run has a service that its instances call. A run of threads has none. */
+    public static boolean callsServices(FailedRun run) {
+        return isOfServices(run) && run.lanes().stream().anyMatch(lane -> lane.kind() != FailedRun.LaneKind.NODE);
+    }
 }

@@ -52,7 +52,7 @@ final class Sentences {
             return "not graded";
         }
         return card.max() == 0
-                ? "%d of %d passed".formatted(passedCount(card), run(card).size())
+                ? StepText.passed(run(card))
                 : points(card.score(), card.max());
     }
 
@@ -79,7 +79,7 @@ final class Sentences {
         }
         return passed == run && run != 1
                 ? Advice.allPassed(card, run)
-                : "%d of %d tests passed.".formatted(passed, run);
+                : StressSummary.sentence(card).orElse("%d of %d tests passed.".formatted(passed, run));
     }
 
     static boolean allPassed(Scorecard card) {

@@ -1,6 +1,5 @@
 package dev.assay.grader.report;
 
-import dev.assay.grader.lab.Guidance;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
@@ -17,7 +16,7 @@ public final class StepText {
                 .filter(test -> step.tests().contains(test.id()))
                 .toList();
         return switch (step.state()) {
-            case PASSED -> tests.getFirst().part().equals(Guidance.STRESS.id()) ? "no bug found" : "passed";
+            case PASSED -> StressSummary.isStress(tests.getFirst()) ? "no test failed" : "passed";
             case STARTED -> passed(tests);
             case NOT_STARTED -> "not started";
             case WAITING ->
@@ -29,6 +28,6 @@ public final class StepText {
         long passed = tests.stream()
                 .filter(test -> test.status() == TestStatus.PASSED)
                 .count();
-        return "%d of %d passed".formatted(passed, tests.size());
+        return StressSummary.count(tests).orElse("%d of %d passed".formatted(passed, tests.size()));
     }
 }

@@ -88,7 +88,7 @@ final class TerminalFailure {
         }
         message.ifPresent(text -> page.indented("why", text, Colour.RED));
         Failures.placeBesides(message.orElse(""), test).ifPresent(place -> page.indented("at", place, Colour.CYAN));
-        if (test.schedule().orElse(0) > 0) {
+        if (test.schedule().orElse(0) > 0 && !StressSummary.isStress(test)) {
             int number = test.schedule().getAsInt() + 1;
             page.indented(
                     "when", "schedule %d of %d was the first to fail".formatted(number, test.schedules()), Colour.DIM);

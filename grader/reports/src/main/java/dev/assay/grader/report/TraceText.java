@@ -11,6 +11,7 @@ import dev.assay.grader.trace.FailedRun.Lane;
 import dev.assay.grader.trace.FailedRun.Message;
 import dev.assay.grader.trace.ServiceEvents;
 import dev.assay.grader.trace.TraceFile;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -39,14 +40,20 @@ public final class TraceText {
     private final FailedRun run;
     private final boolean isPlain;
     private final int width;
+    private final int timeWidth;
     private final Map<Integer, String> names;
     private final int nameWidth;
     private final Set<Integer> down = new HashSet<>();
     private final Set<Integer> handled = new HashSet<>();
     private final StringBuilder text = new StringBuilder();
+    private final boolean showsGaps;
+    private long previousNanos;
 
-    private TraceText(FailedRun run, Style style) {
+    private TraceText(FailedRun run, Style style, boolean unfolds) {
+        // In a run of services, nearly every step would have a line for the steps before it.
+        this.showsGaps = unfolds || !ServiceEvents.callsServices(run);
         this.run = run;
+        this.timeWidth = run.events().stream().mapToInt(event -> millis(event.timeNanos()).length() + 1).reduce(TIME_WIDTH, Math::max);
         this.isPlain = style.isPlain();
         this.width = Math.clamp(style.width(), LEAST_WIDTH, MOST_WIDTH);
         this.names = run.lanes().stream()
@@ -79,7 +86,7 @@ public final class TraceText {
 
     /** @param unfolds whether the folded events are printed too, one line each */
     public static String render(FailedRun run, Style style, boolean unfolds) {
-        TraceText steps = new TraceText(run, style);
+        TraceText steps = new TraceText(run, style, unfolds);
         int next = 0;
         for (Event event : run.events()) {
             List<FailedRun.Folded> folded = unfolds ? run.foldedBefore(event) : List.of();
@@ -91,6 +98,9 @@ public final class TraceText {
         List<FailedRun.Folded> atEnd = unfolds ? run.foldedAtEnd() : List.of();
         steps.unfold(atEnd);
         run.replay().ifPresent(replay -> steps.gap(replay.steps() - run.events().getLast().id() - 1 - atEnd.size()));
+        if (!steps.showsGaps && run.omitted() > 0) {
+            steps.aside(run.omitted() == 1 ? "1 other step omitted" : run.omitted() + " other steps omitted");
+        }
         if (run.verdict().event().isEmpty() && !run.verdict().rule().isEmpty()) {
             steps.text.append("The test found the problem after these steps, when it checked their result.\n");
         }
@@ -112,23 +122,29 @@ public final class TraceText {
     }
 
     private void unfold(List<FailedRun.Folded> folded) {
-        folded.forEach(one -> text.append(" ".repeat(TIME_WIDTH + 2)).append(safe(one.text())).append('\n'));
+        folded.forEach(one -> text.append(" ".repeat(timeWidth + 2)).append(safe(one.text())).append('\n'));
     }
 
     private void gap(int count) {
-        if (count > 0) {
-            text.append(" ".repeat(TIME_WIDTH + 2))
-                    .append(isPlain ? "... " : "⋮ ")
-                    .append(count == 1 ? "1 step" : count + " steps")
-                    .append(" omitted\n");
+        if (count > 0 && showsGaps) {
+            aside(count == 1 ? "1 step omitted" : count + " steps omitted");
         }
     }
 
+    private void aside(String words) {
+        text.append(" ".repeat(timeWidth + 2)).append(isPlain ? "... " : "⋮ ").append(words).append('\n');
+    }
+
     private void event(Event event) {
+        Duration pause = Duration.ofNanos(event.timeNanos() - previousNanos);
+        if (pause.toMinutes() > 0 && !text.isEmpty()) {
+            aside(coarse(pause) + " later");
+        }
+        previousNanos = event.timeNanos();
         boolean isFailing = run.verdict().event().isPresent() && run.verdict().event().getAsInt() == event.id();
         String name = event.lane().isPresent() ? names.getOrDefault(event.lane().getAsInt(), "?") : "";
         String head = (isFailing ? (isPlain ? "x" : "✗") : " ")
-                + Cells.padStart(millis(event.timeNanos()), TIME_WIDTH - 1)
+                + Cells.padStart(millis(event.timeNanos()), timeWidth - 1)
                 + "  "
                 + Cells.padEnd(name, nameWidth)
                 + "  ";
@@ -261,8 +277,21 @@ public final class TraceText {
         return isPlain ? " | " : " · ";
     }
 
-    /** Milliseconds with three decimals, as integers add up to them. */
+    /** The two largest units, such as {@code 3d 4h}, of at least a minute. */
+    private static String coarse(Duration time) {
+        if (time.toDays() > 0) {
+            return time.toDays() + "d " + time.toHoursPart() + "h";
+        }
+        return time.toHours() > 0 ? time.toHours() + "h " + time.toMinutesPart() + "m" : time.toMinutes() + "m " + time.toSecondsPart() + "s";
+    }
+
+    /** Milliseconds with three decimals during the first hour, and then such as {@code 3d 04:05:06.789}. */
     private static String millis(long nanos) {
+        Duration time = Duration.ofNanos(nanos);
+        if (time.toHours() > 0) {
+            return (time.toDays() == 0 ? "" : time.toDays() + "d ") + String.format(Locale.ROOT, "%02d:%02d:%02d.%03d",
+                    time.toHoursPart(), time.toMinutesPart(), time.toSecondsPart(), time.toMillisPart());
+        }
         return String.format(Locale.ROOT, "%d.%03d", nanos / 1_000_000, nanos / 1_000 % 1_000);
     }
 

@@ -386,7 +386,7 @@ class StepsTest {
                 new Guidance(List.of(new Guidance.Rule("owner", "", List.of("1"))), List.of(), stress, steps));
     }
 
-    private static Outcome failedIn(String id, String rule, String workload, String part) {
+    private static Outcome failedIn(String id, String rule, String workload, String part, String... writers) {
         return new Outcome(
                 id,
                 Outcome.Status.FAILED,
@@ -401,7 +401,7 @@ class StepsTest {
                 Optional.empty(),
                 "Wrong.",
                 "",
-                Observations.NONE.from(new Observations.Origin(workload, part)));
+                Observations.NONE.from(new Observations.Origin(workload, part, List.of(writers))));
     }
 
     @Test
@@ -410,14 +410,24 @@ class StepsTest {
         Scorecard byRule = card(lab, List.of(), passed("X1"), passed("X2"), failed("X3", "owner"));
         assertEquals(Optional.of("Start with X3, which violates a rule of step 1 (Title)."), Advice.of(byRule));
         assertEquals(
-                List.of("1 of 2 passed", "stopped early"),
+                List.of("1 of 2 failed", "stopped early"),
                 byRule.steps().stream()
                         .map(step -> StepText.result(byRule, step))
                         .toList());
 
         Scorecard byPart = card(lab, List.of(), passed("X1"), passed("X2"), failedIn("X3", "size", "", "A"));
         assertEquals(Optional.of("Start with X3, which violates a rule of step 2 (Title)."), Advice.of(byPart));
-        assertEquals("no bug found", StepText.result(byPart, byPart.steps().getFirst()));
+        assertEquals("no test failed", StepText.result(byPart, byPart.steps().getFirst()));
+        assertEquals("1 of 3 stress tests failed, and 2 were stopped early.", Sentences.passed(byRule));
+        assertEquals("1 of 3 stress tests failed, and 1 was stopped early.", Sentences.passed(byPart));
+    }
+
+    @Test
+    void aKnownWrongWriteDecidesTheStepOfAStressFailure() {
+        LabManifest lab = withStress().withStressTests();
+        Outcome failure = failedIn("X3", "owner", "", "", "Ring.m1", "Ring.m2");
+        Scorecard card = card(lab, List.of(), passed("X1"), passed("X2"), failure);
+        assertEquals(Optional.of("Start with X3, which violates a rule of step 2 (Title)."), Advice.of(card));
     }
 
     @Test

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.trace.FailedRun;
 import dev.assay.grader.trace.SampleTraces;
+import dev.assay.grader.trace.TraceJson;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -30,6 +32,15 @@ class TraceTextTest {
                                    HardState term=4 votedFor=3
                 """,
                 TraceText.render(SampleTraces.of("two-step-save-D2").run(), WIDE));
+    }
+
+    @Test
+    @DisplayName("shows a late time in days and hours, and the length of the gap before it")
+    void longOutage() throws Exception {
+        String json = new String(SampleTraces.bytes("two-step-save-D2"), StandardCharsets.UTF_8)
+                .replaceFirst("(?s)(.*\"time\": ?)0", "$1" + "3499210090000000");
+        String text = TraceText.render(TraceJson.read(json.getBytes(StandardCharsets.UTF_8)).run(), WIDE);
+        assertTrue(text.contains("⋮ 40d 12h later\n✗40d 12:00:10.090  S0"), text);
     }
 
     @Test

@@ -16,6 +16,7 @@ import dev.assay.grader.examine.ExaminationProgress;
 import dev.assay.grader.examine.ExaminationRequest;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.examine.Examiner;
+import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.intake.Rejected;
 import dev.assay.grader.intake.SubmittedSources;
 import dev.assay.grader.lab.Capability;
@@ -67,6 +68,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class StressCommand extends LabCommand {
     private static final int MAX_RUNS = 1_000_000;
+    private static final int MAX_MESSAGE_CHARS = 2_000;
 
     /** In a shorter search, the JVM's optimizing compiler costs more time than it saves. */
     private static final int MIN_RUNS_TO_OPTIMIZE = 500;
@@ -153,7 +155,8 @@ public final class StressCommand extends LabCommand {
                                 new WorkOrder(selected, unwritten),
                                 limit,
                                 request -> examiner.examine(request, ExaminationProgress.NONE),
-                                passed -> line.show("%d of up to %d runs have passed".formatted(passed, runs)));
+                                passed -> line.show("%d of up to %d runs have passed".formatted(passed, runs)),
+ bug -> line.announce("%s failed: %s\nSearching the earlier steps, whose code may be the cause.".formatted(bug.testId(), PrintableText.lines(bug.message(), MAX_MESSAGE_CHARS))));
                 line.clear();
                 return stop.isEmpty()
                         ? reportNothing(limit.allowed(runs), selected, named.path(), page)

@@ -4,6 +4,7 @@ import dev.assay.grader.report.Cells;
 import dev.assay.grader.trace.FailedRun;
 import dev.assay.grader.trace.FailedRun.Event;
 import dev.assay.grader.trace.FailedRun.Message;
+import dev.assay.grader.trace.ServiceEvents;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -207,7 +208,9 @@ final class FailureSection {
     /** The source of the last thing that student code did on the failing node. */
     private Optional<Element> lastLine() {
         Optional<Event> failing = run.events().stream().filter(words::isFailing).findFirst();
+        // An instance of a service serves several requests at once, so its earlier events may belong to another.
         return run.events().reversed().stream()
+                .filter(event -> words.isFailing(event) || !ServiceEvents.callsServices(run))
                 .filter(event -> failing.isPresent() && event.id() <= failing.get().id() && event.lane().equals(failing.get().lane()))
                 .flatMap(event -> event.journal().reversed().stream())
                 .map(PLACE::matcher)

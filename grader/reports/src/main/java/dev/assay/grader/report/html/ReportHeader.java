@@ -1,6 +1,7 @@
 package dev.assay.grader.report.html;
 
 import dev.assay.grader.report.Advice;
+import dev.assay.grader.report.StressSummary;
 import dev.assay.grader.score.Points;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.PartScore;
@@ -72,7 +73,7 @@ final class ReportHeader {
         if (passed == run.size() && passed != 1) {
             return Advice.allPassed(card, run.size());
         }
-        String sentence = "%d of %d tests passed.".formatted(passed, run.size());
+        String sentence = StressSummary.sentence(card).orElse("%d of %d tests passed.".formatted(passed, run.size()));
         return Advice.of(card).map(advice -> sentence + " " + advice).orElse(sentence);
     }
 

@@ -10,6 +10,7 @@ import dev.assay.grader.score.Scorecard.TestScore;
  * @param style the class that gives it a colour
  */
 record Status(String sign, String word, String style) {
+    static final Status STOPPED = new Status("○", "stopped early", "skipped");
     static Status of(TestScore test) {
         if (test.notStarted()) {
             return new Status("○", "not started", "skipped");

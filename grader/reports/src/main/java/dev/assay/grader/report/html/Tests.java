@@ -3,6 +3,7 @@ package dev.assay.grader.report.html;
 import dev.assay.grader.report.Failures;
 import dev.assay.grader.report.NotStarted;
 import dev.assay.grader.report.OutputText;
+import dev.assay.grader.report.StressSummary;
 import dev.assay.grader.score.Points;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.PartScore;
@@ -69,7 +70,7 @@ final class Tests {
         }
         test.measurement().ifPresent(counts -> fact(body, "Growth", new GrowthPlot(counts).figure()));
         test.schedule().ifPresent(schedule -> {
-            if (test.schedules() > 1) {
+            if (test.schedules() > 1 && !StressSummary.isStress(test)) {
                 fact(body, "Run", Element.of("span").text("Schedule %d of %d was the first to fail."
                         .formatted(schedule + 1, test.schedules())));
             }
@@ -251,7 +252,7 @@ final class Tests {
                 .add(cell)
                 .add(Element.of("td").add(isGoalAhead
                         ? Element.of("span", "status skipped").text("not reached")
-                        : Status.of(test).signAndWord()))
+                        : (StressSummary.isStoppedEarly(card, test) ? Status.STOPPED : Status.of(test)).signAndWord()))
                 .add(Element.of("td", "points").text(test.max() == 0
                         ? "–"
                         : "%s / %s".formatted(Points.words(test.score()), Points.words(test.max()))));
