@@ -29,8 +29,8 @@ final class ClickEndpoint implements ClickProcessor {
         if (request == null) {
             throw new IllegalArgumentException("there is no request");
         }
-        // TODO Look up the ad, and check the token. Unless the cache knows the impression, append the click
-        // and then add it to the cache. Redirect whatever fails.
+        // TODO Look up the ad, and check the token. Unless the cache knows the impression, append the click,
+        // with retries. Add it to the cache only if an append succeeded. Redirect even if a port fails.
         throw new UnsupportedOperationException("ClickEndpoint.handle");
     }
 }

@@ -32,8 +32,8 @@ final class RowWriter implements DbWriter {
             throw new IllegalArgumentException("there is no partition " + partition);
         }
         // TODO Loop forever: read results from the position in Tables.WRITERS, and store each Row in
-        // Tables.ROWS under RowKey.rowId(partition), unless a higher tier is stored. Move the position only
-        // with or after the rows.
+        // Tables.ROWS under RowKey.rowId(partition), unless a higher tier is stored. That check and the write
+        // must be atomic. Move the position only with or after the rows. Retry failed port calls.
         throw new UnsupportedOperationException("RowWriter.run");
     }
 }

@@ -89,8 +89,8 @@ final class ChatServer implements ChatService {
         if (!areNames(actor, conversation, user)) {
             return new Reply.Rejected(Code.INVALID);
         }
-        // TODO In one transaction, check the actor and the group's size, start a new stay for the user, and
-        // store a JOINED message. Then hand that message to fanout.
+        // TODO In one transaction, check the actor. Unless the user is a member already, check the group's
+        // size, start a new stay, and store a JOINED message. Then hand that message to fanout.
         throw new UnsupportedOperationException("ChatServer.add");
     }
 
@@ -99,8 +99,8 @@ final class ChatServer implements ChatService {
         if (!areNames(actor, conversation, user)) {
             return new Reply.Rejected(Code.INVALID);
         }
-        // TODO In one transaction, check the actor, end the user's stay, and store a LEFT message. Then hand
-        // that message to fanout.
+        // TODO In one transaction, check the actor. If the user is a member, end the stay and store a LEFT
+        // message. Then hand that message to fanout.
         throw new UnsupportedOperationException("ChatServer.remove");
     }
 

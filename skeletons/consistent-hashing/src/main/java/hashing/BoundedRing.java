@@ -36,8 +36,8 @@ final class BoundedRing implements BoundedLoad {
         if (loads.isEmpty()) {
             throw new IllegalStateException("there is no node");
         }
-        // TODO Return the key's node if it has one. Otherwise, place the key on the first node of its
-        // preference list whose load is below the capacity, and return that node.
+        // TODO Return the key's node if it has one. Otherwise, compute the capacity with this key included.
+        // Place the key on the first node of its preference list whose load is below that, and return the node.
         throw new UnsupportedOperationException("BoundedRing.assign");
     }
 

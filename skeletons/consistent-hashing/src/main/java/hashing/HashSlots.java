@@ -27,7 +27,7 @@ final class HashSlots implements Slots {
             throw new IllegalArgumentException(node + " is there already");
         }
         // TODO Give the node its fair share of the slots, taken from the nodes that have the most. Update
-        // sizes, and return the moves.
+        // sizes, and return the moves. The first node gets all slots, without any moves.
         throw new UnsupportedOperationException("HashSlots.add");
     }
 

@@ -21,7 +21,7 @@ final class RendezvousHash implements Rendezvous {
     @Override
     public String owner(String key) {
         Objects.requireNonNull(key);
-        // TODO Return the node with the highest bid for the key.
+        // TODO Return the node with the highest unsigned bid for the key. The smallest name breaks ties.
         throw new UnsupportedOperationException("RendezvousHash.owner");
     }
 

@@ -39,8 +39,8 @@ final class ThreeWaySync implements SyncEngine {
 
     /** Commits one file, or its deletion. */
     private void pushFile(String path) {
-        // TODO If the content differs from the base's, take a new id and save the counter. Upload the
-        // content, if there is any. Save the CommitRequest as pending, and call finishCommit.
+        // TODO If the content differs from the base's, take a new id and save the counter. Unless the file is
+        // deleted, open an upload and send the content. Save the CommitRequest as pending, and call finishCommit.
         throw new UnsupportedOperationException("ThreeWaySync.pushFile");
     }
 

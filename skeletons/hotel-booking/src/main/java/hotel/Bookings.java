@@ -46,9 +46,9 @@ final class Bookings implements BookingService {
         if (!isValid(request)) {
             return new HoldReply.Rejected(HoldReply.Code.INVALID);
         }
-        // TODO In transactions.run, read the nights and any reservation with this id. If there is one, reply
-        // from it. Otherwise check every night's capacity, reserve the rooms, and insert the reservation and a
-        // Due row for its expiry.
+        // TODO In transactions.run, read the nights and then any reservation with this id. If there is one,
+        // reply from it, or with ID_REUSED if its request differs. Otherwise check that every night is on sale
+        // and has room, reserve the rooms, and insert the reservation and a Due row for its expiry.
         throw new UnsupportedOperationException("Bookings.hold");
     }
 
@@ -60,9 +60,9 @@ final class Bookings implements BookingService {
         if (!isId(reservationId)) {
             return PayReply.NOT_FOUND;
         }
-        // TODO In one transaction, lock the reservation. Expire it if its hold has ended; otherwise make it
-        // PENDING_PAYMENT and call saga.begin. Then call saga.drive, and reply from the stored state. A
-        // reservation that is no longer a hold only gets the reply.
+        // TODO In one transaction, lock the reservation. If its hold has ended, expire it and release its
+        // rooms; otherwise make it PENDING_PAYMENT and call saga.begin. Call saga.drive after the commit, and
+        // reply from the stored state. A reservation that is no longer a hold only gets the reply.
         throw new UnsupportedOperationException("Bookings.pay");
     }
 
@@ -72,8 +72,8 @@ final class Bookings implements BookingService {
             return new CancelReply.NotFound();
         }
         // TODO Step 4: lock the reservation, and if it is a hold, cancel it and release its rooms in the same
-        // transaction. Step 7: cancel a confirmed reservation too, and call saga.giveBack and saga.drive if
-        // that is still free of charge. CancelReply lists the other cases.
+        // transaction. Step 7: cancel a confirmed reservation too. If that is still free of charge, call
+        // saga.giveBack, and saga.drive after the commit. CancelReply lists the other cases.
         throw new UnsupportedOperationException("Bookings.cancel");
     }
 

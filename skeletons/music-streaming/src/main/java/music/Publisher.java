@@ -42,9 +42,9 @@ final class Publisher implements PublishWorker {
         if (job == null) {
             throw new IllegalArgumentException("a job is null");
         }
-        // TODO Unless the job is out of date, encode the source at each bit rate, store all segments and
-        // playlists, and only then update the song's row with compare-and-set. Mark a missing or bad source as
-        // FAILED. What if a newer revision was uploaded or published meanwhile?
+        // TODO Unless the job is out of date, encode the source at each bit rate, store all segments and playlists,
+        // and only then update the song's row with compare-and-set. A missing or bad source makes the song FAILED
+        // only if this revision is the latest and not ready. What if a newer one was uploaded or published meanwhile?
         throw new UnsupportedOperationException("Publisher.handle");
     }
 }

@@ -48,8 +48,8 @@ final class TrackPlayer implements Player {
         if (positionMs < 0) {
             throw new IllegalArgumentException("a position of " + positionMs + " ms");
         }
-        // TODO Cancel the fetch in flight, flush the buffer, reset the failures and any wait, and fetch the
-        // segment that contains the position.
+        // TODO Cancel the fetch in flight, flush the buffer, and reset the failures and any wait. Fetch the
+        // segment that contains the position, unless there is none or you have called ctx.fail.
         throw new UnsupportedOperationException("TrackPlayer.onSeek");
     }
 
@@ -66,7 +66,7 @@ final class TrackPlayer implements Player {
     @Override
     public void onTimer(int tag) {
         // TODO Ignore a timer that is out of date. Otherwise act on it: fetch after a wait, or ask abr.abandon
-        // about the fetch in flight.
+        // about the fetch in flight. Never abandon the replacement of an abandoned fetch.
         throw new UnsupportedOperationException("TrackPlayer.onTimer");
     }
 }

@@ -42,19 +42,19 @@ final class Charges {
     /**
      * Charges an order, unless another request is working on it.
      *
-     * @param isMine true if the calling request has just stored the order, so that it need not wait until it is due
+     * @param isMine true if the caller has just stored the order; a tick may still have claimed it since then
      */
     void drive(String orderId, boolean isMine) {
-        // TODO Step B: if the order is due or isMine, claim it in a transaction: make it EXECUTING, and due
-        // again when its lease ends. Then call ports.psp().create, and pass the response to finish. Step D:
-        // add backoff, the limit on attempts, and the call of find before a late retry.
+        // TODO Step B: lock the order. Return unless it is NOT_STARTED and isMine, or NOT_STARTED or EXECUTING
+        // and due. Commit it as EXECUTING, due when its lease ends. Then call ports.psp().create, and pass the
+        // response to finish. Step D: add backoff, the limit on attempts, and find before a late retry.
         throw new UnsupportedOperationException("Charges.drive");
     }
 
     /** Records a payment's status from a response or event of the provider. An unknown order is ignored. */
     void finish(String orderId, PspPayment payment) {
-        // TODO Lock the order and, unless it is final, store the status that the payment implies. For a
-        // SUCCESS, add the sale's journal entry to Tables.OUTBOX in the same transaction.
+        // TODO Lock the order and, unless it is final, store the status that the payment implies, but never PENDING
+        // after NEEDS_REVIEW. In that transaction, delete its DUE row, and add the entry of a SUCCESS to OUTBOX.
         throw new UnsupportedOperationException("Charges.finish");
     }
 }

@@ -53,9 +53,9 @@ final class Payments implements PaymentService {
         if (amounts.isEmpty()) {
             return new PayReply.Rejected(PayReply.Code.INVALID);
         }
-        // TODO Store the checkout, its orders and their Tables.DUE rows in one transaction. Call charges.drive
-        // for each order, and reply with the orders as they are then stored. If the checkout id exists
-        // already, compare the two requests.
+        // TODO In one transaction, store the checkout, its orders and their Tables.DUE rows, due in
+        // leaseMillis. If the checkout exists, compare the two requests instead; reject an order of another
+        // checkout. Call charges.drive for each order, and reply with the orders as they are then stored.
         throw new UnsupportedOperationException("Payments.pay");
     }
 

@@ -37,8 +37,8 @@ final class Payouts {
                 || amount.minor() <= 0) {
             return PayoutStatus.REJECTED;
         }
-        // TODO Debit the wallet and store the payout in one transaction. Then call ports.psp().transfer, and
-        // settle the payout. Return the money to the wallet only if the bank has rejected the transfer.
+        // TODO If the id is new and the wallet has enough, debit it and store the payout, its journal entry and
+        // its PAYOUTS_DUE row in one transaction. Then transfer and settle it as PaymentService.payout describes.
         throw new UnsupportedOperationException("Payouts.payout");
     }
 

@@ -19,8 +19,8 @@ final class FixedWindow implements Limiter {
     public Decision tryAcquire(long nowMs, long permits) {
         Ranges.amount(permits);
         Ranges.time(nowMs);
-        // TODO Find the window that contains this time, and start a new count if it is a new window. Allow the
-        // request if its permits still fit into the limit.
+        // TODO Find the window that contains the largest time seen, and start a new count if it is a new
+        // window. Allow the request if its permits still fit into the limit.
         throw new UnsupportedOperationException("FixedWindow.tryAcquire");
     }
 }

@@ -20,8 +20,8 @@ final class LimiterPerKey implements KeyedLimiter {
     public Decision tryAcquire(String key, long nowMs, long permits) {
         Ranges.amount(permits);
         Ranges.time(nowMs);
-        // TODO Forget the keys that have been idle for too long, then ask this key's limiter, which you get
-        // from the factory if the key is new. How can you find the idle keys without visiting all keys?
+        // TODO Forget the keys with no admitted request for the idle time, without visiting all keys. Then ask
+        // this key's limiter with the largest time seen. Get it from the factory if the key is new.
         throw new UnsupportedOperationException("LimiterPerKey.tryAcquire");
     }
 

@@ -28,7 +28,7 @@ final class RefreshedRules implements RuleCache {
     @Override
     public void run() {
         // TODO Loop forever: load the rules, keep the list if all its rules are valid, and sleep for the
-        // refresh interval. Keep the old list if load() throws OutcomeUnknown, which is a PortException.
+        // refresh interval. Keep the old list if load() throws a PortException.
         throw new UnsupportedOperationException("RefreshedRules.run");
     }
 

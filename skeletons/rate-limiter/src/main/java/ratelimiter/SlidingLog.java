@@ -19,8 +19,8 @@ final class SlidingLog implements Limiter {
     public Decision tryAcquire(long nowMs, long permits) {
         Ranges.amount(permits);
         Ranges.time(nowMs);
-        // TODO Remove the entries that have left the window. If the permits fit, log the request and allow it.
-        // Otherwise reject it with the time until enough entries have left.
+        // TODO Remove the entries that have left the window by the largest time seen. If the permits fit, log and
+        // allow the request. Otherwise reject it with the time until enough have left, or with Rejected.NEVER.
         throw new UnsupportedOperationException("SlidingLog.tryAcquire");
     }
 }

@@ -21,9 +21,9 @@ final class TokenBucket implements Limiter {
     public Decision tryAcquire(long nowMs, long permits) {
         Ranges.amount(permits);
         Ranges.time(nowMs);
-        // TODO Refill the bucket for the time since the last call, then take the permits or reject the
-        // request. Add fields for the level and for the largest time seen. How do you keep a third of a token
-        // without rounding?
+        // TODO Refill the bucket for any time beyond the largest time seen, then take the permits or reject
+        // the request. Add fields for the level and for the largest time seen. How do you keep a third of a
+        // token without rounding?
         throw new UnsupportedOperationException("TokenBucket.tryAcquire");
     }
 }

@@ -31,8 +31,8 @@ final class ClickEndpoint implements ClickProcessor {
             throw new IllegalArgumentException("there is no request");
         }
         // BEGIN SOLUTION
-        // STUB: // TODO Look up the ad, and check the token. Unless the cache knows the impression, append the click
-        // STUB: // and then add it to the cache. Redirect whatever fails.
+        // STUB: // TODO Look up the ad, and check the token. Unless the cache knows the impression, append the click,
+        // STUB: // with retries. Add it to the cache only if an append succeeded. Redirect even if a port fails.
         // STUB: throw new UnsupportedOperationException("ClickEndpoint.handle");
         Optional<String> location = request.adId() == null ? Optional.empty() : ports.ads().redirectUrl(request.adId());
         if (location.isEmpty()) {

@@ -37,8 +37,8 @@ final class RowWriter implements DbWriter {
         }
         // BEGIN SOLUTION
         // STUB: // TODO Loop forever: read results from the position in Tables.WRITERS, and store each Row in
-        // STUB: // Tables.ROWS under RowKey.rowId(partition), unless a higher tier is stored. Move the position only
-        // STUB: // with or after the rows.
+        // STUB: // Tables.ROWS under RowKey.rowId(partition), unless a higher tier is stored. That check and the write
+        // STUB: // must be atomic. Move the position only with or after the rows. Retry failed port calls.
         // STUB: throw new UnsupportedOperationException("RowWriter.run");
         String writer = "writer/" + partition;
         while (true) {

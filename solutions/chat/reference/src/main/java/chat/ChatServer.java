@@ -97,8 +97,8 @@ final class ChatServer implements ChatService {
             return new Reply.Rejected(Code.INVALID);
         }
         // BEGIN SOLUTION
-        // STUB: // TODO In one transaction, check the actor and the group's size, start a new stay for the user, and
-        // STUB: // store a JOINED message. Then hand that message to fanout.
+        // STUB: // TODO In one transaction, check the actor. Unless the user is a member already, check the group's
+        // STUB: // size, start a new stay, and store a JOINED message. Then hand that message to fanout.
         // STUB: throw new UnsupportedOperationException("ChatServer.add");
         long seq;
         try (Tx tx = ports.store().begin()) {
@@ -148,8 +148,8 @@ final class ChatServer implements ChatService {
             return new Reply.Rejected(Code.INVALID);
         }
         // BEGIN SOLUTION
-        // STUB: // TODO In one transaction, check the actor, end the user's stay, and store a LEFT message. Then hand
-        // STUB: // that message to fanout.
+        // STUB: // TODO In one transaction, check the actor. If the user is a member, end the stay and store a LEFT
+        // STUB: // message. Then hand that message to fanout.
         // STUB: throw new UnsupportedOperationException("ChatServer.remove");
         long seq;
         try (Tx tx = ports.store().begin()) {

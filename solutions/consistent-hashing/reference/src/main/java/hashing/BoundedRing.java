@@ -48,8 +48,8 @@ final class BoundedRing implements BoundedLoad {
         // STUB: if (loads.isEmpty()) {
         // STUB:     throw new IllegalStateException("there is no node");
         // STUB: }
-        // STUB: // TODO Return the key's node if it has one. Otherwise, place the key on the first node of its
-        // STUB: // preference list whose load is below the capacity, and return that node.
+        // STUB: // TODO Return the key's node if it has one. Otherwise, compute the capacity with this key included.
+        // STUB: // Place the key on the first node of its preference list whose load is below that, and return the node.
         // STUB: throw new UnsupportedOperationException("BoundedRing.assign");
         String place = places.get(key);
         if (place == null) {

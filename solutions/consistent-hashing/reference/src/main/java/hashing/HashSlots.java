@@ -44,7 +44,7 @@ final class HashSlots implements Slots {
         }
         // BEGIN SOLUTION
         // STUB: // TODO Give the node its fair share of the slots, taken from the nodes that have the most. Update
-        // STUB: // sizes, and return the moves.
+        // STUB: // sizes, and return the moves. The first node gets all slots, without any moves.
         // STUB: throw new UnsupportedOperationException("HashSlots.add");
         List<SlotMove> moves = new ArrayList<>();
         if (sizes.isEmpty()) {

@@ -24,7 +24,7 @@ final class RendezvousHash implements Rendezvous {
     public String owner(String key) {
         // BEGIN SOLUTION
         // STUB: Objects.requireNonNull(key);
-        // STUB: // TODO Return the node with the highest bid for the key.
+        // STUB: // TODO Return the node with the highest unsigned bid for the key. The smallest name breaks ties.
         // STUB: throw new UnsupportedOperationException("RendezvousHash.owner");
         return top(key, 1).getFirst();
         // END SOLUTION

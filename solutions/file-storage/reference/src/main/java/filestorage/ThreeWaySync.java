@@ -210,8 +210,8 @@ final class ThreeWaySync implements SyncEngine {
     // STUB:
     // STUB: /** Commits one file, or its deletion. */
     // STUB: private void pushFile(String path) {
-    // STUB:     // TODO If the content differs from the base's, take a new id and save the counter. Upload the
-    // STUB:     // content, if there is any. Save the CommitRequest as pending, and call finishCommit.
+    // STUB:     // TODO If the content differs from the base's, take a new id and save the counter. Unless the file is
+    // STUB:     // deleted, open an upload and send the content. Save the CommitRequest as pending, and call finishCommit.
     // STUB:     throw new UnsupportedOperationException("ThreeWaySync.pushFile");
     // STUB: }
     // STUB:

@@ -56,9 +56,9 @@ final class Bookings implements BookingService {
             return new HoldReply.Rejected(HoldReply.Code.INVALID);
         }
         // BEGIN SOLUTION
-        // STUB: // TODO In transactions.run, read the nights and any reservation with this id. If there is one, reply
-        // STUB: // from it. Otherwise check every night's capacity, reserve the rooms, and insert the reservation and a
-        // STUB: // Due row for its expiry.
+        // STUB: // TODO In transactions.run, read the nights and then any reservation with this id. If there is one,
+        // STUB: // reply from it, or with ID_REUSED if its request differs. Otherwise check that every night is on sale
+        // STUB: // and has room, reserve the rooms, and insert the reservation and a Due row for its expiry.
         // STUB: throw new UnsupportedOperationException("Bookings.hold");
         return transactions.run(tx -> hold(tx, request));
         // END SOLUTION
@@ -73,9 +73,9 @@ final class Bookings implements BookingService {
             return PayReply.NOT_FOUND;
         }
         // BEGIN SOLUTION
-        // STUB: // TODO In one transaction, lock the reservation. Expire it if its hold has ended; otherwise make it
-        // STUB: // PENDING_PAYMENT and call saga.begin. Then call saga.drive, and reply from the stored state. A
-        // STUB: // reservation that is no longer a hold only gets the reply.
+        // STUB: // TODO In one transaction, lock the reservation. If its hold has ended, expire it and release its
+        // STUB: // rooms; otherwise make it PENDING_PAYMENT and call saga.begin. Call saga.drive after the commit, and
+        // STUB: // reply from the stored state. A reservation that is no longer a hold only gets the reply.
         // STUB: throw new UnsupportedOperationException("Bookings.pay");
         boolean isBegun = transactions.run(tx -> Optional.of(begin(tx, reservationId, cardToken)));
         if (isBegun) {
@@ -92,8 +92,8 @@ final class Bookings implements BookingService {
         }
         // BEGIN SOLUTION
         // STUB: // TODO Step 4: lock the reservation, and if it is a hold, cancel it and release its rooms in the same
-        // STUB: // transaction. Step 7: cancel a confirmed reservation too, and call saga.giveBack and saga.drive if
-        // STUB: // that is still free of charge. CancelReply lists the other cases.
+        // STUB: // transaction. Step 7: cancel a confirmed reservation too. If that is still free of charge, call
+        // STUB: // saga.giveBack, and saga.drive after the commit. CancelReply lists the other cases.
         // STUB: throw new UnsupportedOperationException("Bookings.cancel");
         CancelReply reply = transactions.run(tx -> Optional.of(cancel(tx, reservationId)));
         if (reply instanceof CancelReply.Canceled canceled && canceled.refundCents() > 0) {

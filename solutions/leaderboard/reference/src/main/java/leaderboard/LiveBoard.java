@@ -83,8 +83,8 @@ final class LiveBoard implements LeaderboardService {
     public void consume(int partition) {
         // BEGIN SOLUTION
         // STUB: // TODO Loop forever: read a batch from the log, store its valid events and the new position in one
-        // STUB: // transaction, and then count the events in memory. After a PortException or TxAborted, sleep briefly
-        // STUB: // and retry from the same offset.
+        // STUB: // transaction, and then count the events in memory. Only the first event with an id may be stored or
+        // STUB: // counted. After a PortException or TxAborted, sleep briefly and retry from the same offset.
         // STUB: throw new UnsupportedOperationException("LiveBoard.consume");
         while (true) {
             try {
@@ -137,9 +137,9 @@ final class LiveBoard implements LeaderboardService {
     @Override
     public void publish() {
         // BEGIN SOLUTION
-        // STUB: // TODO Loop forever: build this month's top rows, and push them with a new, stored version if they
-        // STUB: // differ from the last push. Leave at least config().throttleMillis() between pushes, and keep going
-        // STUB: // after a PortException or TxAborted.
+        // STUB: // TODO Loop forever: build this month's top rows, and push them with a new, stored version unless the
+        // STUB: // last push had the same month and rows. Leave at least config().throttleMillis() between pushes, and
+        // STUB: // keep going after a PortException or TxAborted.
         // STUB: throw new UnsupportedOperationException("LiveBoard.publish");
         while (true) {
             try {

@@ -46,9 +46,9 @@ final class Publisher implements PublishWorker {
             throw new IllegalArgumentException("a job is null");
         }
         // BEGIN SOLUTION
-        // STUB: // TODO Unless the job is out of date, encode the source at each bit rate, store all segments and
-        // STUB: // playlists, and only then update the song's row with compare-and-set. Mark a missing or bad source as
-        // STUB: // FAILED. What if a newer revision was uploaded or published meanwhile?
+        // STUB: // TODO Unless the job is out of date, encode the source at each bit rate, store all segments and playlists,
+        // STUB: // and only then update the song's row with compare-and-set. A missing or bad source makes the song FAILED
+        // STUB: // only if this revision is the latest and not ready. What if a newer one was uploaded or published meanwhile?
         // STUB: throw new UnsupportedOperationException("Publisher.handle");
         Row<SongRow> row = catalog.get(Tables.SONGS, job.songId());
         if (row == null || row.value().readyRevision() >= job.revision()) {

@@ -103,8 +103,8 @@ final class TrackPlayer implements Player {
             throw new IllegalArgumentException("a position of " + positionMs + " ms");
         }
         // BEGIN SOLUTION
-        // STUB: // TODO Cancel the fetch in flight, flush the buffer, reset the failures and any wait, and fetch the
-        // STUB: // segment that contains the position.
+        // STUB: // TODO Cancel the fetch in flight, flush the buffer, and reset the failures and any wait. Fetch the
+        // STUB: // segment that contains the position, unless there is none or you have called ctx.fail.
         // STUB: throw new UnsupportedOperationException("TrackPlayer.onSeek");
         if (hasFailed) {
             return;
@@ -145,7 +145,7 @@ final class TrackPlayer implements Player {
     public void onTimer(int tag) {
         // BEGIN SOLUTION
         // STUB: // TODO Ignore a timer that is out of date. Otherwise act on it: fetch after a wait, or ask abr.abandon
-        // STUB: // about the fetch in flight.
+        // STUB: // about the fetch in flight. Never abandon the replacement of an abandoned fetch.
         // STUB: throw new UnsupportedOperationException("TrackPlayer.onTimer");
         if (tag == wakeTag) {
             isWaiting = false;

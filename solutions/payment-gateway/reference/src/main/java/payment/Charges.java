@@ -67,13 +67,13 @@ final class Charges {
     /**
      * Charges an order, unless another request is working on it.
      *
-     * @param isMine true if the calling request has just stored the order, so that it need not wait until it is due
+     * @param isMine true if the caller has just stored the order; a tick may still have claimed it since then
      */
     void drive(String orderId, boolean isMine) {
         // BEGIN SOLUTION
-        // STUB: // TODO Step B: if the order is due or isMine, claim it in a transaction: make it EXECUTING, and due
-        // STUB: // again when its lease ends. Then call ports.psp().create, and pass the response to finish. Step D:
-        // STUB: // add backoff, the limit on attempts, and the call of find before a late retry.
+        // STUB: // TODO Step B: lock the order. Return unless it is NOT_STARTED and isMine, or NOT_STARTED or EXECUTING
+        // STUB: // and due. Commit it as EXECUTING, due when its lease ends. Then call ports.psp().create, and pass the
+        // STUB: // response to finish. Step D: add backoff, the limit on attempts, and find before a late retry.
         // STUB: throw new UnsupportedOperationException("Charges.drive");
         Order claimed = claim(orderId, isMine);
         if (claimed == null) {
@@ -183,8 +183,8 @@ final class Charges {
     /** Records a payment's status from a response or event of the provider. An unknown order is ignored. */
     void finish(String orderId, PspPayment payment) {
         // BEGIN SOLUTION
-        // STUB: // TODO Lock the order and, unless it is final, store the status that the payment implies. For a
-        // STUB: // SUCCESS, add the sale's journal entry to Tables.OUTBOX in the same transaction.
+        // STUB: // TODO Lock the order and, unless it is final, store the status that the payment implies, but never PENDING
+        // STUB: // after NEEDS_REVIEW. In that transaction, delete its DUE row, and add the entry of a SUCCESS to OUTBOX.
         // STUB: throw new UnsupportedOperationException("Charges.finish");
         try (Tx tx = ports.payments().begin()) {
             Row<Order> row = tx.lock(Tables.ORDERS, orderId);

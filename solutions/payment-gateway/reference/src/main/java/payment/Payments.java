@@ -64,9 +64,9 @@ final class Payments implements PaymentService {
             return new PayReply.Rejected(PayReply.Code.INVALID);
         }
         // BEGIN SOLUTION
-        // STUB: // TODO Store the checkout, its orders and their Tables.DUE rows in one transaction. Call charges.drive
-        // STUB: // for each order, and reply with the orders as they are then stored. If the checkout id exists
-        // STUB: // already, compare the two requests.
+        // STUB: // TODO In one transaction, store the checkout, its orders and their Tables.DUE rows, due in
+        // STUB: // leaseMillis. If the checkout exists, compare the two requests instead; reject an order of another
+        // STUB: // checkout. Call charges.drive for each order, and reply with the orders as they are then stored.
         // STUB: throw new UnsupportedOperationException("Payments.pay");
         Stored stored = store(request, amounts);
         if (stored == Stored.ORDER_EXISTS) {

@@ -45,8 +45,8 @@ final class Payouts {
             return PayoutStatus.REJECTED;
         }
         // BEGIN SOLUTION
-        // STUB: // TODO Debit the wallet and store the payout in one transaction. Then call ports.psp().transfer, and
-        // STUB: // settle the payout. Return the money to the wallet only if the bank has rejected the transfer.
+        // STUB: // TODO If the id is new and the wallet has enough, debit it and store the payout, its journal entry and
+        // STUB: // its PAYOUTS_DUE row in one transaction. Then transfer and settle it as PaymentService.payout describes.
         // STUB: throw new UnsupportedOperationException("Payouts.payout");
         long now = ports.time().now();
         Payout payout =

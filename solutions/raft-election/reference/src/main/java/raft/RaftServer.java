@@ -48,9 +48,9 @@ public final class RaftServer implements RaftNode {
         switch (message) {
             // BEGIN SOLUTION
             // STUB: case RequestVote request -> {} // TODO Step 2: Decide on the vote, save it, and send the reply.
-            // STUB: case RequestVoteReply reply -> {} // TODO Step 3: Record a granted vote, and lead with a majority.
+            // STUB: case RequestVoteReply reply -> {} // TODO Step 3: As a candidate, record this term's votes; a majority wins.
             // STUB: case AppendEntries heartbeat -> {} // TODO Step 4: Follow the sender unless its term is old. Reply.
-            // STUB: case AppendEntriesReply reply -> {} // TODO Step 5: Adopt a higher term, here and in all cases above.
+            // STUB: case AppendEntriesReply reply -> {} // TODO Step 5: Adopt a higher term first, here and in the cases above.
             case RequestVote request -> answerVoteRequest(from, request);
             case RequestVoteReply reply -> countVote(from, reply);
             case AppendEntries heartbeat -> answerHeartbeat(from, heartbeat);
@@ -65,8 +65,8 @@ public final class RaftServer implements RaftNode {
     public void timer(String name) {
         switch (name) {
             // BEGIN SOLUTION
-            // STUB: case ELECTION -> {} // TODO Step 1: The election timer fired. Start a campaign in the next term.
-            // STUB: case HEARTBEAT -> {} // TODO Step 4: Send AppendEntries to all other servers, and arm this timer again.
+            // STUB: case ELECTION -> {} // TODO Step 1: Unless you are the leader, start a campaign in the next term.
+            // STUB: case HEARTBEAT -> {} // TODO Step 4: If you still lead, send AppendEntries to the others and rearm.
             case ELECTION -> campaign();
             case HEARTBEAT -> sendHeartbeats();
             // END SOLUTION

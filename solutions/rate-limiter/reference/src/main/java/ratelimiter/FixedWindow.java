@@ -25,8 +25,8 @@ final class FixedWindow implements Limiter {
         Ranges.amount(permits);
         Ranges.time(nowMs);
         // BEGIN SOLUTION
-        // STUB: // TODO Find the window that contains this time, and start a new count if it is a new window. Allow the
-        // STUB: // request if its permits still fit into the limit.
+        // STUB: // TODO Find the window that contains the largest time seen, and start a new count if it is a new
+        // STUB: // window. Allow the request if its permits still fit into the limit.
         // STUB: throw new UnsupportedOperationException("FixedWindow.tryAcquire");
         long now = Math.max(last, nowMs);
         last = now;

@@ -31,8 +31,8 @@ final class LimiterPerKey implements KeyedLimiter {
         Ranges.amount(permits);
         Ranges.time(nowMs);
         // BEGIN SOLUTION
-        // STUB: // TODO Forget the keys that have been idle for too long, then ask this key's limiter, which you get
-        // STUB: // from the factory if the key is new. How can you find the idle keys without visiting all keys?
+        // STUB: // TODO Forget the keys with no admitted request for the idle time, without visiting all keys. Then ask
+        // STUB: // this key's limiter with the largest time seen. Get it from the factory if the key is new.
         // STUB: throw new UnsupportedOperationException("LimiterPerKey.tryAcquire");
         last = Math.max(last, nowMs);
         Iterator<Kept> oldest = kept.values().iterator();

@@ -32,7 +32,7 @@ final class RefreshedRules implements RuleCache {
     public void run() {
         // BEGIN SOLUTION
         // STUB: // TODO Loop forever: load the rules, keep the list if all its rules are valid, and sleep for the
-        // STUB: // refresh interval. Keep the old list if load() throws OutcomeUnknown, which is a PortException.
+        // STUB: // refresh interval. Keep the old list if load() throws a PortException.
         // STUB: throw new UnsupportedOperationException("RefreshedRules.run");
         while (true) {
             try {

@@ -29,8 +29,8 @@ final class SlidingLog implements Limiter {
         Ranges.amount(permits);
         Ranges.time(nowMs);
         // BEGIN SOLUTION
-        // STUB: // TODO Remove the entries that have left the window. If the permits fit, log the request and allow it.
-        // STUB: // Otherwise reject it with the time until enough entries have left.
+        // STUB: // TODO Remove the entries that have left the window by the largest time seen. If the permits fit, log and
+        // STUB: // allow the request. Otherwise reject it with the time until enough have left, or with Rejected.NEVER.
         // STUB: throw new UnsupportedOperationException("SlidingLog.tryAcquire");
         long now = Math.max(last, nowMs);
         last = now;

@@ -30,9 +30,9 @@ final class TokenBucket implements Limiter {
         Ranges.amount(permits);
         Ranges.time(nowMs);
         // BEGIN SOLUTION
-        // STUB: // TODO Refill the bucket for the time since the last call, then take the permits or reject the
-        // STUB: // request. Add fields for the level and for the largest time seen. How do you keep a third of a token
-        // STUB: // without rounding?
+        // STUB: // TODO Refill the bucket for any time beyond the largest time seen, then take the permits or reject
+        // STUB: // the request. Add fields for the level and for the largest time seen. How do you keep a third of a
+        // STUB: // token without rounding?
         // STUB: throw new UnsupportedOperationException("TokenBucket.tryAcquire");
         long now = Math.max(last, nowMs);
         level = Math.min(capacity * period, level + tokens * (now - last));
