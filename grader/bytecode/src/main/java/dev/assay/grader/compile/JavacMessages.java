@@ -8,10 +8,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.tools.JavaFileObject;
 
 /**
@@ -24,7 +26,8 @@ final class JavacMessages {
     private static final Pattern NO_PACKAGE = Pattern.compile("package (\\S+) does not exist");
     private static final List<String> LIKELY_PACKAGES = List.of(
             "java.util", "java.util.function", "java.util.stream", "java.time", "java.math", "java.io",
-            "java.nio.charset", "java.util.concurrent", "java.util.concurrent.atomic", "dev.assay.kit");
+            "java.nio.charset", "java.util.concurrent", "java.util.concurrent.atomic", "dev.assay.kit",
+            "dev.assay.kit.port");
     /** Errors that come from a brace which is not where it should be, as a rule. */
     private static final Set<String> OF_BRACES = Set.of(
             "compiler.err.premature.eof", "compiler.err.expected4", "compiler.err.illegal.start.of.expr",
@@ -111,19 +114,26 @@ final class JavacMessages {
     private String hint(Diagnostic error, Predicate<String> isClass) {
         Matcher noPackage = NO_PACKAGE.matcher(error.message());
         if (noPackage.find()) {
-            return aboutPackage(noPackage.group(1));
+            // Without an import, the compiler takes the Map of Map.Entry for a package.
+            return missingImport(noPackage.group(1), isClass).orElseGet(() -> aboutPackage(noPackage.group(1)));
         }
         Matcher unknown = UNKNOWN.matcher(error.message());
         if (!error.message().startsWith("cannot find symbol") || !unknown.find()) {
             return "";
         }
-        for (String one : LIKELY_PACKAGES) {
-            if (Character.isUpperCase(unknown.group(1).charAt(0))
-                    && isClass.test(one + "." + unknown.group(1))) {
-                return "is `import %s.%s;` missing?".formatted(one, unknown.group(1));
-            }
+        return missingImport(unknown.group(1), isClass).orElseGet(() -> Misspelt.in(unknown.group(1)));
+    }
+
+    /** Looks in the lab's contract first, because its types may have the same names as the JDK's or the kit's. */
+    private Optional<String> missingImport(String name, Predicate<String> isClass) {
+        if (!Character.isUpperCase(name.charAt(0))) {
+            return Optional.empty();
         }
-        return Misspelt.in(unknown.group(1));
+        String contract = order.solution().substring(0, Math.max(0, order.solution().lastIndexOf('.')));
+        return Stream.concat(Stream.of(contract), LIKELY_PACKAGES.stream())
+                .filter(one -> !one.isEmpty() && isClass.test(one + "." + name))
+                .findFirst()
+                .map(one -> "is `import %s.%s;` missing?".formatted(one, name));
     }
 
     private String aboutPackage(String name) {

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.intake.Diagnostic;
+import dev.assay.kit.port.OutcomeUnknown;
+import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -83,6 +85,8 @@ class SlipsTest {
             (entry.isEmpty()) | (entry.isEmpty() | 15 | ')' expected
             add(entry); | add(entry)); | 18 | ';' expected
             import java.util.List; | // | 7 | is `import java.util.List;` missing?
+            int term; | int term; TinySolution a; | 8 | is `import dev.assay.labs.tiny.TinySolution;` missing?
+            int term; | int term; Map.Entry<Long, Long> a; | 8 | is `import java.util.Map;` missing?
             package tiny; | // | 1 | start it with `package tiny;`
             package tiny; | pakage tiny; | 3 | line 1: `pakage`: did you mean `package`?
             public int | pubic int | 10 | did you mean `public`?
@@ -100,6 +104,16 @@ class SlipsTest {
         Diagnostic error = first(Map.of(FILE, source));
         assertTrue(error.message().contains(expected), error.toString());
         assertEquals(line, error.line(), error.toString());
+    }
+
+    @Test
+    void the_import_of_a_port_type_is_suggested() throws URISyntaxException {
+        Path kit = Path.of(OutcomeUnknown.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        Compiler.Contract withKit = new Compiler.Contract(
+                List.of(contract.classPath().getFirst(), kit), "tiny", "tiny.Solution", "dev.assay.labs.tiny.TinySolution");
+        Compiled result = compiler.compile(TinyLab.withMembers("OutcomeUnknown timeout;"), withKit);
+        String message = assertInstanceOf(Compiled.Diagnostics.class, result).diagnostics().getFirst().message();
+        assertTrue(message.endsWith("is `import dev.assay.kit.port.OutcomeUnknown;` missing?"), message);
     }
 
     @Test
