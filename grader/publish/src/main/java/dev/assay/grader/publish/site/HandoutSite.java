@@ -30,10 +30,10 @@ import java.util.stream.Stream;
  */
 public record HandoutSite(Bundle files, List<String> problems, List<String> warnings, List<String> withoutHandout) {
     /** Guides beside the labs' handouts, in the order in which the site names them. */
-    private static final List<String> GUIDES = List.of("docs/how-to/reading-a-failure.md", "docs/reference/what-you-may-use.md");
+    static final List<String> GUIDES = List.of("docs/how-to/reading-a-failure.md", "docs/reference/what-you-may-use.md");
 
     /** Guides to what only labs with a contract offer. */
-    private static final List<String> CONTRACT_GUIDES =
+    static final List<String> CONTRACT_GUIDES =
             List.of("docs/how-to/writing-tests.md", "docs/how-to/explore.md", "docs/how-to/run.md");
 
     /** A page with a handout: that of a lab, or of one of a course's assignments. */

@@ -38,7 +38,7 @@ final class MarkdownDocument {
             .build();
     private static final HtmlRenderer RENDERER =
             HtmlRenderer.builder().extensions(EXTENSIONS).escapeHtml(true).sanitizeUrls(true)
-                    .nodeRendererFactory(StepFold.Renderer::new).build();
+                    .nodeRendererFactory(StepCard.Renderer::new).build();
     private static final Pattern COMMENT = Pattern.compile("<!--.*?-->", Pattern.DOTALL);
 
     private static final Pattern LONG_NAME = Pattern.compile("\\S{24}");
@@ -116,7 +116,7 @@ final class MarkdownDocument {
      * @param problems gets what cannot be published, with file and line
      */
     Page page(String kind, SiteMap map, List<String> problems) {
-        StepFold.applyTo(document);
+        StepCard.applyTo(document);
         document.accept(new Editor(map, problems));
         Element body = rendered().tagName("div");
         Element title = body.selectFirst("h1");
@@ -125,6 +125,9 @@ final class MarkdownDocument {
             return new Page(file(), kind, path, body);
         }
         title.remove();
+        StepCard.foldRelatedTypes(body);
+        StepCard.linkTypes(body);
+        body.select("pre > code.language-java").forEach(JavaHighlighter::applyTo);
         for (Element table : body.select("table")) {
             table.wrap("<div class=\"wide\"></div>");
             table.select("td").forEach(MarkdownDocument::letBreak);

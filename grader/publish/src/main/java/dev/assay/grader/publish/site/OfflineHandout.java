@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jsoup.nodes.Element;
 
-/** A handout as one HTML file with its pictures and its contract's Javadoc. It has no script and loads nothing. */
+/** A handout as one HTML file with its pictures, guides and Javadoc. It has no script and loads nothing. */
 public final class OfflineHandout {
     private OfflineHandout() {}
 
@@ -42,9 +42,10 @@ public final class OfflineHandout {
 
         Bundle pictures = new Bundle();
         handout.images().forEach(pictures::add);
+        GuideAppendix guides = GuideAppendix.read(tree, lab.id());
         SiteMap map = new SiteMap(
                 tree,
-                List.of(),
+                guides.guides(),
                 path -> sources.types().stream()
                         .filter(type -> type.file().endsWith(path))
                         .findFirst()
@@ -54,6 +55,7 @@ public final class OfflineHandout {
         Page page = MarkdownDocument.of("handouts/%s.md".formatted(lab.id()), handout.markdown())
                 .withTitle(lab.title())
                 .page("Lab", map, new ArrayList<>());
+        guides.appendTo(page.body(), map);
         // Browsers refuse to follow a link to a data URL.
         page.body().select("figure > a").unwrap();
         for (Element picture : page.body().select("img")) {
@@ -61,6 +63,8 @@ public final class OfflineHandout {
             picture.attr("src", dataUrl(path, pictures.items().get(path).bytes()));
         }
         appendix.appendTo(page.body());
+        // Canvas and Moodle show the file in a frame, in which many sites refuse to open.
+        page.body().select("a[href^=http]").attr("target", "_blank");
         // What may scroll sideways must be reachable with the keyboard.
         page.body().select("pre, .wide").attr("tabindex", "0");
         return new Layout(Optional.empty()).offline(page);

@@ -63,7 +63,7 @@ class OfflineHandoutTest {
     }
 
     @Test
-    void onlyTheGeneratedItemsOfAStepAreFolded() throws IOException {
+    void onlyTheGeneratedItemsOfAStepAreInItsCard() throws IOException {
         Document page = page("""
                 # Clocks
                 <!-- step: A, Clock -->
@@ -79,10 +79,72 @@ class OfflineHandoutTest {
                 """);
         assertEquals(
                 List.of("Tests P1 Points"),
-                page.select("details.step:not([open]) > ul").eachText());
+                page.select("div.step > ul").eachText());
         assertEquals(
                 List.of("A rule", "Another rule"),
                 page.select(".text > div > ul").eachText());
+    }
+
+    @Test
+    void aCardFoldsOnlyItsRelatedTypesAndTheTextLinksToThem() throws IOException {
+        write("labs/clocks/src/main/java/Clock.java", "public interface Clock {}");
+        Document page = page("""
+                <!-- step: A, Clock -->
+                - **Methods:** `Clock.tick`
+                - **Related types:** [`Clock`](../labs/clocks/src/main/java/Clock.java)
+                - **Points:** 5
+
+                Call `Clock.now()`, not `Clocks`.
+                """);
+        assertEquals(
+                "Methods: Clock.tick Points: 5", page.select("div.step > ul").text());
+        assertEquals("Related types Clock", page.select(".step > details").text());
+        assertEquals(
+                List.of("Clock", "Clock.now()"),
+                page.select("a[href=#_Clock] > code").eachText());
+    }
+
+    @Test
+    void linkedGuidesAreInside() throws IOException {
+        write("docs/how-to/run.md", "# Running\n");
+        write("docs/how-to/explore.md", """
+                # Exploring
+                See [below](#moves) and [Running](run.md).
+                ## Moves
+                | Lab | Scenario |
+                |---|---|
+                | `clocks` | drift |
+                | `unreleased` | other |
+                """);
+        Document page = page("## Moves\n[a](../docs/how-to/explore.md) [b](../docs/how-to/explore.md#moves)");
+        assertEquals(
+                List.of("moves", "guide:explore", "guide:explore:moves"),
+                page.select("[id]").eachAttr("id"));
+        assertEquals(
+                List.of("#guide:explore", "#guide:explore:moves", "#guide:explore:moves"),
+                page.select(".text a").eachAttr("href"));
+        assertEquals(
+                "Moves a b Guide: Exploring See below and Running (docs/how-to/run.md). Moves Lab Scenario clocks drift",
+                page.select(".text").text());
+    }
+
+    @Test
+    void onlyOutsideLinksLeaveTheFrame() throws IOException {
+        Document page = page("## Top\n[in](#top) [out](https://example.org)");
+        assertEquals(List.of("out"), page.select("a[target=_blank]").eachText());
+    }
+
+    @Test
+    void javaIsHighlightedAndStaysText() throws IOException {
+        String code = "var record = new A<b>('\"', \"\\\"//<i>\", int2);\n\n    return 1_0; // it's <b> if\n";
+        Document page = page("```java given A a\n" + code + "```\n```\nnew\n```");
+        assertEquals(code, page.expectFirst("pre").wholeText());
+        assertEquals(List.of("var", "new", "return"), page.select(".keyword").eachText());
+        assertEquals(
+                List.of("'\"'", "\"\\\"//<i>\"", "1_0"), page.select(".literal").eachText());
+        assertEquals(List.of("// it's <b> if"), page.select(".comment").eachText());
+        String literal = '"' + "a\\n".repeat(20_000) + '"';
+        assertEquals(literal, page("```java\n" + literal).select(".literal").text());
     }
 
     @Test
