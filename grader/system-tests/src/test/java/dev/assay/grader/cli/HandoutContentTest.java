@@ -78,6 +78,30 @@ class HandoutContentTest {
 
     @ParameterizedTest
     @MethodSource(LABS)
+    void eachStepOpensWithItsTask(String lab) throws IOException {
+        Matcher step = Pattern.compile("(?m)^## Step (\\w+).*\n((?:.+\n)*)").matcher(handout(lab));
+        while (step.find()) {
+            String task = step.group(2);
+            assertTrue(task.startsWith("<!-- step: " + step.group(1)), "start with the list: " + step.group());
+            if (task.lines().findFirst().orElseThrow().matches(".* (Store|Tx)\\b.*")) {
+                assertTrue(task.contains("/Statements.java"), "also name the supertype Statements: " + task);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource(LABS)
+    void aLabWithAPlaygroundSaysWhenToExplore(String lab) throws IOException {
+        List<Path> plays = files(ROOT.resolve("labs/" + lab + "/src/test"), "Plays\\.java");
+        assertEquals(!plays.isEmpty(), handout(lab).contains("(../docs/how-to/explore.md)"));
+        Matcher scenario = Pattern.compile("--scenario ([\\w-]+)").matcher(handout(lab));
+        while (scenario.find()) {
+            assertTrue(Files.readString(plays.getFirst()).contains('"' + scenario.group(1) + '"'), scenario.group());
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource(LABS)
     void picturesAreShownAndMatchTheirSources(String lab) throws IOException {
         Path figures = ROOT.resolve("handouts/figures");
         List<Path> sources = files(figures.resolve(lab), ".*\\.dot");
