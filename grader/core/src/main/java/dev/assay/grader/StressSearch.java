@@ -108,7 +108,10 @@ public record StressSearch(long seed, int runs, int atOnce) {
                     .toList();
             runsDone = next.get().run();
             if (isFirstBug && !tests.isEmpty() && runsDone < runs) {
-                result.outcomes().stream().filter(order::isBug).min(Comparator.comparingInt(order::stepToFix)).ifPresent(meanwhile);
+                result.outcomes().stream()
+                        .filter(order::isBug)
+                        .min(Comparator.comparingInt(order::stepToFix))
+                        .ifPresent(meanwhile);
             }
         }
         return found;

@@ -22,7 +22,8 @@ final class CallerLines {
         List<Caller> known = previous.getOrDefault(request, List.of()).reversed();
         List<Caller> outermostFirst = callers.reversed();
         int shared = 0;
-        while (shared < Math.min(known.size(), callers.size()) && known.get(shared).equals(outermostFirst.get(shared))) {
+        while (shared < Math.min(known.size(), callers.size())
+                && known.get(shared).equals(outermostFirst.get(shared))) {
             shared++;
         }
         if (shared == callers.size()) {

@@ -32,14 +32,17 @@ public record FinalState(List<Recording.Field> rows, int omitted) {
             }
         }
         Subjects subjects = Subjects.of(violation);
-        List<Recording.Field> declared = all.stream().filter(row -> violation.subject().occursIn(row.name())).toList();
-        List<Recording.Field> kept = (declared.isEmpty() ? all : declared).stream()
-                .sorted(Comparator.comparing((Recording.Field row) ->
-                                !subjects.occurIn(row.name()) && !subjects.occurIn(row.value()))
-                        .thenComparing(row -> !recording.rowsAskedFor().contains(row.name())))
-                .limit(maxRows)
-                .sorted(Comparator.comparing(Recording.Field::name))
+        List<Recording.Field> declared = all.stream()
+                .filter(row -> violation.subject().occursIn(row.name()))
                 .toList();
+        List<Recording.Field> kept = (declared.isEmpty() ? all : declared)
+                .stream()
+                        .sorted(Comparator.comparing((Recording.Field row) ->
+                                        !subjects.occurIn(row.name()) && !subjects.occurIn(row.value()))
+                                .thenComparing(row -> !recording.rowsAskedFor().contains(row.name())))
+                        .limit(maxRows)
+                        .sorted(Comparator.comparing(Recording.Field::name))
+                        .toList();
         return new FinalState(kept, all.size() - kept.size());
     }
 }

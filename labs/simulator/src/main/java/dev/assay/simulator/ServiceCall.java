@@ -24,7 +24,8 @@ record ServiceCall(int request, List<Recording.Event> statements) {
                 transactions.put(request, new ServiceCall(request, new ArrayList<>()));
                 calls.add(transactions.get(request));
             } else if (recording.isOutside(event.node()) && recording.before(event) >= 0) {
-                if (recording.messages.get(event.message()).type().startsWith("tx ") && transactions.containsKey(request)) {
+                if (recording.messages.get(event.message()).type().startsWith("tx ")
+                        && transactions.containsKey(request)) {
                     transactions.get(request).statements.add(event);
                 } else {
                     calls.add(new ServiceCall(request, List.of(event)));

@@ -72,7 +72,10 @@ public final class SubjectHistory {
 
     /** The student's methods that were running when the wrong value was written; empty if that write is not known. */
     public List<String> writers() {
-        return wrongWrite.stream().flatMap(call -> callers(call).stream()).map(Caller::method).toList();
+        return wrongWrite.stream()
+                .flatMap(call -> callers(call).stream())
+                .map(Caller::method)
+                .toList();
     }
 
     private boolean isAbout(Event statement) {
@@ -87,7 +90,8 @@ public final class SubjectHistory {
 
     private String operation(Event statement) {
         Recording.Message call = recording.messages.get(statement.message());
-        return call.type() + call.shown().stream().map(field -> " " + field.value()).collect(Collectors.joining());
+        return call.type()
+                + call.shown().stream().map(field -> " " + field.value()).collect(Collectors.joining());
     }
 
     /** If several calls have set a field of the subject to this value, choosing one would be a guess. */
@@ -96,7 +100,8 @@ public final class SubjectHistory {
         Pattern stored = Pattern.compile("^%1$s \\(was |=%1$s[,)]".formatted(Pattern.quote(value)));
         List<ServiceCall> writes = calls.values().stream()
                 .filter(call -> call.last().written.stream()
-                        .anyMatch(field -> subject.occursIn(field.name()) && stored.matcher(field.value()).find()))
+                        .anyMatch(field -> subject.occursIn(field.name())
+                                && stored.matcher(field.value()).find()))
                 .toList();
         return writes.size() == 1 ? Optional.of(writes.getFirst()) : Optional.empty();
     }
@@ -106,11 +111,13 @@ public final class SubjectHistory {
         recording.eventOf(violation).ifPresent(this::addWithRequest);
         wrongWrite.ifPresent(call -> addWithRequest(call.last().id()));
         addWithRequest(calls.lastKey());
-        Set<Integer> requests = calls.values().stream().map(ServiceCall::request).collect(Collectors.toSet());
+        Set<Integer> requests =
+                calls.values().stream().map(ServiceCall::request).collect(Collectors.toSet());
         Stream<Event> faults = recording.events.reversed().stream()
                 .filter(event -> event.isUnanswered()
                         ? requests.contains(starts[event.id()])
-                        : event.id() > calls.firstKey() && (event.kind() == Recording.Kind.CRASH || event.kind() == Recording.Kind.FAULT))
+                        : event.id() > calls.firstKey()
+                                && (event.kind() == Recording.Kind.CRASH || event.kind() == Recording.Kind.FAULT))
                 .limit(MAX_FAULTS);
         // A request that polls shows only its latest round.
         Set<List<?>> seen = new HashSet<>();
@@ -156,7 +163,10 @@ public final class SubjectHistory {
     private boolean addIfItFits(Event event) {
         Set<Integer> before = Set.copyOf(picked);
         addWithRequest(event.id());
-        boolean fits = entries().entrySet().stream().mapToInt(one -> lines(one.getKey(), one.getValue())).sum() <= MAX_LINES;
+        boolean fits = entries().entrySet().stream()
+                        .mapToInt(one -> lines(one.getKey(), one.getValue()))
+                        .sum()
+                <= MAX_LINES;
         if (!fits) {
             picked.retainAll(before);
         }
@@ -166,8 +176,12 @@ public final class SubjectHistory {
     /** An estimate of the lines that a terminal needs. */
     private int lines(int id, Entry entry) {
         Event event = recording.events.get(id);
-        String changes = entry.changes().stream().map(one -> one.name() + "=" + one.value()).collect(Collectors.joining(" "));
-        return Stream.concat(Stream.of(event.message() < 0 ? event.what() + " " : operation(event), changes), entry.journal().stream())
+        String changes = entry.changes().stream()
+                .map(one -> one.name() + "=" + one.value())
+                .collect(Collectors.joining(" "));
+        return Stream.concat(
+                        Stream.of(event.message() < 0 ? event.what() + " " : operation(event), changes),
+                        entry.journal().stream())
                 .mapToInt(text -> Math.ceilDiv(text.length(), LINE_CHARS))
                 .sum();
     }
@@ -183,13 +197,20 @@ public final class SubjectHistory {
             if (call != null && wrongWrite.filter(call::equals).isPresent()) {
                 journal.add("WRONG VALUE: this wrote " + subject.wrongValue().orElseThrow());
             }
-            callers.next(starts[id], call != null ? callers(call) : sender(event).map(one -> one.callers).orElse(List.of()))
+            callers.next(
+                            starts[id],
+                            call != null
+                                    ? callers(call)
+                                    : sender(event).map(one -> one.callers).orElse(List.of()))
                     .ifPresent(journal::add);
             if (entries.isEmpty()) {
                 recording.settings.ifPresent(settings -> journal.add("settings: " + settings));
-                long omitted = calls.keySet().stream().filter(other -> !picked.contains(other)).count();
+                long omitted = calls.keySet().stream()
+                        .filter(other -> !picked.contains(other))
+                        .count();
                 if (omitted > 0) {
-                    journal.add(cut("not shown: %d of %d calls about %s".formatted(omitted, calls.size(), subject.ids().getFirst())));
+                    journal.add(cut("not shown: %d of %d calls about %s"
+                            .formatted(omitted, calls.size(), subject.ids().getFirst())));
                 }
             }
             entries.put(id, new Entry(journal, changes(event)));
@@ -209,13 +230,20 @@ public final class SubjectHistory {
     /** A request has its result, and a timeout the call that got no answer. */
     private List<String> journal(Event event) {
         if (event.isUnanswered()) {
-            return sender(event).stream().flatMap(this::linesOf).filter(line -> line.startsWith("calls #"))
-                    .map(line -> "for" + line.substring(line.indexOf(' ', "calls #".length()))).toList();
+            return sender(event).stream()
+                    .flatMap(this::linesOf)
+                    .filter(line -> line.startsWith("calls #"))
+                    .map(line -> "for" + line.substring(line.indexOf(' ', "calls #".length())))
+                    .toList();
         }
         Event end = ends.getOrDefault(event.id(), event);
-        Stream<String> result = end.equals(event) ? Stream.empty()
-                : linesOf(end).filter(line -> line.startsWith("ends: ") || line.startsWith("fails: ")).map(line -> "later " + line);
-        return Stream.concat(linesOf(event).filter(line -> end.equals(event) || !line.startsWith("calls #")), result).toList();
+        Stream<String> result = end.equals(event)
+                ? Stream.empty()
+                : linesOf(end)
+                        .filter(line -> line.startsWith("ends: ") || line.startsWith("fails: "))
+                        .map(line -> "later " + line);
+        return Stream.concat(linesOf(event).filter(line -> end.equals(event) || !line.startsWith("calls #")), result)
+                .toList();
     }
 
     private List<String> journal(ServiceCall call) {
@@ -227,15 +255,21 @@ public final class SubjectHistory {
             call.statements().subList(0, call.statements().size() - 1).reversed().stream()
                     .filter(this::isAbout)
                     .findFirst()
-                    .ifPresent(earlier -> journal.add(cut("after " + operation(earlier) + ", which " + String.join(" ", earlier.shown))));
+                    .ifPresent(earlier -> journal.add(
+                            cut("after " + operation(earlier) + ", which " + String.join(" ", earlier.shown))));
         }
-        linesOf(call.last()).filter(line -> !line.equals("answers OK, no value") || !call.writes()).forEach(journal::add);
+        linesOf(call.last())
+                .filter(line -> !line.equals("answers OK, no value") || !call.writes())
+                .forEach(journal::add);
         return journal;
     }
 
     /** A transaction's commit is usually in a utility, so its last statement that names the subject stands for it. */
     private List<Caller> callers(ServiceCall call) {
-        Event statement = call.statements().reversed().stream().filter(this::isNamedBy).findFirst().orElse(call.last());
+        Event statement = call.statements().reversed().stream()
+                .filter(this::isNamedBy)
+                .findFirst()
+                .orElse(call.last());
         return recording.events.get(recording.before(statement)).callers;
     }
 
@@ -247,10 +281,14 @@ public final class SubjectHistory {
                     .filter(field -> field.name().equals(row) || field.name().startsWith(row + "."))
                     .toList();
             if (changes.size() < MAX_CHANGES && fields.stream().anyMatch(subject::occursIn)) {
-                changes.add(new Field(fields.getFirst().name(), cut(event, fields.getFirst().value())
-                        + fields.stream().skip(1)
-                                .map(field -> " " + field.name().substring(row.length()) + "=" + cut(event, field.value()))
-                                .collect(Collectors.joining())));
+                changes.add(new Field(
+                        fields.getFirst().name(),
+                        cut(event, fields.getFirst().value())
+                                + fields.stream()
+                                        .skip(1)
+                                        .map(field -> " " + field.name().substring(row.length()) + "="
+                                                + cut(event, field.value()))
+                                        .collect(Collectors.joining())));
             }
         }
         return changes;

@@ -54,7 +54,8 @@ public record TraceNotes(Map<Integer, String> lines, Map<Integer, String> labels
         Set<List<String>> named = new HashSet<>();
         CallerLines callers = new CallerLines();
         for (Recording.Event event : trace.events()) {
-            if (event.callers.size() > 1 && named.add(event.callers.stream().map(Caller::method).toList())) {
+            if (event.callers.size() > 1
+                    && named.add(event.callers.stream().map(Caller::method).toList())) {
                 callers.next(starts[event.id()], event.callers)
                         .ifPresent(line -> lines.merge(event.id(), line, (note, _) -> line + "; " + note));
             }

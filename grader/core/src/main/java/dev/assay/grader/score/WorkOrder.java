@@ -50,12 +50,13 @@ public final class WorkOrder {
             return Optional.empty();
         }
         String part = outcome.observations().origin().part();
-        return stepOfWrongWrite(outcome).or(() -> guidance.steps().stream()
-                .filter(step -> step.has(test(outcome))
-                        || step.id().equals(part)
-                        || step.parts().contains(part))
-                .findFirst()
-                .map(step -> guidance.stepOfRule(outcome.rule(), step)))
+        return stepOfWrongWrite(outcome)
+                .or(() -> guidance.steps().stream()
+                        .filter(step -> step.has(test(outcome))
+                                || step.id().equals(part)
+                                || step.parts().contains(part))
+                        .findFirst()
+                        .map(step -> guidance.stepOfRule(outcome.rule(), step)))
                 .filter(step -> !step.has(test(outcome)) && !isUntouched(step));
     }
 
@@ -64,7 +65,8 @@ public final class WorkOrder {
      * does not use it, because standard feedback reveals nothing from a trace.
      */
     private Optional<Step> stepOfWrongWrite(Outcome outcome) {
-        List<String> writers = isStress(test(outcome)) ? outcome.observations().origin().writers() : List.of();
+        List<String> writers =
+                isStress(test(outcome)) ? outcome.observations().origin().writers() : List.of();
         return guidance.steps().reversed().stream()
                 .filter(step -> guidance.newMethods(step).stream().anyMatch(writers::contains))
                 .findFirst()
@@ -240,7 +242,10 @@ public final class WorkOrder {
     }
 
     private int stressTraceLength(Outcome outcome) {
-        return outcome.trace().filter(_ -> isStress(test(outcome))).map(run -> run.events().size()).orElse(0);
+        return outcome.trace()
+                .filter(_ -> isStress(test(outcome)))
+                .map(run -> run.events().size())
+                .orElse(0);
     }
 
     private static boolean hasFailed(Outcome outcome) {

@@ -25,10 +25,12 @@ public final class StressSummary {
 
     /** Such as {@code 1 of 17 stress tests failed, and 14 were stopped early.}; empty unless the card is of a search. */
     public static Optional<String> sentence(Scorecard card) {
-        long stopped = card.tests().stream().filter(test -> isStoppedEarly(card, test)).count();
+        long stopped =
+                card.tests().stream().filter(test -> isStoppedEarly(card, test)).count();
         String rest = stopped == 0 ? "" : ", and %d %s stopped early".formatted(stopped, stopped == 1 ? "was" : "were");
         return count(card.tests())
-                .map(_ -> "%d of %d stress tests failed%s.".formatted(failed(card.tests()), card.tests().size(), rest));
+                .map(_ -> "%d of %d stress tests failed%s."
+                        .formatted(failed(card.tests()), card.tests().size(), rest));
     }
 
     /** Whether the search of a test ended because of a bug in its own step or an earlier one. */

@@ -108,6 +108,6 @@ class StepsIT {
         expect(1, "stress tally work --runs 1", "Start with X1");
         String found = expect(1, "stress tally work", "Start with X2, in step 1 (Add).", "--test X2");
         assertTrue(found.indexOf("✗ X2") < found.indexOf("✗ X1"), found);
-        expect(1, "stress tally work --test X1", "0 of 1 passed");
+        expect(1, "stress tally work --test X1", "1 of 1 failed");
     }
 }

@@ -142,13 +142,17 @@ class TracedFailuresIT {
     @Test
     @DisplayName("stress prints a failure at once, and its replay tells the history of one order")
     void subject(@TempDir Path folder) throws Exception {
-        for (SourceFile file : Overlay.flawed(Checkout.root(), "payment-gateway", "CountsAfterwards").submission().files()) {
+        for (SourceFile file : Overlay.flawed(Checkout.root(), "payment-gateway", "CountsAfterwards")
+                .submission()
+                .files()) {
             JUnitProject.write(folder, Map.of("project/src/main/java/" + file.path(), file.text()));
         }
         Program assay = new Program(folder);
 
-        Program.Result stress = assay.run("stress", "payment-gateway", "project", "--test=X1", "--test=X12", "--runs=2");
-        String replay = assay.run("replay", "assay-out/traces/X12.json", "project").out();
+        Program.Result stress =
+                assay.run("stress", "payment-gateway", "project", "--test=X1", "--test=X12", "--runs=2");
+        String replay =
+                assay.run("replay", "assay-out/traces/X12.json", "project").out();
 
         assertTrue(stress.err().contains("X12 failed: create was called"), stress.err());
         assertTrue(stress.out().contains("1 of 2 stress tests failed."), stress.out());

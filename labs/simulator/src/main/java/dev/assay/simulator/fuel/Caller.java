@@ -22,7 +22,9 @@ public record Caller(String method, String line) {
                         .toList());
         return stack.stream()
                 .filter(frame -> !CallPath.isLambda(frame) || frame.equals(stack.getFirst()))
-                .map(frame -> new Caller(CallPath.isLambda(frame) ? "a lambda" : CallPath.method(frame), frame.getFileName() + ":" + frame.getLineNumber()))
+                .map(frame -> new Caller(
+                        CallPath.isLambda(frame) ? "a lambda" : CallPath.method(frame),
+                        frame.getFileName() + ":" + frame.getLineNumber()))
                 .distinct()
                 .toList();
     }

@@ -48,7 +48,10 @@ class SubjectHistoryTest {
     }
 
     private List<SubjectHistory.Entry> entries(Violation failure) {
-        return List.copyOf(SubjectHistory.of(trial.recording(), failure).orElseThrow().entries().values());
+        return List.copyOf(SubjectHistory.of(trial.recording(), failure)
+                .orElseThrow()
+                .entries()
+                .values());
     }
 
     @Test
@@ -60,7 +63,9 @@ class SubjectHistoryTest {
 
         assertEquals(2, entries.size(), "the request and its transaction");
         assertTrue(entries.getFirst().journal().contains("settings: Settings(maxAttempts=1)"), entries.toString());
-        assertEquals(List.of(new Recording.Field("orders/o1", "Order(status=NEW)")), entries.getLast().changes());
+        assertEquals(
+                List.of(new Recording.Field("orders/o1", "Order(status=NEW)")),
+                entries.getLast().changes());
     }
 
     @Test

@@ -156,7 +156,11 @@ public final class StressCommand extends LabCommand {
                                 limit,
                                 request -> examiner.examine(request, ExaminationProgress.NONE),
                                 passed -> line.show("%d of up to %d runs have passed".formatted(passed, runs)),
- bug -> line.announce("%s failed: %s\nSearching the earlier steps, whose code may be the cause.".formatted(bug.testId(), PrintableText.lines(bug.message(), MAX_MESSAGE_CHARS))));
+                                bug -> line.announce(
+                                        "%s failed: %s\nSearching the earlier steps, whose code may be the cause."
+                                                .formatted(
+                                                        bug.testId(),
+                                                        PrintableText.lines(bug.message(), MAX_MESSAGE_CHARS))));
                 line.clear();
                 return stop.isEmpty()
                         ? reportNothing(limit.allowed(runs), selected, named.path(), page)

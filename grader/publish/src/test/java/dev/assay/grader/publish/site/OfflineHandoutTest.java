@@ -77,9 +77,7 @@ class OfflineHandoutTest {
 
                 - Another rule
                 """);
-        assertEquals(
-                List.of("Tests P1 Points"),
-                page.select("div.step > ul").eachText());
+        assertEquals(List.of("Tests P1 Points"), page.select("div.step > ul").eachText());
         assertEquals(
                 List.of("A rule", "Another rule"),
                 page.select(".text > div > ul").eachText());

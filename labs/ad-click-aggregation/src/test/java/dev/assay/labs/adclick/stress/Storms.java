@@ -296,12 +296,13 @@ final class Storms {
             }
             Map<String, StoredRow> stored = Pipeline.stored(site);
             Stream.concat(expected.keySet().stream(), stored.keySet().stream())
-                    .forEach(id -> Require.about(id).matches(
-                            "stored",
-                            "The writer's run() did not store a row with its highest tier and that tier's count.",
-                            "The stored row " + id,
-                            expected.get(id),
-                            stored.get(id)));
+                    .forEach(id -> Require.about(id)
+                            .matches(
+                                    "stored",
+                                    "The writer's run() did not store a row with its highest tier and that tier's count.",
+                                    "The stored row " + id,
+                                    expected.get(id),
+                                    stored.get(id)));
         });
     }
 }

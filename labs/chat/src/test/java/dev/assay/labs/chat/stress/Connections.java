@@ -102,15 +102,16 @@ final class Connections {
                 may |= state.isOpen() && sinceMillis - state.seenTo() < offlineMillis;
             }
         }
-        Require.about(user).that(
-                "presence",
-                presence != null
-                        && (presence.online() ? may : !must)
-                        && from <= presence.lastSeen()
-                        && presence.lastSeen() <= to,
-                "presence did not reflect the user's open connections and latest heartbeat.",
-                "presence(" + user + ") answered " + presence + " at " + sinceMillis + " ms. The user is "
-                        + (must ? "online" : "offline") + " and was last seen between " + from + " and " + to
-                        + " ms; offlineMillis is " + offlineMillis + ".");
+        Require.about(user)
+                .that(
+                        "presence",
+                        presence != null
+                                && (presence.online() ? may : !must)
+                                && from <= presence.lastSeen()
+                                && presence.lastSeen() <= to,
+                        "presence did not reflect the user's open connections and latest heartbeat.",
+                        "presence(" + user + ") answered " + presence + " at " + sinceMillis + " ms. The user is "
+                                + (must ? "online" : "offline") + " and was last seen between " + from + " and " + to
+                                + " ms; offlineMillis is " + offlineMillis + ".");
     }
 }

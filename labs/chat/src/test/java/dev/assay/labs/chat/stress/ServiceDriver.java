@@ -282,13 +282,14 @@ final class ServiceDriver {
         Reply expected = change.modelled().apply(model);
         if (!fits(change, expected, reply)) {
             throw Violation.of(
-                    "reply",
-                    "A request got a different reply than the contract requires after the earlier requests.",
-                    change + " answered " + reply + "; it should be "
-                            + (expected instanceof Reply.Accepted accepted
-                                    ? "Accepted with seq " + accepted.seq()
-                                    : expected)
-                            + ".").about(change.conversation());
+                            "reply",
+                            "A request got a different reply than the contract requires after the earlier requests.",
+                            change + " answered " + reply + "; it should be "
+                                    + (expected instanceof Reply.Accepted accepted
+                                            ? "Accepted with seq " + accepted.seq()
+                                            : expected)
+                                    + ".")
+                    .about(change.conversation());
         }
         requireTime(change, reply, since);
     }
@@ -352,11 +353,12 @@ final class ServiceDriver {
             boolean isRight = first == null ? sinceMillis <= at && at <= now() : first == at;
             if (!isRight) {
                 throw Violation.of(
-                        "at",
-                        "The time in Accepted was not the time at which the request was first accepted.",
-                        change + " answered " + reply + ", but it was first accepted "
-                                + (first == null ? "between " + sinceMillis + " and " + now() : "at " + first)
-                                + " ms.").about(change.conversation());
+                                "at",
+                                "The time in Accepted was not the time at which the request was first accepted.",
+                                change + " answered " + reply + ", but it was first accepted "
+                                        + (first == null ? "between " + sinceMillis + " and " + now() : "at " + first)
+                                        + " ms.")
+                        .about(change.conversation());
             }
         }
     }
@@ -497,21 +499,25 @@ final class ServiceDriver {
                 .toList();
         Predicate<Message> isLater = message -> message.seq() > Math.max(after, covered);
         boolean isStranger = !model.participants(conversation).contains(user);
-        Require.about(conversation).that(
-                "page",
-                messages.stream().map(ServiceModel::timeless).toList().equals(wanted)
-                        && messages.size() <= messenger.config().pageSize()
-                        && covered >= Math.min(after, last)
-                        && covered <= Math.max(after, model.last(conversation))
-                        && (!isStranger || covered == after)
-                        && (more
-                                ? covered > after && visible.stream().anyMatch(isLater)
-                                : before.visible(user, conversation).stream().noneMatch(isLater)),
-                "sync returned a page with the wrong messages, coveredUpTo or 'more' flag.",
-                what + " answered seqs " + messages.stream().map(Message::seq).toList() + ", coveredUpTo " + covered
-                        + " and more = " + more + ". The user " + (isStranger ? "was never a member and " : "")
-                        + "may see " + visible.stream().map(Message::seq).toList() + ", and pageSize is "
-                        + messenger.config().pageSize() + ".");
+        Require.about(conversation)
+                .that(
+                        "page",
+                        messages.stream().map(ServiceModel::timeless).toList().equals(wanted)
+                                && messages.size() <= messenger.config().pageSize()
+                                && covered >= Math.min(after, last)
+                                && covered <= Math.max(after, model.last(conversation))
+                                && (!isStranger || covered == after)
+                                && (more
+                                        ? covered > after && visible.stream().anyMatch(isLater)
+                                        : before.visible(user, conversation).stream()
+                                                .noneMatch(isLater)),
+                        "sync returned a page with the wrong messages, coveredUpTo or 'more' flag.",
+                        what + " answered seqs "
+                                + messages.stream().map(Message::seq).toList() + ", coveredUpTo " + covered
+                                + " and more = " + more + ". The user " + (isStranger ? "was never a member and " : "")
+                                + "may see "
+                                + visible.stream().map(Message::seq).toList() + ", and pageSize is "
+                                + messenger.config().pageSize() + ".");
         long stays = 1
                 + visible.stream()
                         .filter(one -> one.kind() == Kind.JOINED && one.body().equals(user))
@@ -620,13 +626,14 @@ final class ServiceDriver {
         String what = "receipt" + Draws.inWords(Arrays.asList(conversation, seq));
         if (Names.isName(conversation) && seq >= 0) {
             Tick tick = ask(what, service -> service.receipt(conversation, seq), () -> {});
-            Require.about(conversation).matches(
-                    "tick",
-                    "receipt() did not match the positions of the other users who may see the message, or"
-                            + " was not NONE for a message that does not exist.",
-                    "The result of " + what,
-                    model.tick(conversation, seq),
-                    tick);
+            Require.about(conversation)
+                    .matches(
+                            "tick",
+                            "receipt() did not match the positions of the other users who may see the message, or"
+                                    + " was not NONE for a message that does not exist.",
+                            "The result of " + what,
+                            model.tick(conversation, seq),
+                            tick);
         } else {
             requireRefused("receipt", what, service -> service.receipt(conversation, seq));
         }
@@ -717,10 +724,10 @@ final class ServiceDriver {
                         && model.audience(message).contains(arrival.link().user());
                 if (!isRight) {
                     throw Violation.of(
-                            "I6",
-                            "A message was pushed that is not stored, or to a user who may not see it.",
-                            arrival.frame() + " was pushed to " + arrival.link()
-                                    + ". It is not stored, or this user may" + " not see it.")
+                                    "I6",
+                                    "A message was pushed that is not stored, or to a user who may not see it.",
+                                    arrival.frame() + " was pushed to " + arrival.link()
+                                            + ". It is not stored, or this user may" + " not see it.")
                             .about(message.conversation(), arrival.link().name());
                 }
             }

@@ -325,19 +325,21 @@ final class ServiceDriver {
         UploadRow before = verdicts.value(Schema.UPLOADS, id);
         boolean opens = verdicts.mayWrite(who, ns) && (before == null || verdicts.isOpen(id, ns));
         boolean answer = ask(what, service -> service.openUpload(who, ns, id));
-        Require.about(id).matches(
-                "commit",
-                "openUpload() did not return whether the caller may write and the upload is open for that namespace.",
-                what + ", whose row was " + before + ",",
-                opens,
-                answer);
+        Require.about(id)
+                .matches(
+                        "commit",
+                        "openUpload() did not return whether the caller may write and the upload is open for that namespace.",
+                        what + ", whose row was " + before + ",",
+                        opens,
+                        answer);
         if (before != null || !opens) {
-            Require.about(id).matches(
-                    "commit",
-                    "openUpload() changed an upload's row although it was refused or repeated.",
-                    "The row after " + what,
-                    before,
-                    verdicts.value(Schema.UPLOADS, id));
+            Require.about(id)
+                    .matches(
+                            "commit",
+                            "openUpload() changed an upload's row although it was refused or repeated.",
+                            "The row after " + what,
+                            before,
+                            verdicts.value(Schema.UPLOADS, id));
         }
     }
 

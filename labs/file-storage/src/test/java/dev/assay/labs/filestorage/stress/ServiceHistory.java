@@ -218,13 +218,14 @@ final class ServiceHistory {
         boolean answer = driver.ask("openUpload " + id, service -> service.openUpload(who, ns, id));
         driver.calm();
         UploadRow row = driver.verdicts.value(Schema.UPLOADS, id);
-        Require.about(id).that(
-                "commit",
-                answer == driver.verdicts.isOpen(id, ns)
-                        && (isTaken[0] ? rivals.equals(row) : answer && row.createdAtMs() >= began),
-                "openUpload() must create the row with the current time unless it exists, and return whether it is open.",
-                "openUpload() for " + ns + " at " + began + " ms returned " + answer + " and left " + row
-                        + (isTaken[0] ? ", after another request had inserted " + rivals + "." : "."));
+        Require.about(id)
+                .that(
+                        "commit",
+                        answer == driver.verdicts.isOpen(id, ns)
+                                && (isTaken[0] ? rivals.equals(row) : answer && row.createdAtMs() >= began),
+                        "openUpload() must create the row with the current time unless it exists, and return whether it is open.",
+                        "openUpload() for " + ns + " at " + began + " ms returned " + answer + " and left " + row
+                                + (isTaken[0] ? ", after another request had inserted " + rivals + "." : "."));
     }
 
     private void commit(Caller who, CommitRequest request) {

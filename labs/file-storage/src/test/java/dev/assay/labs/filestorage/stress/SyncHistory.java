@@ -291,12 +291,13 @@ final class SyncHistory implements Faults {
         Map<String, String> remote = cloud.tree();
         for (String path : paths) {
             boolean mayWait = isQuotaFull && pathsOf(device).contains(path) && local.containsKey(path);
-            Require.about(path).that(
-                    "J3",
-                    mayWait || Objects.equals(local.get(path), remote.get(path)),
-                    "After three syncs without faults, a change that the quota allows was still not synchronised.",
-                    "After three syncs without faults, \"" + path + "\" on " + NAMES.get(device)
-                            + " still differs from the service's version.");
+            Require.about(path)
+                    .that(
+                            "J3",
+                            mayWait || Objects.equals(local.get(path), remote.get(path)),
+                            "After three syncs without faults, a change that the quota allows was still not synchronised.",
+                            "After three syncs without faults, \"" + path + "\" on " + NAMES.get(device)
+                                    + " still differs from the service's version.");
         }
     }
 

@@ -174,13 +174,14 @@ final class SyncStress {
         boolean isEditedHere = here != null && !here.equals(base);
         String story = "After " + one + " on device" + first + ", which synchronised first, and " + other
                 + " on the other device, ";
-        Require.about(path).matches(
-                "J3",
-                "After two devices had called syncOnce(), a file did not have the content that the rules"
-                        + " of SyncEngine give for its base, local and remote versions.",
-                story + "the hash of the file",
-                isEditedThere || Objects.equals(here, base) ? there : here,
-                household.cloud().tree().get(path));
+        Require.about(path)
+                .matches(
+                        "J3",
+                        "After two devices had called syncOnce(), a file did not have the content that the rules"
+                                + " of SyncEngine give for its base, local and remote versions.",
+                        story + "the hash of the file",
+                        isEditedThere || Objects.equals(here, base) ? there : here,
+                        household.cloud().tree().get(path));
         Require.matches(
                 "J4",
                 "syncOnce() did not make exactly one conflict copy for two different edits of a file, and"

@@ -37,9 +37,8 @@ public final class Garbage {
                 left == 0,
                 "collect() ran twice after the grace period, but chunks that no current file uses were still stored.",
                 "collect() must delete all unused chunks, but " + left + " were left " + when + ".");
-        needed.forEach(
-                key -> Require.about(key)
-                        .that("J1", cloud.blobs().has(key), "A chunk that a current file needs was deleted."));
+        needed.forEach(key -> Require.about(key)
+                .that("J1", cloud.blobs().has(key), "A chunk that a current file needs was deleted."));
     }
 
     /** An upload may expire when it took longer than a session; before that it can always be committed. */

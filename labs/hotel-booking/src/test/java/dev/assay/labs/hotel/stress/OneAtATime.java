@@ -123,34 +123,39 @@ final class OneAtATime {
         boolean begins = row != null && row.status() == Status.PENDING_HOLD && hotel.now() < row.expiresAt();
         int before = hotel.world().calls().size();
         PayReply reply = hotel.answer(chain.desk.pay(server, id, card));
-        Require.about(id).that(
-                "pay",
-                reply != PayReply.IN_PROGRESS,
-                "A payment was answered IN_PROGRESS although every call was answered at once.");
+        Require.about(id)
+                .that(
+                        "pay",
+                        reply != PayReply.IN_PROGRESS,
+                        "A payment was answered IN_PROGRESS although every call was answered at once.");
         if (begins) {
             PayReply expected = switch (card) {
                 case CardBank.DECLINED -> PayReply.DECLINED;
                 case CardBank.REFUSED -> PayReply.CANCELED;
                 default -> PayReply.CONFIRMED;
             };
-            Require.about(id).matches(
-                    "pay",
-                    "For a payment in time, pay() did not return what the bank decided: CONFIRMED for a good card,"
-                            + " DECLINED for a declined one, or CANCELED if the capture was refused.",
-                    "The answer to paying for " + id + " in time with the card '" + card + "'",
-                    expected,
-                    reply);
+            Require.about(id)
+                    .matches(
+                            "pay",
+                            "For a payment in time, pay() did not return what the bank decided: CONFIRMED for a good card,"
+                                    + " DECLINED for a declined one, or CANCELED if the capture was refused.",
+                            "The answer to paying for " + id + " in time with the card '" + card + "'",
+                            expected,
+                            reply);
         }
         if (begins && reply == PayReply.CONFIRMED) {
             requireCost(hotel, before, "store", 24, "A payment");
             requireCost(hotel, before, "psp", 2, "A payment");
-            Require.about(id).matches(
-                    "pay",
-                    "Without faults, pay() returned CONFIRMED before the provider had exactly one payment for the"
-                            + " reservation, in the status CAPTURED.",
-                    "The status of the payment at the provider when pay returns",
-                    List.of(PspStatus.CAPTURED),
-                    hotel.psp().payments(id).stream().map(PspPayment::status).toList());
+            Require.about(id)
+                    .matches(
+                            "pay",
+                            "Without faults, pay() returned CONFIRMED before the provider had exactly one payment for the"
+                                    + " reservation, in the status CAPTURED.",
+                            "The status of the payment at the provider when pay returns",
+                            List.of(PspStatus.CAPTURED),
+                            hotel.psp().payments(id).stream()
+                                    .map(PspPayment::status)
+                                    .toList());
         }
     }
 

@@ -186,12 +186,13 @@ public final class FrontDesk {
                 case IN_PROGRESS -> true;
                 case INVALID -> false;
             };
-            Require.about(id).that(
-                    "pay",
-                    isTrue,
-                    "pay's reply did not match the stored status or the bank's decision.",
-                    "pay(" + id + ") returned " + reply + ", which does not match what happened. " + history(id, from)
-                            + card(id));
+            Require.about(id)
+                    .that(
+                            "pay",
+                            isTrue,
+                            "pay's reply did not match the stored status or the bank's decision.",
+                            "pay(" + id + ") returned " + reply + ", which does not match what happened. "
+                                    + history(id, from) + card(id));
         });
     }
 
@@ -208,12 +209,13 @@ public final class FrontDesk {
                     (refused.status() == Status.PENDING_PAYMENT || refused.status() == Status.EXPIRED)
                             && was(id, from, refused.status());
             };
-            Require.about(id).that(
-                    "cancel",
-                    isTrue,
-                    "cancel's reply did not match the stored status or the bank's decision.",
-                    "cancel(" + id + ") returned " + reply + ", which does not match what happened. "
-                            + history(id, from) + card(id));
+            Require.about(id)
+                    .that(
+                            "cancel",
+                            isTrue,
+                            "cancel's reply did not match the stored status or the bank's decision.",
+                            "cancel(" + id + ") returned " + reply + ", which does not match what happened. "
+                                    + history(id, from) + card(id));
             if (reply instanceof CancelReply.Canceled canceled) {
                 refundsPromised.computeIfAbsent(id, _ -> new HashSet<>()).add(canceled);
                 requireRefund(id, canceled.refundCents());
@@ -229,13 +231,14 @@ public final class FrontDesk {
         }
         String situation =
                 isFree ? "was confirmed and canceled in time" : "was not both confirmed and canceled in time";
-        Require.about(id).matches(
-                "cancel",
-                "cancel() must promise the full price if the reservation was confirmed and canceled in the free"
-                        + " period, and 0 otherwise. It promised another refund.",
-                "The refund for " + id + ", which " + situation + ",",
-                isFree ? row.totalCents() : 0,
-                promised);
+        Require.about(id)
+                .matches(
+                        "cancel",
+                        "cancel() must promise the full price if the reservation was confirmed and canceled in the free"
+                                + " period, and 0 otherwise. It promised another refund.",
+                        "The refund for " + id + ", which " + situation + ",",
+                        isFree ? row.totalCents() : 0,
+                        promised);
     }
 
     /** Asks an instance for the status of a reservation. */
@@ -244,12 +247,13 @@ public final class FrontDesk {
             boolean isTrue = reply.isEmpty()
                     ? reservations.at(id, from) == null
                     : reservations.since(id, from).stream().anyMatch(row -> mayBeReportedAs(row, reply.get()));
-            Require.about(id).that(
-                    "status",
-                    isTrue,
-                    "The result of status() did not match the stored status.",
-                    "status(" + id + ") returned " + reply + ", which does not match what was stored. "
-                            + history(id, from));
+            Require.about(id)
+                    .that(
+                            "status",
+                            isTrue,
+                            "The result of status() did not match the stored status.",
+                            "status(" + id + ") returned " + reply + ", which does not match what was stored. "
+                                    + history(id, from));
         });
     }
 
@@ -267,14 +271,17 @@ public final class FrontDesk {
                     ? nights.at(id, from) == null
                     : rows.stream()
                             .anyMatch(row -> row.total() == total && reply.getAsInt() == Math.max(0, -left(row)));
-            Require.about(id).that(
-                    "adjust",
-                    isTrue,
-                    "The result of adjust does not match the night as it was committed.",
-                    "'" + request.what() + "' must return the rooms reserved above the new capacity, but returned "
-                            + reply + ", with "
-                            + hotel.config().overbookBp() + " basis points of overbooking. While it ran, the night was "
-                            + rows + ".");
+            Require.about(id)
+                    .that(
+                            "adjust",
+                            isTrue,
+                            "The result of adjust does not match the night as it was committed.",
+                            "'" + request.what()
+                                    + "' must return the rooms reserved above the new capacity, but returned "
+                                    + reply + ", with "
+                                    + hotel.config().overbookBp()
+                                    + " basis points of overbooking. While it ran, the night was "
+                                    + rows + ".");
         });
     }
 
@@ -333,18 +340,20 @@ public final class FrontDesk {
                         own.checkIn(),
                         own.checkOut(),
                         own.rooms())));
-        Require.about(id).that(
-                "pay",
-                hotel.answer(pay(server, id, "another")) != PayReply.IN_PROGRESS,
-                "pay() returned IN_PROGRESS although every payment had finished.");
+        Require.about(id)
+                .that(
+                        "pay",
+                        hotel.answer(pay(server, id, "another")) != PayReply.IN_PROGRESS,
+                        "pay() returned IN_PROGRESS although every payment had finished.");
         if (reservation(id).status() != Status.CONFIRMED) {
             hotel.answer(cancel(server, id));
         }
         hotel.runFor(0);
-        Require.about(id).that(
-                "cancel",
-                refundsPromised.getOrDefault(id, Set.of()).size() <= 1,
-                "A repeated cancel() promised a different refund than an earlier one.");
+        Require.about(id)
+                .that(
+                        "cancel",
+                        refundsPromised.getOrDefault(id, Set.of()).size() <= 1,
+                        "A repeated cancel() promised a different refund than an earlier one.");
     }
 
     private boolean was(String id, int from, Status status) {

@@ -120,11 +120,12 @@ final class Audience {
             if (!nickname(row.userId()).equals(row.nickname())
                     && (replaced == null || frame.calledAt() > replaced + renameMillis())) {
                 throw Violation.of(
-                        "nickname",
-                        "publish() pushed a nickname that the user did not have within the last time to live + throttle + 1 s.",
-                        "publish() pushed " + row + " in version "
-                                + frame.snapshot().version() + ", but that user had no such nickname in the "
-                                + renameMillis() + " ms before.").about(row.userId());
+                                "nickname",
+                                "publish() pushed a nickname that the user did not have within the last time to live + throttle + 1 s.",
+                                "publish() pushed " + row + " in version "
+                                        + frame.snapshot().version() + ", but that user had no such nickname in the "
+                                        + renameMillis() + " ms before.")
+                        .about(row.userId());
             }
         }
     }

@@ -110,10 +110,11 @@ final class InterruptedMoves {
                             for (String user : moving) {
                                 if (bench.totals().containsKey(user) && bench.copies(user) == 0) {
                                     throw Violation.of(
-                                            "gone",
-                                            "A user was on no shard at some moment during move().",
-                                            "A user must always be on at least one shard, but '" + user
-                                                    + "' was on none.").about(user);
+                                                    "gone",
+                                                    "A user was on no shard at some moment during move().",
+                                                    "A user must always be on at least one shard, but '" + user
+                                                            + "' was on none.")
+                                            .about(user);
                                 }
                             }
                             return bench.mover().isIdle() && bench.reader().isIdle();

@@ -137,10 +137,11 @@ final class ShardedBoards {
             bench.world().runFor(1);
             if (old >= 0 && bench.copies(user) == 0) {
                 throw Violation.of(
-                        "gone",
-                        "A user was on no shard at some moment during move().",
-                        "A user must always be on at least one shard, but '" + user + "' was on none during " + call
-                                + ".").about(user);
+                                "gone",
+                                "A user was on no shard at some moment during move().",
+                                "A user must always be on at least one shard, but '" + user + "' was on none during "
+                                        + call + ".")
+                        .about(user);
             }
         }
         Require.that(

@@ -115,30 +115,35 @@ public final class ShardBench {
             for (Scored one : shards.get(i).members(KEY)) {
                 members++;
                 Long total = totals.get(one.member());
-                Require.about(one.member()).that(
-                        "content",
-                        total != null && total == one.score(),
-                        "After every move() had succeeded, a shard held a total other than the user's latest.",
-                        "The last move() gave '" + one.member() + "' the total " + total + ", but shard " + i
-                                + " of the " + (isHashed ? "hash board" : "bands " + bounds) + " holds " + one.score()
-                                + " for that user.");
-                Require.about(one.member()).that(
-                        "content",
-                        isHashed || band(total) == i,
-                        "After all moves had succeeded, a user was in a band that does not contain the user's"
-                                + " total.",
-                        "With the lower bounds " + bounds + ", move() must put '" + one.member() + "' with the total "
-                                + total + " into band " + band(total) + ", but put that user into band " + i + ".");
+                Require.about(one.member())
+                        .that(
+                                "content",
+                                total != null && total == one.score(),
+                                "After every move() had succeeded, a shard held a total other than the user's latest.",
+                                "The last move() gave '" + one.member() + "' the total " + total + ", but shard " + i
+                                        + " of the " + (isHashed ? "hash board" : "bands " + bounds) + " holds "
+                                        + one.score()
+                                        + " for that user.");
+                Require.about(one.member())
+                        .that(
+                                "content",
+                                isHashed || band(total) == i,
+                                "After all moves had succeeded, a user was in a band that does not contain the user's"
+                                        + " total.",
+                                "With the lower bounds " + bounds + ", move() must put '" + one.member()
+                                        + "' with the total " + total + " into band " + band(total)
+                                        + ", but put that user into band " + i + ".");
             }
         }
         for (String user : totals.keySet()) {
             long copies = copies(user);
-            Require.about(user).that(
-                    "content",
-                    copies == 1,
-                    "After all moves had succeeded, a user was not on exactly one shard.",
-                    "After move() has succeeded, '" + user + "' must be on exactly one shard, but was on " + copies
-                            + ".");
+            Require.about(user)
+                    .that(
+                            "content",
+                            copies == 1,
+                            "After all moves had succeeded, a user was not on exactly one shard.",
+                            "After move() has succeeded, '" + user + "' must be on exactly one shard, but was on "
+                                    + copies + ".");
         }
         Require.matches(
                 "content",

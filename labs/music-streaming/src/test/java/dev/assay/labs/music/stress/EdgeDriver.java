@@ -125,15 +125,17 @@ final class EdgeDriver implements Origin, SegmentCache {
                 + (isHit
                         ? ""
                         : "After " + delayMs + " ms the origin's status was " + burst.status() + " (0: no answer). ");
-        Require.about(path).matches(
-                "coalesce",
-                "For concurrent requests of one path, the edge did not fetch as required: never for a"
-                        + " fresh entry, and otherwise once, with the etag of an expired body.",
-                story + "The list of fetches, by their etags,",
-                isHit
-                        ? List.of()
-                        : List.of(Optional.ofNullable(hasBody ? old.body().etag() : null)),
-                burst.fetches());
+        Require.about(path)
+                .matches(
+                        "coalesce",
+                        "For concurrent requests of one path, the edge did not fetch as required: never for a"
+                                + " fresh entry, and otherwise once, with the etag of an expired body.",
+                        story + "The list of fetches, by their etags,",
+                        isHit
+                                ? List.of()
+                                : List.of(
+                                        Optional.ofNullable(hasBody ? old.body().etag() : null)),
+                        burst.fetches());
         CacheStatus from = isHit ? CacheStatus.HIT : CacheStatus.MISS;
         if (!isHit && burst.status() == 200) {
             known.put(path, new CacheEntry(200, burst.body(), now + burst.maxAgeMs()));
@@ -157,27 +159,29 @@ final class EdgeDriver implements Origin, SegmentCache {
             leaders += follows ? 0 : 1;
             EdgeResponse expected =
                     new EdgeResponse(entry.status(), entry.body(), follows ? CacheStatus.COALESCED : from);
-            Require.about(path).matches(
-                    "edge",
-                    "get() did not return the status, body and cache status that EdgeServer specifies for"
-                            + " the entry's age and the origin's answer.",
-                    story + "The answer to a listener",
-                    expected,
-                    response);
+            Require.about(path)
+                    .matches(
+                            "edge",
+                            "get() did not return the status, body and cache status that EdgeServer specifies for"
+                                    + " the entry's age and the origin's answer.",
+                            story + "The answer to a listener",
+                            expected,
+                            response);
         }
         for (Map.Entry<Request<OriginResponse>, Optional<String>> asked :
                 burst.edges().entrySet()) {
             long freshMs = Math.max(0, entry.expiresAtMs() - (isHit ? beganMs : now));
             boolean hasIt = entry.body() != null
                     && asked.getValue().equals(Optional.of(entry.body().etag()));
-            Require.about(path).matches(
-                    "shield",
-                    "fetch() did not return the entry with its remaining freshness, or 304 if the caller has its etag.",
-                    story + "The answer to an edge with the etag " + asked.getValue(),
-                    hasIt
-                            ? new OriginResponse(304, null, freshMs)
-                            : new OriginResponse(entry.status(), entry.body(), freshMs),
-                    asked.getKey().result());
+            Require.about(path)
+                    .matches(
+                            "shield",
+                            "fetch() did not return the entry with its remaining freshness, or 304 if the caller has its etag.",
+                            story + "The answer to an edge with the etag " + asked.getValue(),
+                            hasIt
+                                    ? new OriginResponse(304, null, freshMs)
+                                    : new OriginResponse(entry.status(), entry.body(), freshMs),
+                            asked.getKey().result());
         }
     }
 
@@ -237,11 +241,12 @@ final class EdgeDriver implements Origin, SegmentCache {
     @Override
     public OriginResponse fetch(String path, Optional<String> ifNoneMatch) {
         Burst burst = bursts.get(path);
-        Require.about(path).that(
-                "cookie",
-                burst != null,
-                "The origin was asked for a request that had to be refused.",
-                "The origin was asked for \"" + path + "\", although the request's path or cookie is invalid.");
+        Require.about(path)
+                .that(
+                        "cookie",
+                        burst != null,
+                        "The origin was asked for a request that had to be refused.",
+                        "The origin was asked for \"" + path + "\", although the request's path or cookie is invalid.");
         burst.fetches().add(ifNoneMatch);
         neighbour.time().sleep(delayMs);
         if (burst.status() == 0) {

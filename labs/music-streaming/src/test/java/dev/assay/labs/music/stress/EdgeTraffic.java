@@ -169,8 +169,11 @@ final class EdgeTraffic implements Origin, SegmentCache {
                     new OriginResponse(hasIt ? 304 : entry.status(), hasIt ? null : entry.body(), freshMs));
         }
         world.runFor(0);
-        Require.about(path).that(
-                "coalesce", due.isEmpty(), "The edge did not fetch a path that was neither fresh nor being fetched.");
+        Require.about(path)
+                .that(
+                        "coalesce",
+                        due.isEmpty(),
+                        "The edge did not fetch a path that was neither fresh nor being fetched.");
     }
 
     private void expect(String path, Request<?> request, CacheEntry old, Record expected) {
@@ -179,10 +182,11 @@ final class EdgeTraffic implements Origin, SegmentCache {
         request.whenEnded(() -> world.after(0, () -> {
             if (!expected.equals(request.result())) {
                 throw Violation.of(
-                        "edge",
-                        "get() or fetch() did not answer as EdgeServer specifies for the entry's age and the origin's answer.",
-                        "At " + beganMs + " ms the cache had " + old + ", with " + config + ". The answer to "
-                                + request.what() + " must be " + expected + ", but was " + request.result() + ".")
+                                "edge",
+                                "get() or fetch() did not answer as EdgeServer specifies for the entry's age and the origin's answer.",
+                                "At " + beganMs + " ms the cache had " + old + ", with " + config + ". The answer to "
+                                        + request.what() + " must be " + expected + ", but was " + request.result()
+                                        + ".")
                         .about(path);
             }
         }));
@@ -225,17 +229,19 @@ final class EdgeTraffic implements Origin, SegmentCache {
 
     @Override
     public OriginResponse fetch(String path, Optional<String> ifNoneMatch) {
-        Require.about(path).that(
-                "fetch",
-                due.remove(path),
-                "The edge fetched a path that was fresh or already being fetched, or for a request that it had to refuse.");
+        Require.about(path)
+                .that(
+                        "fetch",
+                        due.remove(path),
+                        "The edge fetched a path that was fresh or already being fetched, or for a request that it had to refuse.");
         Fetch fetch = inFlight.get(path);
-        Require.about(path).matches(
-                "etag",
-                "A fetch must have the etag of the edge's own expired body, and otherwise none.",
-                "The etag in the fetch of " + path,
-                fetch.etag(),
-                ifNoneMatch);
+        Require.about(path)
+                .matches(
+                        "etag",
+                        "A fetch must have the etag of the edge's own expired body, and otherwise none.",
+                        "The etag in the fetch of " + path,
+                        fetch.etag(),
+                        ifNoneMatch);
         neighbour.time().sleep(fetch.endMs() - world.nowMillis());
         inFlight.remove(path);
         Situation.STALE_FROM_SHIELD.reachedIf(

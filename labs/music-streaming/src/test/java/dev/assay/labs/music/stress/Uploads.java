@@ -121,18 +121,20 @@ final class Uploads {
                 job.songId(), row.latestRevision(), "uploads/" + job.songId() + "/" + row.latestRevision()));
         if (latest == Source.GOOD && row.status() == SongStatus.FAILED) {
             throw Violation.of(
-                    "status",
-                    "A song was marked FAILED although the source of its latest revision was good.",
-                    "After " + job + " the row is " + row + ", but the latest revision has a good source.")
-                    .about(job.songId()).found(SongStatus.FAILED);
+                            "status",
+                            "A song was marked FAILED although the source of its latest revision was good.",
+                            "After " + job + " the row is " + row + ", but the latest revision has a good source.")
+                    .about(job.songId())
+                    .found(SongStatus.FAILED);
         }
         SongStatus due = latest == Source.GOOD || latest == Source.LATE ? SongStatus.READY : SongStatus.FAILED;
         if (isAcknowledged && row.latestRevision() == job.revision() && row.status() != due) {
             throw Violation.of(
-                    "song",
-                    "handle() had acknowledged the job of the latest revision, but the song did not have its final status.",
-                    "handle() has acknowledged " + job + ", so the song must be " + due + ", but its row is " + row
-                            + ".").about(job.songId());
+                            "song",
+                            "handle() had acknowledged the job of the latest revision, but the song did not have its final status.",
+                            "handle() has acknowledged " + job + ", so the song must be " + due + ", but its row is "
+                                    + row + ".")
+                    .about(job.songId());
         }
     }
 

@@ -81,10 +81,11 @@ public final class PlaylistSite {
             return instances[number].begin("edit " + id + " '" + op + "'", () -> {
                 long revision = services[number].edit(session, id, op, what);
                 Require.about(op).that("lost", isApplied(op), "edit() returned although the edit had not been stored.");
-                Require.about(op).that(
-                        "session",
-                        session.seen(id) >= applied.get(op),
-                        "After an edit, its session had not seen the revision that contains it.");
+                Require.about(op)
+                        .that(
+                                "session",
+                                session.seen(id) >= applied.get(op),
+                                "After an edit, its session had not seen the revision that contains it.");
                 return revision;
             });
         });
@@ -115,19 +116,21 @@ public final class PlaylistSite {
         }
         if (after.revision() != before.revision() + 1) {
             throw Violation.of(
-                    "revision",
-                    "The revision of a playlist did not grow by exactly one.",
-                    "edit must raise the revision by one, but wrote revision " + after.revision() + " over revision "
-                            + before.revision() + ".").about(id);
+                            "revision",
+                            "The revision of a playlist did not grow by exactly one.",
+                            "edit must raise the revision by one, but wrote revision " + after.revision()
+                                    + " over revision " + before.revision() + ".")
+                    .about(id);
         }
         String op = after.recentOps().isEmpty() ? "" : after.recentOps().getLast();
         if (!edits.containsKey(op) || before.recentOps().equals(after.recentOps())) {
             throw Violation.of(
-                    "ops",
-                    "The last id in recentOps of a new revision was not that of the edit just applied.",
-                    "Revision " + after.revision() + " remembers the edits " + after.recentOps()
-                            + "; the last must be the one that "
-                            + "was applied.").about(id);
+                            "ops",
+                            "The last id in recentOps of a new revision was not that of the edit just applied.",
+                            "Revision " + after.revision() + " remembers the edits " + after.recentOps()
+                                    + "; the last must be the one that "
+                                    + "was applied.")
+                    .about(id);
         }
         if (applied.putIfAbsent(op, after.revision()) != null) {
             throw Violation.of("once", "An edit was applied twice.", "The edit " + op + " is applied twice.")
@@ -136,18 +139,20 @@ public final class PlaylistSite {
         }
         List<String> ops = new ArrayList<>(before.recentOps());
         ops.add(op);
-        Require.about(id).matches(
-                "ops",
-                "edit() did not store the ids of the last fifty edits, in order, as recentOps of the new revision.",
-                "The edits that revision " + after.revision() + " remembers",
-                ops.subList(Math.max(0, ops.size() - PlaylistService.MOST_RECENT_OPS), ops.size()),
-                after.recentOps());
-        Require.about(id).matches(
-                "items",
-                "edit() did not store the items that result from applying the edit to the previous revision.",
-                "The items after " + edits.get(op),
-                fold(before.items(), edits.get(op)),
-                after.items());
+        Require.about(id)
+                .matches(
+                        "ops",
+                        "edit() did not store the ids of the last fifty edits, in order, as recentOps of the new revision.",
+                        "The edits that revision " + after.revision() + " remembers",
+                        ops.subList(Math.max(0, ops.size() - PlaylistService.MOST_RECENT_OPS), ops.size()),
+                        after.recentOps());
+        Require.about(id)
+                .matches(
+                        "items",
+                        "edit() did not store the items that result from applying the edit to the previous revision.",
+                        "The items after " + edits.get(op),
+                        fold(before.items(), edits.get(op)),
+                        after.items());
         history.add(after);
     }
 
@@ -218,18 +223,21 @@ public final class PlaylistSite {
             Long revision = applied.get(one.getKey());
             if (revision == null) {
                 throw Violation.of(
-                        "lost",
-                        "An edit was acknowledged but never applied.",
-                        "edit returned for " + one.getKey() + ", but that edit was never written to the primary.")
+                                "lost",
+                                "An edit was acknowledged but never applied.",
+                                "edit returned for " + one.getKey()
+                                        + ", but that edit was never written to the primary.")
                         .about(one.getKey());
             }
             long said = one.getValue().answer().get();
             if (said < revision || said >= history.size()) {
                 throw Violation.of(
-                        "revision",
-                        "edit returned a revision that does not contain the edit, or does not exist.",
-                        "edit returned revision " + said + " for " + one.getKey() + ", but the revisions that contain"
-                                + " it are " + revision + " to " + revision() + ".").about(one.getKey());
+                                "revision",
+                                "edit returned a revision that does not contain the edit, or does not exist.",
+                                "edit returned revision " + said + " for " + one.getKey()
+                                        + ", but the revisions that contain" + " it are " + revision + " to "
+                                        + revision() + ".")
+                        .about(one.getKey());
             }
         }
     }
@@ -248,33 +256,39 @@ public final class PlaylistSite {
     }
 
     private void requireRead(Playlist playlist, Session session, long seen, boolean existed) {
-        Require.about(id).that(
-                "revision",
-                playlist != null && playlist.revision() <= revision(),
-                "read() returned null, or a revision that was never stored.");
+        Require.about(id)
+                .that(
+                        "revision",
+                        playlist != null && playlist.revision() <= revision(),
+                        "read() returned null, or a revision that was never stored.");
         if (playlist.revision() < seen) {
             throw Violation.of(
-                    "session",
-                    "A session read an older revision than it had already seen.",
-                    "read returned revision " + playlist.revision() + " to a session that had already seen revision "
-                            + seen + ".").about(id);
+                            "session",
+                            "A session read an older revision than it had already seen.",
+                            "read returned revision " + playlist.revision()
+                                    + " to a session that had already seen revision " + seen + ".")
+                    .about(id);
         }
-        Require.about(id).that(
-                "absent",
-                playlist.revision() > 0 || isMadeEmpty || !existed,
-                "A read reported a playlist as missing, although it exists and had only not yet reached the replica.");
-        Require.about(id).matches(
-                "items",
-                "read() returned items that are not those of the revision that it returned.",
-                "The items of revision " + playlist.revision() + " as they are read",
-                history.get((int) playlist.revision()).items(),
-                playlist.items());
-        Require.about(id).that(
-                "session",
-                session.seen(id) >= playlist.revision(),
-                "After a read, its session had not seen the revision that was returned.",
-                "read returned revision " + playlist.revision() + " and must record it with session.observe, but the"
-                        + " session has seen only revision " + session.seen(id) + ".");
+        Require.about(id)
+                .that(
+                        "absent",
+                        playlist.revision() > 0 || isMadeEmpty || !existed,
+                        "A read reported a playlist as missing, although it exists and had only not yet reached the replica.");
+        Require.about(id)
+                .matches(
+                        "items",
+                        "read() returned items that are not those of the revision that it returned.",
+                        "The items of revision " + playlist.revision() + " as they are read",
+                        history.get((int) playlist.revision()).items(),
+                        playlist.items());
+        Require.about(id)
+                .that(
+                        "session",
+                        session.seen(id) >= playlist.revision(),
+                        "After a read, its session had not seen the revision that was returned.",
+                        "read returned revision " + playlist.revision()
+                                + " and must record it with session.observe, but the"
+                                + " session has seen only revision " + session.seen(id) + ".");
     }
 
     /** What edits mean. */

@@ -253,12 +253,15 @@ final class Gateway {
         shop.audit().requireStatus(id, lateMillis == 0 ? OrderStatus.NEEDS_REVIEW : told);
         for (LogEntry<DeadLetter> entry : shop.log().entries(Schema.DLQ, 0)) {
             DeadLetter letter = entry.value();
-            Require.about(id).that(
-                    "letters",
-                    id.equals(letter.orderId()) && letter.attempts() == maxAttempts && letter.lastError() != null,
-                    "A dead letter had the wrong order or number of attempts, or a null lastError.",
-                    "Order " + id + " had " + maxAttempts + " attempts. Its dead letter must say so and have a"
-                            + " lastError, but is " + letter + ".");
+            Require.about(id)
+                    .that(
+                            "letters",
+                            id.equals(letter.orderId())
+                                    && letter.attempts() == maxAttempts
+                                    && letter.lastError() != null,
+                            "A dead letter had the wrong order or number of attempts, or a null lastError.",
+                            "Order " + id + " had " + maxAttempts + " attempts. Its dead letter must say so and have a"
+                                    + " lastError, but is " + letter + ".");
         }
         shop.runFor(shop.config().leaseMillis());
         shop.requireCheapTick();

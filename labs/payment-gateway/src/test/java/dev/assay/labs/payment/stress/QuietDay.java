@@ -131,22 +131,24 @@ final class QuietDay {
                         random, number, Draw.oneOf(random, 1, 1, 1, 1, 2, 3, 20), Draw.from(random, Inputs.CARDS)));
             case 3 -> repeat(known);
             case 4 ->
-                Require.about(known.checkoutId()).matches(
-                        "name",
-                        "pay() did not return Rejected with KEY_REUSED for a different request with a known checkout"
-                                + " id.",
-                        "The answer to another request with a known checkout id",
-                        new PayReply.Rejected(PayReply.Code.KEY_REUSED),
-                        answer(shop.payAt(0, Inputs.namesake(random, known))));
+                Require.about(known.checkoutId())
+                        .matches(
+                                "name",
+                                "pay() did not return Rejected with KEY_REUSED for a different request with a known checkout"
+                                        + " id.",
+                                "The answer to another request with a known checkout id",
+                                new PayReply.Rejected(PayReply.Code.KEY_REUSED),
+                                answer(shop.payAt(0, Inputs.namesake(random, known))));
             case 5 -> {
                 PaymentRequest rival = Inputs.rival(random, number, known);
-                Require.about(rival.checkoutId(), known.checkoutId()).matches(
-                        "order",
-                        "pay() did not return Rejected with ORDER_EXISTS for a checkout that contains another"
-                                + " checkout's order.",
-                        "The answer to a checkout with another checkout's order",
-                        new PayReply.Rejected(PayReply.Code.ORDER_EXISTS),
-                        answer(shop.payAt(0, rival)));
+                Require.about(rival.checkoutId(), known.checkoutId())
+                        .matches(
+                                "order",
+                                "pay() did not return Rejected with ORDER_EXISTS for a checkout that contains another"
+                                        + " checkout's order.",
+                                "The answer to a checkout with another checkout's order",
+                                new PayReply.Rejected(PayReply.Code.ORDER_EXISTS),
+                                answer(shop.payAt(0, rival)));
                 List<OrderSpec> own = rival.orders().stream()
                         .filter(order -> !known.orders().contains(order))
                         .toList();
@@ -195,11 +197,12 @@ final class QuietDay {
     private void payWithin(PaymentRequest request, int maxStatements, int maxProviderCalls) {
         int before = shop.world().calls().size();
         PayReply reply = answer(shop.payAt(0, request));
-        Require.about(request.checkoutId()).that(
-                "B",
-                reply instanceof PayReply.Accepted,
-                "A valid request was not accepted.",
-                "pay must accept " + request + ", but returned " + reply + ".");
+        Require.about(request.checkoutId())
+                .that(
+                        "B",
+                        reply instanceof PayReply.Accepted,
+                        "A valid request was not accepted.",
+                        "pay must accept " + request + ", but returned " + reply + ".");
         List<PortCall> calls = shop.world().calls().stream()
                 .skip(before)
                 .filter(call -> call.instance().equals("a"))
@@ -237,12 +240,13 @@ final class QuietDay {
         OrderView view = shop.audit().view(order.orderId());
         boolean waitsForBuyer =
                 view.status() == OrderStatus.PENDING && request.cardToken().equals(Cards.PAGE);
-        Require.about(order.orderId()).that(
-                "redirect",
-                view.redirectUrl().isEmpty() != waitsForBuyer,
-                "An order must have a redirect URL while it waits for the buyer, and only then.",
-                "An order must have a redirect URL while it waits for the buyer, and only then. With the card '"
-                        + request.cardToken() + "' it is " + view + ".");
+        Require.about(order.orderId())
+                .that(
+                        "redirect",
+                        view.redirectUrl().isEmpty() != waitsForBuyer,
+                        "An order must have a redirect URL while it waits for the buyer, and only then.",
+                        "An order must have a redirect URL while it waits for the buyer, and only then. With the card '"
+                                + request.cardToken() + "' it is " + view + ".");
         return view;
     }
 
@@ -258,29 +262,33 @@ final class QuietDay {
             boolean isImmediate = List.of(Cards.GOOD, Cards.DECLINED).contains(request.cardToken());
             WorkloadPart.run(
                     isImmediate ? "B" : "C",
-                    () -> Require.about(order.orderId()).found(decided).matches(
-                            "status",
-                            "Without faults, status() of an order was not the status that the provider's response or"
-                                    + " event calls for.",
-                            "The status of " + what,
-                            outcome(request),
-                            view.status()));
+                    () -> Require.about(order.orderId())
+                            .found(decided)
+                            .matches(
+                                    "status",
+                                    "Without faults, status() of an order was not the status that the provider's response or"
+                                            + " event calls for.",
+                                    "The status of " + what,
+                                    outcome(request),
+                                    view.status()));
             if (request.cardToken().equals(Cards.DECLINED)) {
-                Require.about(order.orderId()).matches(
-                        "reason",
-                        "For a declined order, status() did not give the provider's decline code as the reason.",
-                        "The reason of a declined order",
-                        Cards.CODE,
-                        view.reason());
+                Require.about(order.orderId())
+                        .matches(
+                                "reason",
+                                "For a declined order, status() did not give the provider's decline code as the reason.",
+                                "The reason of a declined order",
+                                Cards.CODE,
+                                view.reason());
             }
             if (request.cardToken().equals(Cards.STUCK)) {
-                Require.about(order.orderId()).matches(
-                        "tries",
-                        "The service did not call create exactly once for an order that became PENDING. A PENDING"
-                                + " order must not be retried.",
-                        "The number of create calls for a PENDING order",
-                        1,
-                        shop.audit().creates(order.orderId()));
+                Require.about(order.orderId())
+                        .matches(
+                                "tries",
+                                "The service did not call create exactly once for an order that became PENDING. A PENDING"
+                                        + " order must not be retried.",
+                                "The number of create calls for a PENDING order",
+                                1,
+                                shop.audit().creates(order.orderId()));
             }
         }
     }
@@ -310,48 +318,53 @@ final class QuietDay {
         PayoutStatus first = send(id, payout);
         String what = "With " + balance + " in the wallet, the answer to " + payout;
         if (minor > balance) {
-            Require.about(id, Schema.wallet(seller, currency)).matches(
-                    "payouts",
-                    "payout() did not return INSUFFICIENT_FUNDS for more money than the wallet holds.",
-                    what,
-                    PayoutStatus.INSUFFICIENT_FUNDS,
-                    first);
+            Require.about(id, Schema.wallet(seller, currency))
+                    .matches(
+                            "payouts",
+                            "payout() did not return INSUFFICIENT_FUNDS for more money than the wallet holds.",
+                            what,
+                            PayoutStatus.INSUFFICIENT_FUNDS,
+                            first);
             return;
         }
         if (first != PayoutStatus.IN_PROGRESS) {
-            Require.about(id).matches(
-                    "payouts",
-                    "For a payout that the wallet covers, payout() returned neither IN_PROGRESS nor the bank's"
-                            + " decision (PAID or FAILED).",
-                    what,
-                    payout.outcome(),
-                    first);
+            Require.about(id)
+                    .matches(
+                            "payouts",
+                            "For a payout that the wallet covers, payout() returned neither IN_PROGRESS nor the bank's"
+                                    + " decision (PAID or FAILED).",
+                            what,
+                            payout.outcome(),
+                            first);
         }
         payouts.put(id, payout);
         waitUntil(() -> shop.ledger().committed(Schema.JOURNAL, "settle:" + id) != null, MAX_WAIT_SECONDS);
-        Require.about(id).matches(
-                "payouts",
-                "After the bank had decided, a repeated payout() did not return its decision (PAID or FAILED).",
-                "The answer to a repeated payout after the bank has decided",
-                payout.outcome(),
-                send(id, payout));
+        Require.about(id)
+                .matches(
+                        "payouts",
+                        "After the bank had decided, a repeated payout() did not return its decision (PAID or FAILED).",
+                        "The answer to a repeated payout after the bank has decided",
+                        payout.outcome(),
+                        send(id, payout));
         List<Money> transferred = shop.psp().transfers().stream()
                 .filter(transfer -> transfer.reference().equals(id))
                 .map(PspTransfer::amount)
                 .toList();
-        Require.about(id).matches(
-                "payouts",
-                "The provider did not get exactly one transfer, of the requested amount, for a payout.",
-                "The list of amounts that were transferred for a payout",
-                List.of(payout.amount()),
-                transferred);
-        Require.about(id, Schema.wallet(seller, currency)).matches(
-                "payouts",
-                "After a payout was settled, balance() was not reduced by its amount if it was PAID, or restored if"
-                        + " it FAILED.",
-                "The balance after a payout",
-                payout.outcome() == PayoutStatus.PAID ? balance - minor : balance,
-                balance(seller, currency));
+        Require.about(id)
+                .matches(
+                        "payouts",
+                        "The provider did not get exactly one transfer, of the requested amount, for a payout.",
+                        "The list of amounts that were transferred for a payout",
+                        List.of(payout.amount()),
+                        transferred);
+        Require.about(id, Schema.wallet(seller, currency))
+                .matches(
+                        "payouts",
+                        "After a payout was settled, balance() was not reduced by its amount if it was PAID, or restored if"
+                                + " it FAILED.",
+                        "The balance after a payout",
+                        payout.outcome() == PayoutStatus.PAID ? balance - minor : balance,
+                        balance(seller, currency));
     }
 
     private PayoutStatus send(String id, Payout payout) {
@@ -361,13 +374,14 @@ final class QuietDay {
     private long balance(String seller, String currency) {
         Row<WalletRow> wallet = shop.ledger().committed(Schema.WALLET, Schema.wallet(seller, currency));
         Money expected = new Money(wallet == null ? 0 : wallet.value().minor(), currency);
-        Require.about(Schema.wallet(seller, currency)).matches(
-                "balance",
-                "PaymentService.balance() did not return the amount in the seller's wallet, in the requested"
-                        + " currency.",
-                "The result of balance()",
-                expected,
-                ask("balance", service -> service.balance(seller, currency)));
+        Require.about(Schema.wallet(seller, currency))
+                .matches(
+                        "balance",
+                        "PaymentService.balance() did not return the amount in the seller's wallet, in the requested"
+                                + " currency.",
+                        "The result of balance()",
+                        expected,
+                        ask("balance", service -> service.balance(seller, currency)));
         return expected.minor();
     }
 

@@ -77,30 +77,34 @@ final class Buyers {
                     "Checkout " + checkout.checkoutId() + " and another with one of its ids were both accepted.");
         }
         for (PaymentRequest checkout : answered(PayReply.Rejected.class)) {
-            Require.about(checkout.checkoutId()).that(
-                    "name",
-                    accepted.stream().anyMatch(other -> conflict(checkout, other)),
-                    "A checkout was rejected although no other stored checkout has any of its ids.",
-                    "Checkout " + checkout.checkoutId() + " was rejected, but no other stored checkout has its ids.");
+            Require.about(checkout.checkoutId())
+                    .that(
+                            "name",
+                            accepted.stream().anyMatch(other -> conflict(checkout, other)),
+                            "A checkout was rejected although no other stored checkout has any of its ids.",
+                            "Checkout " + checkout.checkoutId()
+                                    + " was rejected, but no other stored checkout has its ids.");
             for (String id : orderIds(checkout)) {
-                Require.about(id, checkout.checkoutId()).that(
-                        "order",
-                        shop.audit().view(id) == null
-                                || accepted.stream()
-                                        .anyMatch(one -> orderIds(one).contains(id)),
-                        "An order of a rejected checkout was stored.",
-                        "Order " + id + " was stored, but its checkout was rejected.");
+                Require.about(id, checkout.checkoutId())
+                        .that(
+                                "order",
+                                shop.audit().view(id) == null
+                                        || accepted.stream()
+                                                .anyMatch(one -> orderIds(one).contains(id)),
+                                "An order of a rejected checkout was stored.",
+                                "Order " + id + " was stored, but its checkout was rejected.");
             }
         }
         for (String id : orderIds()) {
             OrderView known = shop.audit().view(id);
             OrderView view = shop.await(shop.server(instance).request("status " + id, service -> service.status(id)));
-            Require.about(id).matches(
-                    "status",
-                    "With no work left, two replies disagreed about the status of an order.",
-                    "The status of order " + id,
-                    known == null ? null : known.status(),
-                    view == null ? null : view.status());
+            Require.about(id)
+                    .matches(
+                            "status",
+                            "With no work left, two replies disagreed about the status of an order.",
+                            "The status of order " + id,
+                            known == null ? null : known.status(),
+                            view == null ? null : view.status());
         }
     }
 }

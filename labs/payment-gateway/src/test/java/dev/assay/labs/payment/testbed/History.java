@@ -168,11 +168,13 @@ public final class History {
             cleanRounds = found == null ? cleanRounds + 1 : 0;
         }
         for (String id : inReview) {
-            Require.about(id).found(OrderStatus.PENDING).that(
-                    "status",
-                    !has(id, OrderStatus.PENDING),
-                    "An order went back from NEEDS_REVIEW to PENDING. A late processing event must undo nothing.",
-                    "Order " + id + " went back from NEEDS_REVIEW to PENDING after a late processing event.");
+            Require.about(id)
+                    .found(OrderStatus.PENDING)
+                    .that(
+                            "status",
+                            !has(id, OrderStatus.PENDING),
+                            "An order went back from NEEDS_REVIEW to PENDING. A late processing event must undo nothing.",
+                            "Order " + id + " went back from NEEDS_REVIEW to PENDING after a late processing event.");
         }
     }
 

@@ -92,19 +92,21 @@ final class Sellers {
         for (History.Payout payout : sent.stream().map(Sent::payout).distinct().toList()) {
             if (entry("payout:", payout) != null) {
                 Situation.SHARED_NAME.reachedIf(entry("pay:", payout) != null);
-                Require.about(payout.id()).matches(
-                        "payouts",
-                        "A repeated payout() did not return the bank's decision, or REJECTED for other arguments.",
-                        "The reply to the repeated " + payout,
-                        outcome(payout).orElse(PayoutStatus.REJECTED),
-                        shop.await(payout(instance, payout)));
+                Require.about(payout.id())
+                        .matches(
+                                "payouts",
+                                "A repeated payout() did not return the bank's decision, or REJECTED for other arguments.",
+                                "The reply to the repeated " + payout,
+                                outcome(payout).orElse(PayoutStatus.REJECTED),
+                                shop.await(payout(instance, payout)));
             }
-            Require.about(payout.seller()).matches(
-                    "balance",
-                    "With no work left, balance() did not return the amount in the seller's wallet.",
-                    "The balance of " + payout.seller(),
-                    new Money(wallet(payout), payout.amount().currency()),
-                    shop.await(balance(instance, payout)));
+            Require.about(payout.seller())
+                    .matches(
+                            "balance",
+                            "With no work left, balance() did not return the amount in the seller's wallet.",
+                            "The balance of " + payout.seller(),
+                            new Money(wallet(payout), payout.amount().currency()),
+                            shop.await(balance(instance, payout)));
         }
     }
 
