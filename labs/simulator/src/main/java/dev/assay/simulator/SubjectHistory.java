@@ -25,7 +25,7 @@ public final class SubjectHistory {
     private static final int MAX_LINES = 52;
     private static final int LINE_CHARS = 72;
     private static final int MAX_VALUE_CHARS = 135;
-    private static final int MAX_CHANGES = 6;
+    private static final int MAX_CHANGES = 12;
     private static final int MAX_FAULTS = 3;
 
     /** What a trace shows of an event. */
@@ -42,11 +42,13 @@ public final class SubjectHistory {
     private final Optional<ServiceCall> wrongWrite;
     private final Set<Integer> picked = new TreeSet<>();
 
-    private SubjectHistory(Recording recording, Subject subject) {
+    private SubjectHistory(Recording recording, Violation violation) {
         this.recording = recording;
-        this.subject = subject;
+        this.subject = violation.subject();
         this.starts = recording.requestStarts();
+        int end = recording.eventOf(violation).orElse(recording.eventCount());
         ServiceCall.in(recording).stream()
+                .filter(call -> call.last().id() <= end)
                 .filter(call -> call.statements().stream().anyMatch(this::isAbout))
                 .forEach(call -> calls.put(call.last().id(), call));
         recording.events.stream()
@@ -59,7 +61,7 @@ public final class SubjectHistory {
     public static Optional<SubjectHistory> of(Recording recording, Violation violation) {
         Optional<SubjectHistory> history = Optional.of(violation.subject())
                 .filter(subject -> !subject.ids().isEmpty())
-                .map(subject -> new SubjectHistory(recording, subject))
+                .map(_ -> new SubjectHistory(recording, violation))
                 .filter(one -> !one.calls.isEmpty());
         history.ifPresent(one -> one.pick(violation));
         return history;
@@ -163,6 +165,10 @@ public final class SubjectHistory {
     private boolean addIfItFits(Event event) {
         Set<Integer> before = Set.copyOf(picked);
         addWithRequest(event.id());
+        if (event.isUnanswered()) {
+            // A diagram draws a lost message from the event that sent it.
+            picked.add(event.continued());
+        }
         boolean fits = entries().entrySet().stream()
                         .mapToInt(one -> lines(one.getKey(), one.getValue()))
                         .sum()
@@ -273,25 +279,12 @@ public final class SubjectHistory {
         return recording.events.get(recording.before(statement)).callers;
     }
 
-    /** The subject's changes. Further fields of the same row do not repeat its name. */
     private List<Field> changes(Event event) {
-        List<Field> changes = new ArrayList<>();
-        for (String row : event.rowsWritten) {
-            List<Field> fields = event.written.stream()
-                    .filter(field -> field.name().equals(row) || field.name().startsWith(row + "."))
-                    .toList();
-            if (changes.size() < MAX_CHANGES && fields.stream().anyMatch(subject::occursIn)) {
-                changes.add(new Field(
-                        fields.getFirst().name(),
-                        cut(event, fields.getFirst().value())
-                                + fields.stream()
-                                        .skip(1)
-                                        .map(field -> " " + field.name().substring(row.length()) + "="
-                                                + cut(event, field.value()))
-                                        .collect(Collectors.joining())));
-            }
-        }
-        return changes;
+        return event.written.stream()
+                .filter(subject::occursIn)
+                .limit(MAX_CHANGES)
+                .map(field -> new Field(field.name(), cut(event, field.value())))
+                .toList();
     }
 
     private Stream<String> linesOf(Event event) {

@@ -121,7 +121,7 @@ public final class Witness {
                                 + " the rooms of its active reservations.",
                         "After a commit that changed reservation " + String.join(", ", why) + ", the night "
                                 + date(id) + " has reserved = " + row.value().reserved() + ", but its"
-                                + " active reservations add up to " + expected + ".").about(subject(id, changes));
+                                + " active reservations add up to " + expected + ".");
             }
         }
     }
