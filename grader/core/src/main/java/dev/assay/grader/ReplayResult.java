@@ -19,6 +19,9 @@ public sealed interface ReplayResult {
      */
     record Answer(ReplayAnswer answer, Optional<FailedRun> run, TestOutput output) implements ReplayResult {}
 
+    /** The test no longer has the workload that the trace was recorded with. */
+    record TestChanged() implements ReplayResult {}
+
     /**
      * The submission does not get as far.
      *

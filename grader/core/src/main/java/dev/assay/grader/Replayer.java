@@ -1,5 +1,6 @@
 package dev.assay.grader;
 
+import dev.assay.exam.protocol.ReplayOrder;
 import dev.assay.grader.admit.Admission;
 import dev.assay.grader.admit.AdmissionCheck;
 import dev.assay.grader.admit.ReferenceSolution;
@@ -181,6 +182,9 @@ public final class Replayer implements AutoCloseable {
             case ExaminationResult.Trouble trouble -> new ReplayResult.Trouble(trouble.message());
             case ExaminationResult.Outcomes outcomes -> {
                 Outcome outcome = outcomes.outcomes().getFirst();
+                if (outcome.rule().equals(ReplayOrder.TEST_CHANGED)) {
+                    yield new ReplayResult.TestChanged();
+                }
                 String course = outcome.trace().flatMap(FailedRun::replay).map(FailedRun.Replay::course).orElse("");
                 yield new ReplayResult.Answer(
                         ReplayAnswer.of(

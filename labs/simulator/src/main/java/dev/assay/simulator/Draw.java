@@ -53,7 +53,8 @@ public final class Draw {
     public static String text(RandomStream random, String alphabet, int length) {
         StringBuilder text = new StringBuilder(length);
         for (int i = 0; i < length; i++) {
-            text.append(alphabet.charAt(random.nextInt(alphabet.length())));
+            // Shrinking never lowers raw bits, so random ids stay distinct.
+            text.append(alphabet.charAt((int) Mix.bounded(random.nextBits(), alphabet.length())));
         }
         return text.toString();
     }
@@ -62,7 +63,7 @@ public final class Draw {
     public static <T> List<T> shuffled(RandomStream random, List<T> elements) {
         List<T> shuffled = new ArrayList<>(elements);
         for (int i = shuffled.size() - 1; i > 0; i--) {
-            Collections.swap(shuffled, i, random.nextInt(i + 1));
+            Collections.swap(shuffled, i, (int) Mix.bounded(random.nextBits(), i + 1));
         }
         return shuffled;
     }

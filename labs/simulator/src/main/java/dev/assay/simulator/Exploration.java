@@ -81,7 +81,7 @@ public final class Exploration {
     }
 
     /** The schedules that come later and stand for themselves, as the paths of a search do not. */
-    private Stream<Schedule> after(int failed) {
+    public Stream<Schedule> after(int failed) {
         Stream<Schedule> later = Stream.empty();
         int begin = 0;
         for (Portfolio.Stretch stretch : portfolio.stretches()) {

@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
  * @param rule the broken rule
  * @param check the lines of the lab's own code that led to the failure, innermost first; how the run came to the check
  *     is not among them
- * @param words the sentence without its numbers and without what lists hold
+ * @param words the statement, the comparison and the first source line of the sentence, or the whole sentence if there
+ *     is no statement; without circumstances, numbers and the contents of lists
  */
 record FailureSignature(String rule, List<String> check, String words) {
     private static final List<String> MACHINERY = List.of("dev.assay.simulator.", "dev.assay.exam.", "dev.assay.kit.");
@@ -23,11 +24,21 @@ record FailureSignature(String rule, List<String> check, String words) {
     private static final Pattern CONTENTS = Pattern.compile("\\[[^\\[\\]]+]|\\{[^{}]+}|\"[^\"]+\"");
     /** Not those of a line of source: there another exception is thrown. */
     private static final Pattern NUMBER = Pattern.compile("(?<!\\d|\\.java:)\\d+");
+    private static final Pattern COMPARISON = Pattern.compile("must be .*, but is .*");
+    private static final Pattern SOURCE_LINE = Pattern.compile("\\w+\\.java:\\d+");
 
-    static FailureSignature of(Violation violation) {
+    static FailureSignature of(Violation failure) {
+        Violation violation = failure.withoutCircumstances();
         // A request that polls is caught at another line of its loop in every run.
         String sentence = violation.rule().equals("answer") ? violation.sentence().split("\n  at ", 2)[0] : violation.sentence();
-        return new FailureSignature(violation.rule(), check(violation), words(sentence));
+        String found = violation.statement().isEmpty()
+                ? sentence
+                : String.join("\n", violation.statement(), first(COMPARISON, sentence), first(SOURCE_LINE, sentence));
+        return new FailureSignature(violation.rule(), check(violation), words(found));
+    }
+
+    private static String first(Pattern pattern, String text) {
+        return pattern.matcher(text).results().findFirst().map(MatchResult::group).orElse("");
     }
 
     private static List<String> check(Violation violation) {

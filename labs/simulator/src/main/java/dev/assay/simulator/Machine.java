@@ -75,8 +75,8 @@ public final class Machine<M> {
         timers = NO_TIMERS;
         timerCount = 0;
         armings = 0;
-        random = schedule.stream("node", id, incarnation);
-        unseeded = schedule.stream("unseeded", id, incarnation)::nextBits;
+        random = schedule.fixedStream("node", id, incarnation);
+        unseeded = schedule.fixedStream("unseeded", id, incarnation)::nextBits;
     }
 
     void plannedCrash(long handler, int effectsBefore) {

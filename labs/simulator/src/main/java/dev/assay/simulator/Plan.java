@@ -33,7 +33,7 @@ public record Plan(List<Step> steps) {
      * @param draw draws one act
      */
     public static Plan draw(Schedule schedule, int count, long maxGapMillis, Function<RandomStream, Act> draw) {
-        RandomStream random = schedule.stream("plan");
+        RandomStream random = schedule.fixedStream("plan");
         List<Step> steps = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             steps.add(new Step(

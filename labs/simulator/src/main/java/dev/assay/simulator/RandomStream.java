@@ -6,10 +6,14 @@ import dev.assay.kit.RandomSource;
 public final class RandomStream implements RandomSource {
     private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;
 
-    private long state;
+    private final long start;
+    private long index;
+    /** Null unless a workload is being shrunk, or a shrunk one is replayed. */
+    private final DrawEdits edits;
 
-    private RandomStream(long state) {
-        this.state = state;
+    RandomStream(long start, DrawEdits edits) {
+        this.start = start;
+        this.edits = edits;
     }
 
     /**
@@ -18,13 +22,30 @@ public final class RandomStream implements RandomSource {
      * @return a stream that starts from the same number whenever it is made with the same arguments
      */
     public static RandomStream of(long root, String label, long... keys) {
-        return new RandomStream(Mix.of(root, label, keys));
+        return new RandomStream(Mix.of(root, label, keys), null);
     }
 
     /** The next 64 random bits. */
     public long nextBits() {
-        state += GOLDEN_GAMMA;
-        return Mix.mix(state);
+        long bits = advance();
+        edited(1, 0);
+        return bits;
+    }
+
+    private long advance() {
+        for (long step = 1; step > 0; step = edits == null ? 0 : edits.skipped(position())) {
+            index += step;
+        }
+        return Mix.mix(position());
+    }
+
+    private long position() {
+        return start + index * GOLDEN_GAMMA;
+    }
+
+    /** The result of the current draw, which shrinking may have lowered. */
+    long edited(long range, long value) {
+        return edits == null ? value : edits.drawn(start, index, position(), range, value);
     }
 
     @Override
@@ -33,7 +54,7 @@ public final class RandomStream implements RandomSource {
         if (origin >= bound || span < 0) {
             throw new IllegalArgumentException("bound must be greater than origin " + origin + ", but is " + bound);
         }
-        return origin + Mix.bounded(nextBits(), span);
+        return origin + edited(span, Mix.bounded(advance(), span));
     }
 
     @Override
@@ -41,7 +62,7 @@ public final class RandomStream implements RandomSource {
         if (bound < 1) {
             throw new IllegalArgumentException("bound must be at least 1, but is " + bound);
         }
-        return (int) Mix.bounded(nextBits(), bound);
+        return (int) edited(bound, Mix.bounded(advance(), bound));
     }
 
     @Override
@@ -51,6 +72,7 @@ public final class RandomStream implements RandomSource {
 
     /** True with a probability given in permille, {@code 0 .. 1000}. */
     public boolean chance(int permille) {
-        return nextInt(1000) < permille;
+        boolean isDrawn = Mix.bounded(advance(), 1000) < permille;
+        return permille >= 1000 || edited(2, isDrawn ? 1 : 0) == 1;
     }
 }

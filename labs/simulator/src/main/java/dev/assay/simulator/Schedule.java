@@ -12,6 +12,9 @@ import java.util.function.LongSupplier;
  * from streams with labels, so that a draw added in one place shifts nothing elsewhere.
  */
 public final class Schedule {
+    /** The rule with which {@link #requireRevision} ends a replay. It says nothing about the solution. */
+    public static final String TEST_CHANGED = "TEST_CHANGED";
+
     private final long seed;
     private final Strategy strategy;
     private final Trial trial;
@@ -62,9 +65,34 @@ public final class Schedule {
         return seed;
     }
 
-    /** The random numbers for one purpose; the same whenever they are asked for. */
+    /**
+     * The random numbers for one purpose; the same whenever they are asked for. To shrink a failure, Assay may skip or
+     * lower draws, so the test must be valid for unlikely values too.
+     */
     public RandomStream stream(String label, long... keys) {
+        return new RandomStream(Mix.of(seed, label, keys), trial.edits());
+    }
+
+    /**
+     * The same numbers as {@link #stream}, but shrinking never changes them. Use it for numbers that student code
+     * receives as its randomness, and where a check relies on their distribution.
+     */
+    public RandomStream fixedStream(String label, long... keys) {
         return RandomStream.of(seed, label, keys);
+    }
+
+    /**
+     * A constant count that shrinking may lower, down to 1. It uses no random draw.
+     *
+     * @param label names the count; the same label and size give the same answer
+     * @param size the result in every run that is not shrunk
+     * @throws IllegalArgumentException if the size is below 1
+     */
+    public int size(String label, int size) {
+        if (size < 1) {
+            throw new IllegalArgumentException("size must be at least 1, but is " + size);
+        }
+        return 1 + (int) stream("size of " + label).edited(size, size - 1);
     }
 
     /** What this execution of the schedule leaves out. */
@@ -108,13 +136,36 @@ public final class Schedule {
 
     /**
      * Whether an optional part of a test runs. It always does, unless a shrunk failure does not need it, or a trace is
-     * replayed that was recorded without it. Guard each change to a published test with this, so that older traces still
+     * replayed that was recorded without it. Guard an addition to a published test with this, so that older traces still
      * replay. The test must be valid for both answers.
      *
      * @param label names the part; the same label and keys give the same answer in the whole run
      */
     public boolean includes(String label, long... keys) {
         return trial.isPlain() || trial.allows(Mix.of(0, "includes " + label, keys), Trial.Kind.TEST);
+    }
+
+    /**
+     * Whether the newer form of a changed test runs. It always does, unless a trace is replayed whose run did not ask.
+     * Unlike {@link #includes}, shrinking never brings back the older form. Ask early, before anything can fail.
+     *
+     * @param label names the change; a trace that {@code includes} this label has the newer form too
+     */
+    public boolean isRevised(String label) {
+        return trial.allowsRevision(Mix.of(0, "includes " + label));
+    }
+
+    /**
+     * Declares a change to a published test whose older form is gone. {@code assay replay} then says of an older trace
+     * that the test has changed. Call it first in the schedule's body.
+     *
+     * @param label names the change
+     * @throws Violation with the rule {@link #TEST_CHANGED}, and only in the replay of an older trace
+     */
+    public void requireRevision(String label) {
+        if (!isRevised(label)) {
+            throw Violation.of(TEST_CHANGED, "The test has changed since this run was recorded.");
+        }
     }
 
     /**

@@ -8,23 +8,32 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * Makes a failing schedule small: drops the outside world's acts in chunks, from the end, for as long as it still fails
- * in the same way, and then leaves out nodes. Runs, events and fuel are bounded, so the cost is; the result is a
+ * in the same way, and then leaves out nodes. On request it shrinks the workload too.
+ * Runs, events and fuel are bounded, so the cost is; the result is a
  * function of (code, schedule).
  */
 public final class Shrinker {
+    /** The fraction of the workload's limits that one pass may use before the next gets its turn. */
+    private static final double PASS_SHARE = 0.3;
+
     private final Consumer<Schedule> body;
     private final Limits limits;
     private Predicate<Violation> isWanted;
+    /** The limits of the current phase, and what has been used of them. */
+    private Limits phase;
     private int runs;
     private long events;
-    private long affordable;
     private long fuel;
     private boolean exhausted;
+    /** Whether the current pass may make another run. */
+    private BooleanSupplier isAffordable;
 
     /**
      * How much may be done to make one failure small.
@@ -49,23 +58,18 @@ public final class Shrinker {
      * @param seed the schedule
      * @param acts the acts that are left
      * @param violation how the run fails with these acts
-     * @param recording what happens in that run
+     * @param recording what happens in that run; null only from {@link Shrinker#minimize}, if nothing was simulated
+     * @param edits the changes to its random draws, for {@link Trial#recorded(Set, List)}
      */
-    public record Failure(long seed, Set<Long> acts, Violation violation, Recording recording) {
+    public record Failure(long seed, Set<Long> acts, Violation violation, Recording recording, List<Long> edits) {
+        /** A failure with the draws of its seed. */
+        public Failure(long seed, Set<Long> acts, Violation violation, Recording recording) {
+            this(seed, acts, violation, recording, List.of());
+        }
+
         /** How many events explain it. */
         int length() {
-            return Trace.of(recording, violation, Integer.MAX_VALUE).events().size();
-        }
-    }
-
-    /**
-     * A schedule that fails, with those of its acts that are still wanted.
-     *
-     * @param trial its smallest execution so far that fails
-     */
-    private record Failing(Schedule schedule, Trial trial) {
-        List<Long> acts() {
-            return trial.happened();
+            return recording == null ? 0 : Trace.of(recording, violation, Integer.MAX_VALUE).events().size();
         }
     }
 
@@ -102,7 +106,8 @@ public final class Shrinker {
      * @return the smallest failure; empty if no schedule breaks the rule again, or none makes a cluster
      */
     public Optional<Failure> smallest(Iterator<Schedule> schedules, String rule) {
-        return smallest(schedules, violation -> violation.rule().equals(rule));
+        return smallest(schedules, violation -> violation.rule().equals(rule), Optional.empty())
+                .filter(small -> small.recording() != null);
     }
 
     /**
@@ -114,85 +119,131 @@ public final class Shrinker {
      * @return the smallest failure; empty if no schedule fails in the same way again, or none makes a cluster
      */
     public Optional<Failure> smallest(Iterator<Schedule> schedules, Violation failure) {
+        return minimize(schedules, failure, Optional.empty()).filter(small -> small.recording() != null);
+    }
+
+    /**
+     * Like {@link #smallest(Iterator, Violation)}, but a run without a simulated system has a result too.
+     *
+     * @param workload further limits, within which the smallest failure's random draws are edited; empty for no edits
+     */
+    public Optional<Failure> minimize(Iterator<Schedule> schedules, Violation failure, Optional<Limits> workload) {
         FailureSignature signature = FailureSignature.of(failure);
         return smallest(
                 schedules,
                 violation -> violation.rule().equals(failure.rule())
-                        && FailureSignature.of(violation).equals(signature));
+                        && FailureSignature.of(violation).equals(signature),
+                workload);
     }
 
-    private Optional<Failure> smallest(Iterator<Schedule> schedules, Predicate<Violation> wanted) {
+    private Optional<Failure> smallest(Iterator<Schedule> schedules, Predicate<Violation> wanted, Optional<Limits> workload) {
         isWanted = wanted;
-        runs = 0;
-        events = 0;
-        fuel = limits.fuel();
-        exhausted = false;
+        begin(limits);
         Optional<Failure> smallest = Optional.empty();
+        FailingRun best = null;
         int shortest = Integer.MAX_VALUE;
         for (int found = 0;
-                found < limits.failures() && schedules.hasNext() && (runs == 0 || isWithin(limits.events())); ) {
-            affordable = events + (limits.events() - events) / 2;
-            Optional<Failing> failing = failing(schedules.next());
+                found < limits.failures() && shortest > 0 && schedules.hasNext() && (runs == 0 || isWithin(limits.events())); ) {
+            long affordable = events + (limits.events() - events) / 2;
+            isAffordable = () -> isWithin(affordable);
+            Optional<FailingRun> failing = failing(schedules.next()).map(this::withFewerActs);
             if (failing.isPresent()) {
                 found++;
-                Optional<Failure> small = record(withFewerNodes(withFewerActs(failing.get())));
+                Optional<Failure> small = record(withFewerNodes(failing.get()));
                 int length = small.map(Failure::length).orElse(Integer.MAX_VALUE);
                 if (length < shortest) {
                     smallest = small;
+                    best = failing.get();
                     shortest = length;
                 }
             }
         }
-        return smallest;
+        Optional<Failure> smaller = best == null || workload.isEmpty() ? Optional.empty() : withSmallerWorkload(best, workload.get());
+        return smaller.isPresent() ? smaller : smallest;
+    }
+
+    private void begin(Limits next) {
+        phase = next;
+        runs = 0;
+        events = 0;
+        fuel = next.fuel();
+        exhausted = false;
     }
 
     private boolean isWithin(long mostEvents) {
-        return runs < limits.runs() && events < mostEvents && !exhausted;
+        return runs < phase.runs() && events < mostEvents && !exhausted;
+    }
+
+    /** The largest fraction that has been used of any limit. */
+    private double used() {
+        double ofFuel = phase.fuel() == 0 ? 0 : 1 - (double) fuel / phase.fuel();
+        return exhausted ? 1 : Math.max(ofFuel, Math.max((double) runs / phase.runs(), (double) events / phase.events()));
     }
 
     // ------------------------------------------------------------------------------------------------ making it small
 
     /** The schedule without any acts, if that is enough to fail, or else with all of them. */
-    private Optional<Failing> failing(Schedule schedule) {
-        Trial benign = Trial.ofScene(Set.of(), limits.events() - events);
-        if (fails(schedule.again(benign))) {
-            return Optional.of(new Failing(schedule, benign));
+    private Optional<FailingRun> failing(Schedule schedule) {
+        return fails(schedule.again(Trial.ofScene(Set.of(), limits.events() - events)), new DrawLog())
+                .or(() -> fails(schedule.again(Trial.noted(Math.max(0, limits.events() - events))), new DrawLog()));
+    }
+
+    /** Repeats all passes while they help. Empty if they do not, or if the test draws nothing that can be edited. */
+    private Optional<Failure> withSmallerWorkload(FailingRun whole, Limits workload) {
+        begin(workload);
+        isAffordable = () -> true;
+        Optional<FailingRun> start = failsEdited(whole, List.of()).filter(run -> run.draws().count() > 0);
+        if (start.isEmpty()) {
+            return Optional.empty();
         }
-        Trial whole = Trial.noted(Math.max(0, limits.events() - events));
-        return fails(schedule.again(whole)) ? Optional.of(new Failing(schedule, whole)) : Optional.empty();
+        List<UnaryOperator<FailingRun>> passes = List.of(
+                this::withFewerActs,
+                run -> new WorkloadShrinker(run, this::failsEdited).withFewerRounds(),
+                run -> new WorkloadShrinker(run, this::failsEdited).withLowerSettings(),
+                run -> new WorkloadShrinker(run, this::failsEdited).withSimplerRounds());
+        FailingRun kept = start.get();
+        for (int pass = 0, fruitless = 0; fruitless < passes.size() && used() < 1; pass++) {
+            double until = Math.min(1, used() + PASS_SHARE);
+            isAffordable = () -> used() < until;
+            FailingRun next = passes.get(pass % passes.size()).apply(kept);
+            fruitless = next.equals(kept) ? fruitless + 1 : 0;
+            kept = next;
+        }
+        isAffordable = () -> !exhausted;
+        return kept.equals(start.get()) ? Optional.empty() : record(withFewerNodes(kept));
     }
 
     /** First all of a kind are dropped, then chunks that become smaller. */
-    private Failing withFewerActs(Failing whole) {
+    private FailingRun withFewerActs(FailingRun whole) {
         if (whole.acts().isEmpty()) {
             return whole;
         }
-        Failing kept = whole;
+        FailingRun kept = whole;
         for (Trial.Kind kind : List.of(Trial.Kind.DELAY, Trial.Kind.ORDER, Trial.Kind.FAULT, Trial.Kind.TEST)) {
             Set<Long> fewer = kept.trial().happenedBut(kind);
-            if (fewer.size() < kept.acts().size()) {
+            if (fewer.size() < kept.trial().happened().size()) {
                 kept = fails(kept, fewer).orElse(kept);
             }
         }
         return withFewerChunks(kept);
     }
 
-    private Failing withFewerChunks(Failing whole) {
-        Failing kept = whole;
+    private FailingRun withFewerChunks(FailingRun whole) {
+        FailingRun kept = whole;
         for (int chunk = Math.max(1, kept.acts().size() / 2); ; chunk = Math.max(1, chunk / 2)) {
             boolean dropped = false;
             List<Long> acts = kept.acts();
-            for (int end = acts.size(); end > 0 && isWithin(affordable); end = Math.min(end - chunk, acts.size())) {
+            for (int end = acts.size(); end > 0 && isAffordable.getAsBoolean(); end = Math.min(end - chunk, acts.size())) {
                 List<Long> fewer = new ArrayList<>(acts.subList(0, Math.max(0, end - chunk)));
                 fewer.addAll(acts.subList(end, acts.size()));
-                Optional<Failing> smaller = fails(kept, new LinkedHashSet<>(fewer));
+                Optional<FailingRun> smaller = fails(kept, new LinkedHashSet<>(fewer));
                 if (smaller.isPresent()) {
                     kept = smaller.get();
                     acts = kept.acts();
                     dropped = true;
                 }
             }
-            if (!isWithin(affordable) || chunk == 1 && !dropped) {
+            if (!isAffordable.getAsBoolean() || chunk == 1 && !dropped) {
                 return kept;
             }
         }
@@ -202,8 +253,8 @@ public final class Shrinker {
      * A node that never boots is a legal world, but one in which others may wait in vain, and the test itself may not
      * know what to do: only what a monitor sees can fail there for the same reason.
      */
-    private Failing withFewerNodes(Failing whole) {
-        Failing kept = whole;
+    private FailingRun withFewerNodes(FailingRun whole) {
+        FailingRun kept = whole;
         for (int id = whole.trial().nodes() - 1; id >= 0 && kept.trial().isBrokenInside(); id--) {
             Set<Long> acts = new LinkedHashSet<>(kept.acts());
             acts.add(Trial.absence(id));
@@ -216,39 +267,50 @@ public final class Shrinker {
      * Whether the schedule still fails with these acts alone, and not much later than before; not if that costs too
      * much.
      */
-    private Optional<Failing> fails(Failing before, Set<Long> acts) {
-        if (!isWithin(affordable)) {
+    private Optional<FailingRun> fails(FailingRun before, Set<Long> acts) {
+        return fails(before, acts, Optional.ofNullable(before.trial().edits()).map(DrawEdits::applied));
+    }
+
+    private Optional<FailingRun> fails(FailingRun before, Set<Long> acts, Optional<List<Long>> edits) {
+        if (!isAffordable.getAsBoolean()) {
             return Optional.empty();
         }
         long events = before.trial().events();
         Trial trial = Trial.ofScene(acts, events + events / 2 + 50);
-        return fails(before.schedule().again(trial))
-                ? Optional.of(new Failing(before.schedule(), trial))
-                : Optional.empty();
+        DrawLog draws = new DrawLog(before.draws());
+        edits.ifPresent(all -> trial.editing(new DrawEdits(all, draws)));
+        return fails(before.schedule().again(trial), draws);
     }
 
-    private Optional<Failure> record(Failing failing) {
-        Set<Long> acts = new LinkedHashSet<>(failing.acts());
+    private Optional<FailingRun> failsEdited(FailingRun before, List<Long> edits) {
+        return fails(before, Set.copyOf(before.acts()), Optional.of(edits));
+    }
+
+    private Optional<Failure> record(FailingRun failing) {
+        Set<Long> acts = new LinkedHashSet<>(failing.trial().happened());
         if (failing.trial().hasWorlds()) {
             acts.add(Trial.SCENE);
         }
-        Trial trial = Trial.recorded(acts);
-        Optional<Violation> violation = run(failing.schedule().again(trial), limits.fuel());
-        return violation.filter(isWanted).isPresent() && trial.recording() != null
-                ? Optional.of(new Failure(failing.schedule().seed(), acts, violation.get(), trial.recording()))
-                : Optional.empty();
+        List<Long> edits = failing.trial().appliedEdits();
+        Trial trial = Trial.recorded(acts, edits);
+        return run(failing.schedule().again(trial), limits.fuel())
+                .filter(isWanted)
+                .map(violation -> new Failure(failing.schedule().seed(), acts, violation, trial.recording(), edits));
     }
 
     // ------------------------------------------------------------------------------------------------ running it
 
-    private boolean fails(Schedule schedule) {
+    private Optional<FailingRun> fails(Schedule schedule, DrawLog draws) {
         runs++;
-        return run(schedule, fuel).filter(isWanted).isPresent();
+        long fuelBefore = fuel;
+        Optional<Violation> violation = run(schedule, fuel);
+        events += draws.count(); // they stand for the test's own work, which uses no fuel
+        return violation.filter(isWanted).map(_ -> new FailingRun(schedule, draws, fuelBefore - fuel));
     }
 
     /** Every run begins with fresh counts, so that it can be repeated elsewhere. */
     private Optional<Violation> run(Schedule schedule, long budget) {
-        if (limits.fuel() > 0) {
+        if (phase.fuel() > 0) {
             Fuel.refill(budget);
         }
         try {
@@ -263,7 +325,7 @@ public final class Shrinker {
             return Optional.empty(); // broken off, or a failure that is not the one that is to become small
         } finally {
             events += schedule.trial().events();
-            if (limits.fuel() > 0 && !schedule.trial().isRecorded()) {
+            if (phase.fuel() > 0 && !schedule.trial().isRecorded()) {
                 fuel -= Fuel.spent();
                 exhausted |= fuel <= 0;
             }

@@ -38,7 +38,7 @@ public record Swarm(LinkOptions links, Set<Fault> faults, int acts, long maxGapM
 
     /** Draws the world of a schedule: every kind of trouble is there in one half of all schedules. */
     public static Swarm draw(Schedule schedule) {
-        RandomStream random = schedule.stream("swarm");
+        RandomStream random = schedule.fixedStream("swarm");
         LinkOptions links = LinkOptions.delay(0, random.nextLong(1_000, 121_000));
         if (random.chance(500)) {
             links = links.withLoss(1 + random.nextInt(300));

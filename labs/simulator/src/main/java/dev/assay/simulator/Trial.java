@@ -32,7 +32,9 @@ public final class Trial {
         /** The test's own: a step of a plan, an answer that it draws. */
         TEST,
         /** What makes room for other acts. */
-        FRAME
+        FRAME,
+        /** Selects the newer form of a changed test, and is never dropped. */
+        REVISION
     }
 
     /**
@@ -63,6 +65,9 @@ public final class Trial {
     private boolean brokenInside;
     /** The last call for which chance, or somebody who tries all faults, has chosen one. */
     private Object drawnFor;
+    /** Null if all draws are those of the seed. */
+    private DrawEdits edits;
+    private boolean hasAllRevisions;
 
     private Trial(Set<Long> only, Map<Long, Kind> happened, boolean records, boolean digests, long mostEvents) {
         this.only = only;
@@ -97,11 +102,13 @@ public final class Trial {
         return new Trial(Set.copyOf(acts), new LinkedHashMap<>(), false, false, mostEvents);
     }
 
-    /** Like {@link #only} with {@link #SCENE}, but the run is broken off after so many events. */
+    /** Like {@link #only} with {@link #SCENE} and all revisions, but the run is broken off after so many events. */
     static Trial ofScene(Set<Long> acts, long mostEvents) {
         Set<Long> kept = new LinkedHashSet<>(acts);
         kept.add(SCENE);
-        return only(kept, mostEvents);
+        Trial trial = only(kept, mostEvents);
+        trial.hasAllRevisions = true;
+        return trial;
     }
 
     /** Like {@link #only}, with everything that happens written down. */
@@ -109,9 +116,19 @@ public final class Trial {
         return new Trial(Set.copyOf(acts), new LinkedHashMap<>(), true, false, Long.MAX_VALUE);
     }
 
+    /** Like {@link #recorded(Set)}, with the edits to random draws of a {@link Shrinker.Failure}. */
+    public static Trial recorded(Set<Long> acts, List<Long> edits) {
+        return edits.isEmpty() ? recorded(acts) : recorded(acts).editing(new DrawEdits(edits, null));
+    }
+
     /** Like {@link #recorded(Set)}, for somebody who may take the run over. */
     public static Trial played(Set<Long> acts, Controls.Listener listener) {
-        Trial trial = recorded(acts);
+        return played(acts, List.of(), listener);
+    }
+
+    /** The same for a run with edited draws. */
+    public static Trial played(Set<Long> acts, List<Long> edits, Controls.Listener listener) {
+        Trial trial = recorded(acts, edits);
         trial.listener = listener;
         return trial;
     }
@@ -221,6 +238,26 @@ public final class Trial {
         }
         note(act, kind);
         return true;
+    }
+
+    boolean allowsRevision(long act) {
+        if (hasAllRevisions) {
+            note(act, Kind.REVISION);
+        }
+        return hasAllRevisions || allows(act, Kind.REVISION);
+    }
+
+    Trial editing(DrawEdits drawEdits) {
+        edits = drawEdits;
+        return this;
+    }
+
+    DrawEdits edits() {
+        return edits;
+    }
+
+    List<Long> appliedEdits() {
+        return edits == null ? List.of() : edits.applied();
     }
 
     /** An act happens. */

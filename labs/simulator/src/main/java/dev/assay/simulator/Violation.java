@@ -21,6 +21,7 @@ public final class Violation extends AssertionError {
     private final String sentence;
     private final String hint;
     private final List<ClientOperation> history;
+    private transient Violation bare;
     private String part = "";
     private transient Subject subject = Subject.NONE;
     private transient Recording.Event event = Trial.currentEvent();
@@ -94,7 +95,14 @@ public final class Violation extends AssertionError {
         String extended = statement.isEmpty() || FixedText.orEmpty(kind).isEmpty()
                 ? statement
                 : FixedText.of(statement, " (", kind, ")");
-        return copy(extended, sentence + " (" + details + ")", hint, history);
+        Violation same = copy(extended, sentence + " (" + details + ")", hint, history);
+        same.bare = withoutCircumstances();
+        return same;
+    }
+
+    /** The failure before any call of {@link #during}. */
+    Violation withoutCircumstances() {
+        return bare == null ? this : bare;
     }
 
     /** The same failure with another sentence; the statement and the place where it was found do not change. */
@@ -150,6 +158,7 @@ public final class Violation extends AssertionError {
     private Violation copy(String newStatement, String newSentence, String newHint, List<ClientOperation> operations) {
         Violation same = new Violation(rule, newStatement, newSentence, newHint, operations);
         same.setStackTrace(getStackTrace());
+        same.bare = bare;
         same.part = part;
         same.subject = subject;
         same.event = event;

@@ -70,7 +70,7 @@ public record Branch(String name, PlayOrder.Start start, List<Turn> turns) {
      */
     public static Branch ofFailure(String testId, FailedRun.Replay run, PlayRunner runner) throws IOException {
         PlayView end =
-                runner.run(new PlayOrder(new PlayOrder.Start(testId, -1, run.seed(), run.acts()), List.of(), false));
+                runner.run(new PlayOrder(new PlayOrder.Start(testId, -1, run.seed(), run.acts(), run.edits()), List.of(), false));
         List<Turn> turns = new ArrayList<>();
         for (Traced.Event event : end.run().events()) {
             if (event.id() < end.run().steps() - 1) {
@@ -78,7 +78,7 @@ public record Branch(String name, PlayOrder.Start start, List<Turn> turns) {
             }
         }
         turns.add(new Turn("follow all", ""));
-        return new Branch(testId, new PlayOrder.Start(testId, Math.max(0, end.world()), run.seed(), run.acts()), turns);
+        return new Branch(testId, new PlayOrder.Start(testId, Math.max(0, end.world()), run.seed(), run.acts(), run.edits()), turns);
     }
 
     static Turn turn(String move, String note) throws PlayRefused {

@@ -2,6 +2,7 @@ package dev.assay.grader.explore;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
+import com.google.gson.JsonObject;
 import com.google.gson.LongSerializationPolicy;
 import dev.assay.exam.protocol.PlayOrder;
 import dev.assay.exam.protocol.ReplayOrder;
@@ -23,6 +24,8 @@ import java.util.regex.Pattern;
  */
 public record PlayFile(String labId, String labVersion, Branch branch, PlayOutcome outcome) {
     private static final String SCHEMA = "assay/play/v1";
+    /** For a session with edits, because readers of version 1 would ignore them and replay another run. */
+    private static final String EDITED_SCHEMA = "assay/play/v2";
     private static final Pattern MARK = Pattern.compile("\"schema\"\\s*:\\s*\"assay/play/");
     private static final Pattern NAME = Pattern.compile("[\\w.+-]*");
     /** Numbers of 64 bits are texts: other readers of JSON would round them. */
@@ -49,7 +52,13 @@ public record PlayFile(String labId, String labVersion, Branch branch, PlayOutco
 
     /** As JSON in UTF-8. */
     public byte[] bytes() {
-        Stored stored = new Stored(SCHEMA, labId, labVersion, branch.name(), branch.start(), branch.turns(), outcome);
+        boolean isEdited = !branch.start().edits().isEmpty();
+        JsonObject stored = JSON.toJsonTree(new Stored(
+                        isEdited ? EDITED_SCHEMA : SCHEMA, labId, labVersion, branch.name(), branch.start(), branch.turns(), outcome))
+                .getAsJsonObject();
+        if (!isEdited) {
+            stored.getAsJsonObject("start").remove("edits");
+        }
         return (JSON.toJson(stored) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
@@ -67,7 +76,7 @@ public record PlayFile(String labId, String labVersion, Branch branch, PlayOutco
     }
 
     private static PlayFile play(JsonValue json) {
-        json.get("schema").oneOf(SCHEMA);
+        json.get("schema").oneOf(SCHEMA, EDITED_SCHEMA);
         String lab = name(json.get("lab"));
         String version = name(json.get("version"));
         Branch branch = new Branch(
@@ -86,7 +95,8 @@ public record PlayFile(String labId, String labVersion, Branch branch, PlayOutco
                 name(json.get("test")),
                 json.get("world").optional().map(world -> world.intValue(0, Integer.MAX_VALUE)).orElse(0),
                 json.get("seed").optional().map(PlayFile::number).orElse(0L),
-                list(json.get("acts"), 0, ReplayOrder.MOST_ACTS, PlayFile::number));
+                list(json.get("acts"), 0, ReplayOrder.MOST_ACTS, PlayFile::number),
+                json.get("edits").optional().map(edits -> list(edits, 0, ReplayOrder.MOST_ACTS, PlayFile::number)).orElse(List.of()));
     }
 
     private static Branch.Turn turn(JsonValue json) {

@@ -84,11 +84,15 @@ public record PlayFolder(Path folder, LabManifest lab) implements PlaySession.Sa
             return "Play.in(%s.class)".formatted(lab.solution());
         }
         String line = "\n" + " ".repeat(16);
-        return "Play.ofTest(%s\"%s\", %d, %dL, List.of(%s))".formatted(
+        return "Play.ofTest(%s\"%s\", %d, %dL, %s)".formatted(
                 line,
                 lab.test(start.test()).orElseThrow().method(),
                 start.world(),
                 start.seed(),
-                start.acts().stream().map(act -> line + act + "L").collect(Collectors.joining(",")));
+                literal(start.acts(), line) + (start.edits().isEmpty() ? "" : ", " + literal(start.edits(), line)));
+    }
+
+    private static String literal(List<Long> numbers, String line) {
+        return numbers.stream().map(number -> line + number + "L").collect(Collectors.joining(",", "List.of(", ")"));
     }
 }

@@ -266,13 +266,20 @@ public record FailedRun(
      *
      * @param seed the schedule
      * @param acts the acts of the outside world that happen, each once
+     * @param edits the changes that shrinking made to its random draws
      * @param steps how many events the whole run has
      * @param course a digest of each of them, see {@link RunFingerprint}
      */
-    public record Replay(long seed, List<Long> acts, int steps, String course) {
-        /** Copies the list. */
+    public record Replay(long seed, List<Long> acts, List<Long> edits, int steps, String course) {
+        /** Copies the lists. */
         public Replay {
             acts = List.copyOf(acts);
+            edits = List.copyOf(edits);
+        }
+
+        /** A run with the draws of its seed. */
+        public Replay(long seed, List<Long> acts, int steps, String course) {
+            this(seed, acts, List.of(), steps, course);
         }
     }
 

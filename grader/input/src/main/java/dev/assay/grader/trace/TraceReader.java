@@ -138,10 +138,11 @@ final class TraceReader {
     }
 
     private static Replay replay(JsonValue replay) {
-        replay.only("seed", "acts", "steps", "course");
+        replay.only("seed", "acts", "edits", "steps", "course");
         return new Replay(
                 hex(replay.get("seed")),
                 replay.get("acts").list(TraceReader::hex),
+                replay.get("edits").optional().map(edits -> edits.list(TraceReader::hex)).orElse(List.of()),
                 number(replay.get("steps")),
                 replay.get("course").string());
     }

@@ -143,6 +143,7 @@ public final class TraceRules {
 
     private static void replay(Replay replay, int lastEvent) throws MalformedTrace {
         count("replay.acts", replay.acts(), 0, MOST_ACTS);
+        count("replay.edits", replay.edits(), 0, MOST_ACTS);
         require(Set.copyOf(replay.acts()).size() == replay.acts().size(), "replay.acts", "lists the same fault twice");
         number("replay.steps", replay.steps(), lastEvent + 1, MOST_STEPS);
         if (!RunFingerprint.isWellFormed(replay.course(), replay.steps())) {

@@ -55,6 +55,15 @@ class TraceJsonTest {
     }
 
     @Test
+    @DisplayName("can have edits to the test's draws")
+    void edits() throws Exception {
+        String json = SAMPLE.replace("\"acts\":", "\"edits\": [\"ffffffffffffffff\"], \"acts\":");
+        byte[] written = TraceJson.bytes(TraceJson.read(json.getBytes(StandardCharsets.UTF_8)));
+        assertEquals(List.of(), problems(written));
+        assertEquals(List.of(-1L), TraceJson.read(written).run().replay().orElseThrow().edits());
+    }
+
+    @Test
     @DisplayName("can have a history of clients, none of whom is answered before the call")
     void history() throws Exception {
         String json = SAMPLE.replace("\"schedule\":", """

@@ -56,7 +56,7 @@ public final class DebugSession {
             process = start(request.lab(), port);
             OutputTail errors = OutputTail.of(process.getErrorStream());
             waiting.accept(port);
-            ExaminationOrder order = request.order().repeating(new ReplayOrder(run.seed(), run.acts()));
+            ExaminationOrder order = request.order().repeating(new ReplayOrder(run.seed(), run.acts(), run.edits()));
             InputStream answers = new BufferedInputStream(process.getInputStream());
             try {
                 FrameCodec.write(process.getOutputStream(), order);

@@ -41,7 +41,7 @@ final class FailedRunReader {
                 traced.events().stream().map(FailedRunReader::event).toList(),
                 traced.omitted(),
                 Optional.of(new FailedRun.Replay(
-                        traced.replay().seed(), traced.replay().acts(), traced.steps(), traced.course())),
+                        traced.replay().seed(), traced.replay().acts(), traced.replay().edits(), traced.steps(), traced.course())),
                 traced.folded().stream().map(one -> new FailedRun.Folded(one.id(), line(one.text()))).toList(),
                 new FailedRun.FinalState(fields(traced.finalState().rows()), traced.finalState().omitted()));
         if (hasPassed) {

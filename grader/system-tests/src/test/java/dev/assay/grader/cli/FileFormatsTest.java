@@ -175,7 +175,7 @@ final class FileFormatsTest {
 
     @Test
     void savedSessionsMatchTheirSchema() throws IOException {
-        PlayOrder.Start failure = new PlayOrder.Start("P6", 0, Long.MIN_VALUE, List.of(7L, -1L));
+        PlayOrder.Start failure = new PlayOrder.Start("P6", 0, Long.MIN_VALUE, List.of(7L, -1L), List.of(5L));
         for (PlayOrder.Start start : List.of(PlayOrder.Start.PLAYGROUND, failure)) {
             Branch branch = new Branch("two votes", start, List.of(new Branch.Turn("deliver S0 * #2", "A note.")));
             PlayFile file = new PlayFile("raft-election", "1", branch, new PlayOutcome(List.of("a", "b"), "", ""));

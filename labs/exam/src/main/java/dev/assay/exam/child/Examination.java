@@ -169,7 +169,8 @@ final class Examination {
             execute(test, parent, Optional.empty(), new FuelBudget(order.fuelPerTest()), setUp);
             Submission.begin(failed.context());
         });
-        TestResult result = traced(failed.finished(), failed.context());
+        // The explanation of a cost has the counts of the whole workload.
+        TestResult result = traced(failed.finished(), failed.context(), order.traces().shrinksWorkloads() && cost.isEmpty());
         return new TestResult(result.finished().saying(result.finished().message() + cost), result.traced());
     }
 
@@ -199,7 +200,7 @@ final class Examination {
 
     private TestResult replayed(
             ExaminationOrder.Test test, SubmissionClassLoader parent, ReplayOrder replay, FuelBudget budgets) {
-        Trial trial = Trial.recorded(new LinkedHashSet<>(replay.acts()));
+        Trial trial = Trial.recorded(new LinkedHashSet<>(replay.acts()), replay.edits());
         Schedule schedule = Schedule.of(replay.seed(), trial);
         return repeated(execute(test, parent, Optional.of(schedule), budgets), trial, replay);
     }
@@ -267,23 +268,26 @@ final class Examination {
     }
 
     /** A failure with its small form. Whoever reads the sentence sees the small run, so the sentence is that run's. */
-    private TestResult traced(Finished finished, TestContext testContext) throws IOException {
+    private TestResult traced(Finished finished, TestContext testContext, boolean shrinksWorkload) throws IOException {
         Optional<FailedSchedule> traceable = testContext.failedSchedule()
                 .filter(failed -> finished.rule().equals(failed.violation().rule()));
         if (traceable.isPresent()) {
             channel.send(Working.TRACING);
         }
-        return traceable.flatMap(failed -> trace(finished, failed, testContext))
+        return traceable.flatMap(failed -> trace(finished, failed, testContext, shrinksWorkload))
                 .orElse(new TestResult(finished, Optional.empty()));
     }
 
-    private Optional<TestResult> trace(Finished finished, FailedSchedule failed, TestContext testContext) {
+    private Optional<TestResult> trace(Finished finished, FailedSchedule failed, TestContext testContext, boolean shrinksWorkload) {
         long before = Fuel.spentInAll();
-        Tracer tracer = new Tracer(ofTraces.next());
+        Tracer tracer = new Tracer(ofTraces.next(), shrinksWorkload);
         Optional<Traced> traced = tracer.trace(finished.testId(), failed, testContext.workloadActs());
-        ofTraces.spent(Fuel.spentInAll() - before);
-        return traced.map(one -> new TestResult(
-                finished.saying(CallPath.movedToEnd(one.message() + workloadNote(testContext))).printing(tracer.output())
+        // The extra effort for one failure must not cost a later one its trace.
+        ofTraces.spent(shrinksWorkload ? 0 : Fuel.spentInAll() - before);
+        Optional<String> message = traced.map(Traced::message)
+                .or(() -> tracer.shrunk().map(Violation::sentence).filter(small -> !small.equals(failed.violation().sentence())));
+        return message.map(one -> new TestResult(
+                finished.saying(CallPath.movedToEnd(one + workloadNote(testContext))).printing(tracer.output())
                         .observing(seen -> seen.from(seen.origin().writtenBy(tracer.writers()))),
                 traced));
     }
@@ -291,8 +295,8 @@ final class Examination {
     /** A run that happens again. Without some of its nodes only what monitors and nodes find counts. */
     private static TestResult repeated(Execution execution, Trial trial, ReplayOrder replay) {
         Finished finished = execution.finished();
-        boolean isTestsOwn =
-                finished.status() == Finished.Status.FAILED || finished.status() == Finished.Status.TROUBLE;
+        boolean isTestsOwn = !finished.rule().equals(ReplayOrder.TEST_CHANGED)
+                && (finished.status() == Finished.Status.FAILED || finished.status() == Finished.Status.TROUBLE);
         Finished meant =
                 isTestsOwn && trial.leavesOutNodes() && !trial.isBrokenInside() ? finished.asPassed() : finished;
         if (trial.recording() == null) {

@@ -61,11 +61,12 @@ public final class Play {
     private boolean canFollow;
     private boolean isOver;
 
-    private Play(BiConsumer<Schedule, ClientMoves> beginning, boolean isOfTest, int world, long seed, List<Long> acts) {
+    private Play(BiConsumer<Schedule, ClientMoves> beginning, boolean isOfTest, int world, long seed, List<Long> acts,
+            List<Long> edits) {
         this.beginning = beginning;
         this.isOfTest = isOfTest;
         this.wantedWorld = world;
-        this.schedule = Schedule.of(seed, Trial.played(new HashSet<>(acts), new Follower()));
+        this.schedule = Schedule.of(seed, Trial.played(new HashSet<>(acts), edits, new Follower()));
     }
 
     /**
@@ -80,7 +81,7 @@ public final class Play {
     }
 
     static Play in(BiConsumer<Schedule, ClientMoves> playground) {
-        return new Play(playground, false, LAST_WORLD, PLAYGROUND_SEED, List.of());
+        return new Play(playground, false, LAST_WORLD, PLAYGROUND_SEED, List.of(), List.of());
     }
 
     /**
@@ -93,11 +94,16 @@ public final class Play {
      * @param acts the run's acts, from its trace
      */
     public static Play ofTest(String place, int world, long seed, List<Long> acts) {
-        return ofTest(schedule -> SingleRun.of(place, schedule), world, seed, acts);
+        return ofTest(place, world, seed, acts, List.of());
+    }
+
+    /** The same for a run whose trace has {@code edits}. */
+    public static Play ofTest(String place, int world, long seed, List<Long> acts, List<Long> edits) {
+        return new Play((schedule, clients) -> SingleRun.of(place, schedule), true, world, seed, acts, edits);
     }
 
     static Play ofTest(Consumer<Schedule> test, int world, long seed, List<Long> acts) {
-        return new Play((schedule, clients) -> test.accept(schedule), true, world, seed, acts);
+        return new Play((schedule, clients) -> test.accept(schedule), true, world, seed, acts, List.of());
     }
 
     /**

@@ -47,9 +47,10 @@ public record PlayOrder(Start start, List<String> moves, Rows rows, boolean with
      * @param world which of the test's clusters or worlds, from 0; -1 runs the test to its end to find the last
      * @param seed of the test's run
      * @param acts of the test's run
+     * @param edits of the test's run
      */
-    public record Start(String test, int world, long seed, List<Long> acts) {
+    public record Start(String test, int world, long seed, List<Long> acts, List<Long> edits) {
         /** The lab's playground. */
-        public static final Start PLAYGROUND = new Start("", 0, 0, List.of());
+        public static final Start PLAYGROUND = new Start("", 0, 0, List.of(), List.of());
     }
 }

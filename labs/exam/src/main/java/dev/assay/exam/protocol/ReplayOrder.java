@@ -7,13 +7,23 @@ import java.util.List;
  *
  * @param seed the schedule
  * @param acts which acts of the outside world happen in it; all others do not
+ * @param edits the changes that shrinking made to its random draws
  */
-public record ReplayOrder(long seed, List<Long> acts) {
-    /** How many acts there are at most. */
+public record ReplayOrder(long seed, List<Long> acts, List<Long> edits) {
+    /** The most acts, and also the most edits. */
     public static final int MOST_ACTS = 2_000;
 
-    /** Copies the list. */
+    /** The rule with which {@code Schedule.requireRevision} ends a replay. */
+    public static final String TEST_CHANGED = "TEST_CHANGED";
+
+    /** Copies the lists. */
     public ReplayOrder {
         acts = List.copyOf(acts);
+        edits = List.copyOf(edits);
+    }
+
+    /** A run with the draws of its seed. */
+    public ReplayOrder(long seed, List<Long> acts) {
+        this(seed, acts, List.of());
     }
 }

@@ -38,7 +38,8 @@ final class TracedCodec {
     }
 
     static void write(FrameWriter sink, ReplayOrder replay) {
-        sink.number(replay.seed()).list(replay.acts(), ReplayOrder.MOST_ACTS, "acts", FrameWriter::number);
+        sink.number(replay.seed()).list(replay.acts(), ReplayOrder.MOST_ACTS, "acts", FrameWriter::number)
+                .list(replay.edits(), ReplayOrder.MOST_ACTS, "edits", FrameWriter::number);
     }
 
     private static void lane(FrameWriter sink, Traced.Lane lane) {
@@ -106,7 +107,8 @@ final class TracedCodec {
     }
 
     static ReplayOrder replay(FrameReader source) throws MalformedFrame {
-        return new ReplayOrder(source.number(), source.list(ReplayOrder.MOST_ACTS, source::number));
+        return new ReplayOrder(source.number(), source.list(ReplayOrder.MOST_ACTS, source::number),
+                source.list(ReplayOrder.MOST_ACTS, source::number));
     }
 
     private static Traced.Lane lane(FrameReader source) throws MalformedFrame {

@@ -11,6 +11,13 @@ public enum Tracing {
 
     /** Like {@link #FAILURES}, but the traces of hidden tests may be left out. */
     PUBLIC_FAILURES,
-    /** Like {@link #FAILURES}, and public tests measure their plots. */
-    FAILURES_AND_PLOTS
+    /** Like {@link #SHRUNK_WORKLOADS}, and public tests measure their plots. */
+    FAILURES_AND_PLOTS,
+    /** Like {@link #FAILURES}, and the workloads are shrunk too, which is too slow for grading a class. */
+    SHRUNK_WORKLOADS;
+
+    /** Whether a failure's random draws are edited. */
+    public boolean shrinksWorkloads() {
+        return this == SHRUNK_WORKLOADS || this == FAILURES_AND_PLOTS || this == ALL;
+    }
 }

@@ -74,7 +74,7 @@ class FrameCodecTest {
                             List.of(new Traced.Value("term", "4")),
                             true)),
             11,
-            new ReplayOrder(-2, List.of(Long.MIN_VALUE, 7L)),
+            new ReplayOrder(-2, List.of(Long.MIN_VALUE, 7L), List.of(9L)),
             13,
             "AbCd:0123456789abcdef",
             List.of(new Traced.Operation("a", 3, 1L << 40, "get x", "refused", true)));

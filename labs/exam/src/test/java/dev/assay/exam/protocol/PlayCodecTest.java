@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class PlayCodecTest {
     private static final PlayOrder ORDER =
-            new PlayOrder(new PlayOrder.Start("P6", 2, Long.MIN_VALUE, List.of(-1L)), List.of("next", "→"),
+            new PlayOrder(new PlayOrder.Start("P6", 2, Long.MIN_VALUE, List.of(-1L), List.of(5L)), List.of("next", "→"),
                     new PlayOrder.Rows(7, true, "vote"), true, new PlayOrder.Search(10, 5));
 
     private static byte[] bytes() throws IOException {

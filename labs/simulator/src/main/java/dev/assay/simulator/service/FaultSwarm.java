@@ -30,7 +30,7 @@ public final class FaultSwarm implements Faults {
      * @param kinds the faults that the port's contract allows
      */
     public FaultSwarm on(String port, int maxPermille, List<Fault> kinds) {
-        RandomStream random = schedule.stream("fault swarm " + port);
+        RandomStream random = schedule.fixedStream("fault swarm " + port);
         List<Fault> enabled = kinds.stream().filter(kind -> random.chance(500)).toList();
         if (!enabled.isEmpty() && random.chance(750)) {
             byPort.put(port, Faults.sometimes(schedule, Math.max(1, maxPermille >> random.nextInt(4)), enabled));

@@ -45,7 +45,8 @@ import picocli.CommandLine.Parameters;
             "0:The result is FIXED or HOLDS, or Assay only printed the steps. HOLDS means that a run or a saved explore"
                     + " session passed when it was recorded and still passes.",
             "1:The result is REPRODUCED or DIVERGED.",
-            "2:The trace or path does not exist, or the trace belongs to a lab that is not installed.",
+            "2:The trace or path does not exist, or the trace belongs to a lab that is not installed or to a test that"
+                    + " has changed.",
             "3:The code does not compile, or uses something that is not allowed.",
             "4:Internal error. This is not a problem with the code."
         },
@@ -214,6 +215,9 @@ public final class ReplayCommand extends LabCommand {
                 terminal.err().println("assay: internal error (not a problem with the code): " + message);
                 yield ExitCode.TROUBLE;
             }
+            case ReplayResult.TestChanged _ -> throw usage(
+                    "test %s has changed since %s was recorded; run the test again to get a new trace"
+                            .formatted(trace.test().id(), file));
             case ReplayResult.Ungradable ungradable -> {
                 ungradable(ungradable);
                 yield ExitCode.UNGRADABLE;

@@ -1,5 +1,6 @@
 package dev.assay.grader.cli.student;
 
+import dev.assay.exam.protocol.Tracing;
 import dev.assay.grader.StressSearch;
 import dev.assay.grader.SubmissionBuild;
 import dev.assay.grader.SubmissionBuilder;
@@ -151,7 +152,7 @@ public final class StressCommand extends LabCommand {
                         .searchInOrder(
                                 ExaminationRequest.of(lab, StubMarks.addedTo(fit.classes(), unwritten.stubs()))
                                         .withTests(selected.tests())
-                                        .tracing(),
+                                        .tracing(Tracing.SHRUNK_WORKLOADS),
                                 new WorkOrder(selected, unwritten),
                                 limit,
                                 request -> examiner.examine(request, ExaminationProgress.NONE),

@@ -57,7 +57,7 @@ record Scene(AdClickSolution solution, List<LogEntry<LogEvent>> log, List<List<R
         Owner owner = site.keepOwned(0, "worker");
         site.awaitConsumed(0, LONG_ENOUGH);
         owner.instance().crash();
-        site.runFor(schedule.includes("few idle calls") ? 5_000 : 30_000);
+        site.runFor(schedule.isRevised("few idle calls") ? 5_000 : 30_000);
     }
 
     /** A world in which nothing goes wrong by itself. */

@@ -162,7 +162,7 @@ final class Writers {
                     setup,
                     List.of(new Fault.Pause(300), new Fault.Pause(9_000), new Fault.LateEffect(1_050)),
                     world -> store(world, solution, 2));
-            if (!schedule.includes("refusals in W4")) {
+            if (!schedule.isRevised("refusals in W4")) {
                 refusals(solution, setup); // for traces of earlier releases
             }
         });

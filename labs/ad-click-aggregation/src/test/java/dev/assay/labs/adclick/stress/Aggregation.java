@@ -66,7 +66,7 @@ final class Aggregation {
             RandomLog source = new RandomLog(random);
             AdConfig config = source.config;
             int partition = random.nextInt(4);
-            List<LogEntry<LogEvent>> log = source.entries(random, partition, 200);
+            List<LogEntry<LogEvent>> log = source.entries(random, partition, schedule.size("records", 200));
             if (random.chance(400)) {
                 log = RandomLog.withSimilarIds(random, log);
             }

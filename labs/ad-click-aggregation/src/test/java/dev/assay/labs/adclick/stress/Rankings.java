@@ -98,7 +98,7 @@ final class Rankings {
             ClickCube second = solution.cube(table);
             List<String> ads = ads(random, 0);
             LastQuery last = new LastQuery();
-            for (int step = 0; step < 120; step++) {
+            for (int step = 0; step < schedule.size("changes", 120); step++) {
                 String ad = Draw.from(random, ads);
                 long minute = minutes.getAsLong();
                 int filter = Draw.oneOf(random, 0, 0, 0, 0, 1, 11);

@@ -327,7 +327,7 @@ final class Devices {
             String h = messenger.conversation("h", "u1", "u0");
             messenger.lose(100);
             phones.getFirst().write("c-nobody", "there is no such conversation");
-            if (!schedule.includes("ordinary arguments")) { // for traces from before B10 existed
+            if (!schedule.isRevised("ordinary arguments")) { // for traces from before B10 existed
                 phones.getFirst().write(h, "x".repeat(1_000));
                 phones.getFirst().refuses("userSends of an empty text", there -> there.userSends(g, ""));
                 phones.getFirst().refuses("userSends of 1,001 characters", there -> there.userSends(g, "x".repeat(1_001)));

@@ -207,7 +207,7 @@ final class Receipts {
             for (long seq = 0; seq <= model.last() + 1; seq++) {
                 check(messenger, g, model, seq);
             }
-            if (!schedule.includes("ordinary arguments")) { // for traces from before D6 existed
+            if (!schedule.isRevised("ordinary arguments")) { // for traces from before D6 existed
                 refusals(messenger, g);
             }
             alone(messenger);
@@ -628,7 +628,7 @@ final class Receipts {
             online(messenger, true, "presence(u0).online, after a heartbeat on a new connection whose connected call"
                     + " has not arrived,");
             lastSeen(messenger, seen);
-            if (!schedule.includes("ordinary arguments")) { // for traces from before D6 existed
+            if (!schedule.isRevised("ordinary arguments")) { // for traces from before D6 existed
                 invalidNames(messenger);
             }
         });

@@ -260,7 +260,7 @@ final class Sending {
                     + " u0's device d0 has used");
             accepted(messenger, "u1", "d9", h, 1, "The seq of the first message of another conversation");
             refusals(messenger, g, h);
-            boolean hasExtremes = !schedule.includes("ordinary arguments"); // for traces from before A8 existed
+            boolean hasExtremes = !schedule.isRevised("ordinary arguments"); // for traces from before A8 existed
             if (hasExtremes) {
                 invalidSends(messenger, g);
             }

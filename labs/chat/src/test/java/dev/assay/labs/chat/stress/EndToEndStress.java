@@ -58,7 +58,7 @@ final class EndToEndStress {
             if (swarm.chance(700)) {
                 (swarm.chance(500) ? messenger.phone("bob", "d1") : messenger.phone("guest", "d0")).online();
             }
-            if (!schedule.includes("ordinary arguments")) {
+            if (!schedule.isRevised("ordinary arguments")) {
                 misuse(ann, config); // for traces from before X9 existed
             }
             messenger.lose(swarm.chance(600) ? swarm.nextInt(600) : 0).repeat(swarm.chance(400) ? 300 : 0);

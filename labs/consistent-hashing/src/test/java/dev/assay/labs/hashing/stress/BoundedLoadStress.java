@@ -84,7 +84,7 @@ final class BoundedLoadStress {
             keys.stream().skip(20).forEach(placements::assign);
             String key = keys.getFirst();
             IntPredicate releases = Draw.streak(random, 200, 25);
-            for (int step = 0; step < 120; step++) {
+            for (int step = 0; step < schedule.size("calls", 120); step++) {
                 // The previous key often comes again, with a change of nodes in between.
                 key = Inputs.copy(random.chance(400) ? key : Draw.from(random, keys));
                 String node = Inputs.copy(Draw.from(random, nodes));

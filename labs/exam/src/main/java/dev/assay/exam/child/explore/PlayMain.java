@@ -130,7 +130,7 @@ public final class PlayMain {
     private Play fresh(PlayOrder.Start start, ExaminationOrder.Test test) {
         return start.test().isEmpty()
                 ? Play.in(solutionType)
-                : Play.ofTest(test.method(), start.world(), start.seed(), start.acts());
+                : Play.ofTest(test.method(), start.world(), start.seed(), start.acts(), start.edits());
     }
 
     private SolutionLoader submission() {

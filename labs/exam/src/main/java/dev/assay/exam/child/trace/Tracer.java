@@ -8,6 +8,7 @@ import dev.assay.exam.protocol.ReplayOrder;
 import dev.assay.exam.protocol.TestOutput;
 import dev.assay.exam.protocol.Traced;
 import dev.assay.simulator.Recording;
+import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Shrinker;
 import dev.assay.simulator.SubjectHistory;
 import dev.assay.simulator.Trace;
@@ -33,18 +34,29 @@ public final class Tracer {
     /** How many failing schedules are tried, of which the smallest is taken. */
     private static final int MOST_FAILURES = 3;
 
+    /** The further runs, events and instructions for shrinking the workload. */
+    private static final int MAX_WORKLOAD_RUNS = 500;
+    private static final long MAX_WORKLOAD_EVENTS = 600_000;
+    private static final long MAX_WORKLOAD_FUEL = 1_000_000_000;
+
     private static final int MOST_EVENTS = 40;
 
     private final long fuel;
-    private final Map<Recording, TestOutput> outputs = new HashMap<>();
+    private final Optional<Shrinker.Limits> workload;
+    private final Map<Violation, TestOutput> outputs = new HashMap<>();
+    private Optional<Violation> shrunk = Optional.empty();
     private TestOutput output = TestOutput.NONE;
     private List<String> writers = List.of();
 
     /**
      * @param fuel how much all runs for one failure may use together, and the last one once more; at least 1
+     * @param shrinksWorkload whether random draws are edited too, which may take as much fuel again
      */
-    public Tracer(long fuel) {
+    public Tracer(long fuel, boolean shrinksWorkload) {
         this.fuel = fuel;
+        workload = shrinksWorkload
+                ? Optional.of(new Shrinker.Limits(MAX_WORKLOAD_RUNS, MAX_WORKLOAD_EVENTS, 1, Math.min(fuel, MAX_WORKLOAD_FUEL)))
+                : Optional.empty();
     }
 
     /**
@@ -55,10 +67,13 @@ public final class Tracer {
      * @return empty if it does not fail in this way again, if no small failure was found, or if nothing was simulated
      */
     public Optional<Traced> trace(String testId, FailedSchedule failed, List<Long> workloadActs) {
-        Optional<Shrinker.Failure> smallest = new FailedSchedule(
-                        failed.exploration(), keepingOutput(failed.body()), failed.schedule(), failed.index(), failed.violation())
-                .smallest(new Shrinker.Limits(MOST_RUNS, MOST_RUN_EVENTS, MOST_FAILURES, fuel));
-        smallest.ifPresent(one -> output = outputs.get(one.recording()));
+        Stream<Schedule> schedules = Stream.concat(Stream.of(failed.schedule()), failed.exploration().after(failed.index()));
+        Optional<Shrinker.Failure> found = new Shrinker(
+                        keepingOutput(failed.body())::run, new Shrinker.Limits(MOST_RUNS, MOST_RUN_EVENTS, MOST_FAILURES, fuel))
+                .minimize(schedules.iterator(), failed.violation(), workload);
+        found.ifPresent(one -> output = outputs.get(one.violation()));
+        shrunk = found.map(Shrinker.Failure::violation);
+        Optional<Shrinker.Failure> smallest = found.filter(one -> one.recording() != null);
         writers = smallest.flatMap(one -> SubjectHistory.of(one.recording(), one.violation()))
                 .map(SubjectHistory::writers).orElse(List.of());
         return smallest
@@ -67,7 +82,12 @@ public final class Tracer {
                         Optional.of(one.violation()),
                         failed.index(),
                         one.recording(),
-                        new ReplayOrder(one.seed(), Stream.concat(one.acts().stream(), workloadActs.stream()).toList())));
+                        new ReplayOrder(one.seed(), Stream.concat(one.acts().stream(), workloadActs.stream()).toList(), one.edits())));
+    }
+
+    /** How the run of the last {@link #trace} failed, even if it has no trace. */
+    public Optional<Violation> shrunk() {
+        return shrunk;
     }
 
     /** The {@linkplain SubjectHistory#writers methods that wrote the wrong value} in the run of the last {@link #trace}. */
@@ -85,10 +105,11 @@ public final class Tracer {
             PrintLog.beginRun();
             try {
                 body.run(schedule);
-            } finally {
-                if (schedule.trial().recording() != null) {
-                    outputs.put(schedule.trial().recording(), TestOutputs.current());
+            } catch (Violation violation) {
+                if (schedule.trial().isRecorded()) {
+                    outputs.put(violation, TestOutputs.current());
                 }
+                throw violation;
             }
         };
     }

@@ -128,7 +128,7 @@ class TracerTest {
 
     private static Optional<Traced> trace(Schedules.ScheduleBody body, long fuel) {
         Fuel.refill(FUEL);
-        return new Tracer(fuel).trace("T1", failed(body), List.of());
+        return new Tracer(fuel, false).trace("T1", failed(body), List.of());
     }
 
     @AfterEach
@@ -201,7 +201,7 @@ class TracerTest {
     @Test
     @DisplayName("comes with the output of the shrunk run alone")
     void output() {
-        Tracer tracer = new Tracer(FUEL);
+        Tracer tracer = new Tracer(FUEL, false);
         FailedSchedule failed = failed(schedule -> {
             PrintLog.print(0, "seed " + schedule.seed() + (schedule.trial().isRecorded() ? " recorded" : ""));
             storm(schedule, 1, "hello");

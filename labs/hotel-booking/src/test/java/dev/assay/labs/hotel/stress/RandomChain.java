@@ -51,7 +51,7 @@ final class RandomChain {
         hotel = new Hotel(solution, solution.stays(), new World(setup), setup.schedule(), config, bank);
         hotelIds[0] = Draw.oneOf(random, 0L, 1L, Draw.scaled(random, 0, Long.MAX_VALUE - 1));
         typeIds[0] = Draw.oneOf(random, 0L, 2L, Draw.scaled(random, 0, Long.MAX_VALUE - 1));
-        boolean isOrdinary = !usesLimits && setup.schedule().includes("ordinary arguments");
+        boolean isOrdinary = !usesLimits && setup.schedule().isRevised("ordinary arguments");
         if (isOrdinary) {
             hotelIds[0] = 2 + hotelIds[0] % 5_000;
             typeIds[0] = 2 + typeIds[0] % 1_000;

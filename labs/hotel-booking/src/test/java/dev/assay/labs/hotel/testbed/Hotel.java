@@ -58,7 +58,7 @@ public final class Hotel {
     private final HotelSolution solution;
     private final Stays stays;
     private final World world;
-    private final Schedule schedule;
+    private final boolean awaitsDeferredWork;
     private final HotelConfig config;
     private final SimulatedStore store;
     private final SimulatedPsp psp;
@@ -77,7 +77,7 @@ public final class Hotel {
         this.solution = solution;
         this.stays = stays;
         this.world = world;
-        this.schedule = schedule;
+        this.awaitsDeferredWork = schedule.isRevised("wait for deferred work");
         this.config = config;
         world.showSettings(config);
         this.store = new SimulatedStore(world, "store");
@@ -282,7 +282,7 @@ public final class Hotel {
         if (unrest() == null) {
             List<ReservationRow> atRest = reservations();
             runFor(AFTERMATH_MILLIS);
-            if (unrest() != null && hasNewWork(atRest) && schedule.includes("wait for deferred work")) {
+            if (unrest() != null && hasNewWork(atRest) && awaitsDeferredWork) {
                 reservations().forEach(this::requireSwept);
                 awaitRest();
                 if (unrest() == null) {

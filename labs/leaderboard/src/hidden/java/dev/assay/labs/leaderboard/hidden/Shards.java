@@ -78,7 +78,7 @@ final class Shards {
                 reading.isAnswered(),
                 "top() failed or did not return while users were being moved, although no shard failed.");
         bench.requireContent();
-        if (schedule.includes("ordinary arguments")) {
+        if (schedule.isRevised("ordinary arguments")) {
             bench.requireOrdinaryAnswers();
         } else {
             bench.requireAnswers(); // for older traces

@@ -60,7 +60,7 @@ final class Libraries {
                     () -> random.chance(500) ? Draw.scaled(random, 0, spread) : -1 - Draw.scaled(random, 0, spread);
             RankedSet set = solution.rankedSet();
             SortedList list = new SortedList();
-            for (int step = 1; step <= 250; step++) {
+            for (int step = 1; step <= schedule.size("changes", 250); step++) {
                 String after = "After step " + step + ", "
                         + change(set, list, random, Draw.from(random, names), scores.getAsLong()) + ": ";
                 String name = Draw.from(random, names);

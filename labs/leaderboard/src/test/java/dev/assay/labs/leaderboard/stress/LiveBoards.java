@@ -222,7 +222,7 @@ final class LiveBoards {
             arena.world().runFor(3_000);
             int calls = arena.world().calls().size();
             isStarting[0] = true;
-            for (int step = 0; step < 120; step++) {
+            for (int step = 0; step < schedule.size("events", 120); step++) {
                 if (step % 60 == 10) {
                     first.crash();
                 }

@@ -250,7 +250,7 @@ final class MusicStreamingTest {
     void shuffles(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             List<Integer> tracks = new ArrayList<>(List.of(1, 2, 3, 4, 5));
-            List<Integer> order = new ArrayList<>(solution.shuffle().of(tracks, schedule.stream("shuffle")));
+            List<Integer> order = new ArrayList<>(solution.shuffle().of(tracks, schedule.fixedStream("shuffle")));
             Require.equal("shuffle", "The caller's list after the shuffle", List.of(1, 2, 3, 4, 5), tracks);
             order.sort(null);
             Require.equal("shuffle", "The shuffled list, sorted", tracks, order);

@@ -250,13 +250,13 @@ final class LibraryStress {
             hintFor = "fair")
     void shuffle(MusicSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RandomStream random = schedule.stream("input");
+            RandomStream random = schedule.fixedStream("input");
             Shuffle shuffle = solution.shuffle();
             List<Integer> given = IntStream.range(0, Draw.scaled(random, 0, 60))
                     .mapToObj(i -> i / 2)
                     .toList();
             List<Integer> tracks = new ArrayList<>(given);
-            List<Integer> order = List.copyOf(shuffle.of(tracks, schedule.stream("shuffle")));
+            List<Integer> order = List.copyOf(shuffle.of(tracks, schedule.fixedStream("shuffle")));
             Require.matches(
                     "shuffle",
                     "Shuffle.of() changed the caller's list.",
@@ -274,10 +274,10 @@ final class LibraryStress {
                     "Shuffle.of() returned another order for the same random numbers. It must use no other randomness.",
                     "A second shuffle with the same random numbers",
                     order,
-                    shuffle.of(tracks, schedule.stream("shuffle")));
+                    shuffle.of(tracks, schedule.fixedStream("shuffle")));
             refused("A shuffle of null", () -> shuffle.of(null, random));
             refused("A shuffle without random numbers", () -> shuffle.of(tracks, null));
-            Fairness.requireEvenSpread(shuffle, schedule.stream("spread"));
+            Fairness.requireEvenSpread(shuffle, schedule.fixedStream("spread"));
             Map<String, Integer> counts = new TreeMap<>();
             for (int i = 0; i < 6_000; i++) {
                 counts.merge(String.join("", shuffle.of(List.of("A", "B", "C", "D"), random)), 1, Integer::sum);
@@ -474,7 +474,7 @@ final class LibraryStress {
             List<String> ids = Draw.confusables("play", ":");
             List<Story> stories = new ArrayList<>();
             long startMs = 1_700_000_000_000L;
-            for (int i = 0; i < 600; i++) {
+            for (int i = 0; i < schedule.size("plays", 600); i++) {
                 CountedPlay play = new CountedPlay(
                         (i / ids.size()) + ids.get(i % ids.size()), "u" + random.nextInt(3), "s" + random.nextInt(3));
                 stories.add(new Story(

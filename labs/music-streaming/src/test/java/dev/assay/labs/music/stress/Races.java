@@ -104,7 +104,7 @@ final class Races {
             List<Supplier<Request<?>>> rivals = new ArrayList<>();
             Uploads uploads =
                     new Uploads(solution, ServiceStress.world(solution, schedule, overtaking("worker0", rivals)));
-            for (int i = 0; i < 25; i++) {
+            for (int i = 0; i < schedule.size("rivals", 25); i++) {
                 TranscodeJob older = uploads.upload(random, "s", 1, 1_000);
                 rivals.add(() -> uploads.deliver(1, older));
             }

@@ -62,7 +62,7 @@ final class Gateway {
     void quiet(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             QuietDay day = new QuietDay(solution, schedule);
-            if (schedule.includes("only valid requests")) {
+            if (schedule.isRevised("only valid requests")) {
                 day.pay(Inputs.sale("first", Cards.GOOD, List.of("first")));
             } else {
                 day.invalidRequests(schedule.stream("invalid"));
@@ -173,7 +173,7 @@ final class Gateway {
     private static void retry(
             PaymentSolution solution, Schedule schedule, AtomicReference<String> part, boolean isExtreme) {
         RandomStream random = schedule.stream("retries");
-        boolean isLong = (random.chance(120) && !schedule.includes("few attempts")) || isExtreme;
+        boolean isLong = (random.chance(120) && !schedule.isRevised("few attempts")) || isExtreme;
         PaymentConfig config = isLong ? Inputs.config(random, 3_000, 3_000, 66) : Inputs.config(random);
         int kind = isLong ? 0 : random.nextInt(4);
         long lasts = List.of(

@@ -122,7 +122,7 @@ final class Libraries {
             RandomStream random = schedule.stream("entries");
             Ledger ledger = solution.ledger();
             List<JournalEntry> posted = new ArrayList<>();
-            for (int step = 0; step < 20; step++) {
+            for (int step = 0; step < schedule.size("entries", 20); step++) {
                 String id = Draw.text(random, "abc", 1) + step;
                 boolean reverses = step > 0 && random.chance(300);
                 JournalEntry entry = reverses ? reversal(ledger, posted, id, random) : balanced(id, random);

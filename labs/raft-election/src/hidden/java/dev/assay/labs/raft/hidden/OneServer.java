@@ -78,7 +78,7 @@ final class OneServer {
     @Check(id = "A2", title = "Grants and denies votes by the rules", points = 5, schedules = 2)
     void voteTable(RaftSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            for (long past : new long[] {0, schedule.includes("ordinary terms") ? 1_000 : 1L << 40}) {
+            for (long past : new long[] {0, schedule.isRevised("ordinary terms") ? 1_000 : 1L << 40}) {
                 votesByTheRules(solution, schedule, past);
             }
             asksBeforeCampaigns(new Bench(solution, 5, schedule, new HardState(5, NONE), 2, 2).boot());
@@ -147,7 +147,7 @@ final class OneServer {
         List<long[]> logs = List.of(
                 new long[] {}, new long[] {1}, new long[] {1, 1, 3}, new long[] {2, 2, 2, 2, 2}, new long[] {2, 700});
         schedules.forEach(schedule -> {
-            long far = schedule.includes("ordinary indexes") ? 1_000 : (1L << 32) - 1;
+            long far = schedule.isRevised("ordinary indexes") ? 1_000 : (1L << 32) - 1;
             for (long[] log : logs) {
                 long ownIndex = log.length;
                 long ownTerm = log.length == 0 ? 0 : log[log.length - 1];

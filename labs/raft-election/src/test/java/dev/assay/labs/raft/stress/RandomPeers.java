@@ -68,7 +68,7 @@ final class RandomPeers {
         this.schedule = schedule;
         random = schedule.stream("server");
         size = 2 + random.nextInt(6);
-        long term = Draw.oneOf(random, 0L, 0L, 3L, 5L, 500L, schedule.includes("ordinary terms") ? 1_000L : 1L << 40);
+        long term = Draw.oneOf(random, 0L, 0L, 3L, 5L, 500L, schedule.isRevised("ordinary terms") ? 1_000L : 1L << 40);
         int vote = term == 0 || random.chance(500) ? RaftNode.NONE : random.nextInt(size);
         long[] log = new long[term == 0 ? 0 : random.nextInt(4)];
         Arrays.fill(log, term - 1);

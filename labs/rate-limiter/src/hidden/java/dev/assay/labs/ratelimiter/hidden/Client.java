@@ -23,7 +23,7 @@ final class Client {
             keeps = "ordinary attempts, so that an overflow costs only F2")
     void fullJitter(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RandomStream random = schedule.stream("client");
+            RandomStream random = schedule.fixedStream("client");
             for (int attempt : new int[] {0, 1, 2, 3, 5, 6, 7, 12}) {
                 Jitter.requireUniform(solution, random, 100, 10_000, attempt);
             }
@@ -50,7 +50,7 @@ final class Client {
     @AlsoRuns(stress = "RuleStress#retries", schedules = 20)
     void wholeRange(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RandomStream random = schedule.stream("client");
+            RandomStream random = schedule.fixedStream("client");
             for (int attempt : new int[] {31, 32, 57, 63, 64, 999}) {
                 Jitter.requireUniform(solution, random, 100, 10_000, attempt);
             }

@@ -162,7 +162,7 @@ final class Shared {
             SharedRules.requireLimit(elsewhere, ofElsewhere);
             ofRule.forEach(asked -> SharedRules.requireHonest(rule, asked));
             SharedRules.compareOneByOne(
-                    solution, rules(), schedule, Algorithm.FIXED_WINDOW, schedule.includes("small times"));
+                    solution, rules(), schedule, Algorithm.FIXED_WINDOW, schedule.isRevised("small times"));
             Asked tooMuch = new Asked("z", 100, fleet.check(0, List.of(rule), rule, of("z", 100)));
             world.runFor(1_000);
             SharedRules.requireAnswered(tooMuch);
@@ -206,7 +206,7 @@ final class Shared {
             all.forEach(SharedRules::requireAnswered);
             SharedRules.requireLimit(rule, all);
             SharedRules.compareOneByOne(
-                    solution, rules(), schedule, Algorithm.SLIDING_LOG, schedule.includes("small times"));
+                    solution, rules(), schedule, Algorithm.SLIDING_LOG, schedule.isRevised("small times"));
         });
         restart(solution);
     }

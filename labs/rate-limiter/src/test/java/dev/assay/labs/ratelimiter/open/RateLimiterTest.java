@@ -253,7 +253,7 @@ final class RateLimiterTest {
     void backoff(RateLimiterSolution solution, Schedules schedules) {
         RetryPolicy policy = solution.retryPolicy(100, 1_000, 80);
         schedules.forEach(schedule -> {
-            RandomSource random = schedule.stream("client");
+            RandomSource random = schedule.fixedStream("client");
             delays(policy, random, 0, 100);
             delays(policy, random, 3, 800);
             delays(policy, random, 64, 1_000);

@@ -89,7 +89,7 @@ final class FleetStress {
                         Draw.oneOf(random, 1, 1, 1, 2, 3));
             }
             faults.start();
-            for (int step = 0; step < 40; step++) {
+            for (int step = 0; step < schedule.size("requests", 40); step++) {
                 world.runFor(random.chance(500) ? 0 : Draw.scaled(random, 1, window / 2));
                 // A choice of the schedule, so that shrinking can drop the requests that a failure does not need.
                 if (schedule.choose(8, "request", step) > 0) {
@@ -137,7 +137,7 @@ final class FleetStress {
             if (healAt >= 0) {
                 edge.world().network().split(0);
             }
-            for (int step = 0; step < 100; step++) {
+            for (int step = 0; step < schedule.size("requests", 100); step++) {
                 int region = random.nextInt(regions);
                 String key = Draw.from(random, keys);
                 if (schedule.choose(8, "request", step) > 0) {

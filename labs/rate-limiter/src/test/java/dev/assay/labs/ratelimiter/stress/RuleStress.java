@@ -292,7 +292,7 @@ final class RuleStress {
     @Check(id = "X9", title = "Retry delays for random backoff ranges and attempts", schedules = 10)
     void retries(RateLimiterSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            RandomStream random = schedule.stream("policy");
+            RandomStream random = schedule.fixedStream("policy");
             long base = Draw.scaled(random, 1, Definition.MAX_WINDOW_MS);
             long cap = Draw.scaled(random, 1, Definition.MAX_WINDOW_MS);
             int attempt = Draw.oneOf(random, random.nextInt(8), 30 + random.nextInt(36), Draw.scaled(random, 0, 999));
