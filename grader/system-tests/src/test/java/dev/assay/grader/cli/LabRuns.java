@@ -45,6 +45,10 @@ final class LabRuns implements AutoCloseable {
         return reference;
     }
 
+    SortedMap<String, byte[]> classes(SubmittedSources variant) {
+        return solutions.classes(variant);
+    }
+
     /** Runs some tests with tracing, regardless of what they depend on. Empty if the variant does not compile. */
     Optional<ExaminationResult> run(SubmittedSources variant, List<LabManifest.Test> tests) {
         return Optional.of(solutions.classes(variant))
