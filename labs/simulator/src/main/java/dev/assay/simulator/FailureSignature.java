@@ -24,7 +24,7 @@ record FailureSignature(String rule, List<String> check, String words) {
     private static final Pattern CONTENTS = Pattern.compile("\\[[^\\[\\]]+]|\\{[^{}]+}|\"[^\"]+\"");
     /** Not those of a line of source: there another exception is thrown. */
     private static final Pattern NUMBER = Pattern.compile("(?<!\\d|\\.java:)\\d+");
-    private static final Pattern COMPARISON = Pattern.compile("must be .*, but is .*");
+    private static final Pattern COMPARISON = Pattern.compile("(?m)must be .*?, but .*?(\\.(?= |$)|$)");
     private static final Pattern SOURCE_LINE = Pattern.compile("\\w+\\.java:\\d+");
 
     static FailureSignature of(Violation failure) {

@@ -18,6 +18,7 @@ import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.pack.Overlay;
 import dev.assay.grader.trace.FailedRun;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -94,7 +95,7 @@ class ShrunkTracesIT {
                 import dev.assay.exam.*;
                 import dev.assay.labs.raft.*;
                 import dev.assay.labs.raft.testbed.*;
-                class Mine {
+                @Part(id = "T", title = "Mine") class Mine {
                     @org.junit.jupiter.api.Test @Check(id = "mine", title = "Mine")
                     void mine(RaftSolution solution, Schedules schedules) {
                         schedules.forEach(schedule -> { %s });
@@ -105,13 +106,15 @@ class ShrunkTracesIT {
         Program assay = new Program(folder);
         project.file("src/test/java/Mine.java", test.formatted(
                 "new RaftCluster(solution, 3, schedule).boot().runFor(50); Require.that(\"rule\", false, \"No.\");"));
-        assertEquals(1, assay.run("check", "raft-election", ".", "--test=own.mine").exitCode());
+        Program.Result check = assay.run("check", "raft-election", ".", "--test=own.mine");
+        File[] traces = folder.resolve("assay-out/traces").toFile().listFiles((_, name) -> name.endsWith(".json"));
+        assertTrue(traces != null && traces.length == 1, check.out() + check.err());
         project.file("src/test/java/Mine.java", test.formatted("schedule.requireRevision(\"shorter\");"));
 
-        Program.Result result = assay.run("replay", "assay-out/traces/own.mine.json");
+        Program.Result result = assay.run("replay", traces[0].toString());
 
         assertEquals(2, result.exitCode(), result.out() + result.err());
-        assertTrue(result.err().contains("test own.mine has changed"), result.err());
+        assertTrue(result.err().contains("mine has changed"), result.err());
     }
 
     /** Empty if the test passes or has no trace. */
