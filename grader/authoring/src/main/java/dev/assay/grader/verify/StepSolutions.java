@@ -54,7 +54,12 @@ public final class StepSolutions {
         List<String> later =
                 new ArrayList<>(guidance.methodsOfFirstSteps(guidance.steps().size()));
         later.removeAll(guidance.methodsOfFirstSteps(count));
-        return withBodies(edited, later, stubs);
+        return withStubs(edited, later);
+    }
+
+    /** The sources with the skeleton's body in these methods, which are named as in a step. */
+    public SubmittedSources withStubs(SubmittedSources sources, List<String> names) {
+        return withBodies(sources, names, stubs);
     }
 
     /**

@@ -9,7 +9,7 @@ import dev.assay.simulator.FixedText;
 import org.junit.jupiter.api.Test;
 
 /** The same questions with other numbers. */
-@Part(id = "Q", title = "Capacity")
+@Part(id = "Q", title = "Capacity estimates")
 final class Capacity {
     private static void near(String what, double expected, double actual) {
         Require.that(

@@ -24,7 +24,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Workers that start again where old records are not kept, and what becomes of their checkpoints. */
-@Part(id = "C", title = "Exactly once")
+@Part(id = "C", title = "The exactly-once worker")
 final class Recovery {
     @Test
     @Check(

@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Rolled-up counts beside counts of minutes that are simply added up. */
-@Part(id = "B", title = "Rollups and top ads")
+@Part(id = "B", title = "Roll-ups and top ads")
 final class Rollups {
     private static final long MINUTE = 60_000;
     private static final long HOUR = 3_600_000;

@@ -28,7 +28,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** One partition's aggregator, record by record, beside what is computed for the whole log at once. */
-@Part(id = "A", title = "Windows, watermark, duplicates")
+@Part(id = "A", title = "Windows and duplicates")
 final class Windows {
     private static final long HOUR = 3_600_000;
     /** Windows of a minute, 5 s out of order, 10 s late, 200 s ahead. */

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  * Workers of one partition, on the reference's aggregators: who counts wrongly has lost those points in part A. Every
  * commit is judged at its moment.
  */
-@Part(id = "C", title = "Exactly once")
+@Part(id = "C", title = "The exactly-once worker")
 final class Workers {
     @Test
     @Check(

@@ -45,7 +45,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** The database behind the results, and everything together. */
-@Part(id = "W", title = "The database, and everything together")
+@Part(id = "W", title = "The database writer")
 final class Writers {
     private static final long LONG_ENOUGH = 3_600_000;
     private static final long NOON = 43_200_000;

@@ -8,7 +8,7 @@ import dev.assay.simulator.FixedText;
 import org.junit.jupiter.api.Test;
 
 /** Capacity questions. */
-@Part(id = "Q", title = "Capacity")
+@Part(id = "Q", title = "Capacity estimates")
 final class Quiz {
     private static void about(String what, double expected, double actual) {
         boolean fits = Math.abs(actual - expected) <= expected * 0.03;

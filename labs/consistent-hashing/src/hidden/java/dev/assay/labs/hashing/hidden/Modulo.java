@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What everybody tries first, and why it breaks. */
-@Part(id = "A", title = "Modulo, and what it costs")
+@Part(id = "A", title = "Modulo")
 final class Modulo {
     @Test
     @Check(

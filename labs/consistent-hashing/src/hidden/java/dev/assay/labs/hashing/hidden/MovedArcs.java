@@ -25,7 +25,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** What add and remove say about the arcs whose owner changes. */
-@Part(id = "C", title = "What moves")
+@Part(id = "C", title = "Arcs that move")
 final class MovedArcs {
     private static final String RULE = "arcs";
 

@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** When devices synchronise. The engine is the test's own. */
-@Part(id = "D", title = "Synchronisation")
+@Part(id = "D", title = "The sync engine and agent")
 final class Agents {
     private static final long HOUR = 3_600_000;
     private static final long SOON = 2_000;

@@ -48,7 +48,7 @@ import org.junit.jupiter.api.Test;
  * The collector, while uploads and commits go on. The service is the reference's. One party is frozen before each of
  * its calls in turn while the other runs: that finds every race here, where chance finds half of them.
  */
-@Part(id = "E", title = "Garbage")
+@Part(id = "E", title = "Garbage collection")
 final class Collecting {
     private static final long SESSION_MS = 60_000;
     private static final long LONG_AGO = 1_000_000;

@@ -55,7 +55,7 @@ import org.junit.jupiter.api.Test;
 /**
  * The metadata service: what a commit answers, and what is in the tables whatever goes wrong and whoever else commits.
  */
-@Part(id = "C", title = "Metadata")
+@Part(id = "C", title = "The metadata service")
 final class Commits {
     private static final Caller ANN = Cloud.owner();
 

@@ -32,7 +32,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** Devices that keep their files as everybody's. Service and uploader are the reference's. */
-@Part(id = "D", title = "Synchronisation")
+@Part(id = "D", title = "The sync engine and agent")
 final class Devices {
     private static final Latency RPC = Latency.millis(0, 120);
     private static final int MOST_CALLS = 60;

@@ -45,7 +45,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Plans of parts, and uploads of chunks that are interrupted. */
-@Part(id = "B", title = "Transfer")
+@Part(id = "B", title = "Part planning and uploads")
 final class Transfer {
     private static final PartLimits S3 = new PartLimits(5 << 20, 5L << 30, 10_000);
 

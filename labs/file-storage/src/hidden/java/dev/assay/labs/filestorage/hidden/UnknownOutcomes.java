@@ -29,7 +29,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** Calls of an instance of the service that go wrong: what it answers is what has happened. */
-@Part(id = "C", title = "Metadata")
+@Part(id = "C", title = "The metadata service")
 final class UnknownOutcomes {
     private static final Caller ANN = Cloud.owner();
 

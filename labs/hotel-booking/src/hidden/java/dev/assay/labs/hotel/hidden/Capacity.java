@@ -9,7 +9,7 @@ import dev.assay.simulator.FixedText;
 import org.junit.jupiter.api.Test;
 
 /** Capacity questions, within their stated tolerances. */
-@Part(id = "Q", title = "Capacity questions")
+@Part(id = "Q", title = "Capacity estimates")
 final class Capacity {
     private static void within(double expected, double tolerance, double answer, String method) {
         Require.that(

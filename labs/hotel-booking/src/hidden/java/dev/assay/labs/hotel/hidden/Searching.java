@@ -30,7 +30,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** A view made of a stream of changes, held against a model that keeps the largest version of every night. */
-@Part(id = "E", title = "Search")
+@Part(id = "E", title = "Search view")
 final class Searching {
     private static final int DAYS = 14;
     private static final long[] HOTELS = {5, 16, 4_005};

@@ -8,7 +8,7 @@ import dev.assay.simulator.FixedText;
 import org.junit.jupiter.api.Test;
 
 /** The capacity questions. */
-@Part(id = "Q", title = "Capacity")
+@Part(id = "Q", title = "Capacity estimates")
 final class Capacity {
     private static void near(String what, double expected, double percent, double actual) {
         boolean isNear = Math.abs(actual - expected) <= expected * percent / 100;

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
  * after crashes, are two different things, so both are looked at. Ranked sets and codecs are the reference's: who ranks
  * wrongly has lost those points in part A.
  */
-@Part(id = "C", title = "Count once")
+@Part(id = "C", title = "Counting each event once")
 final class Counting {
     private static final String JANUARY = "2026-01";
     private static final Fault REFUSED = new Fault.Refused();

@@ -13,7 +13,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Scores and times in one double. */
-@Part(id = "B", title = "Packing")
+@Part(id = "B", title = "Packing a score and a time")
 final class Packing {
     private static final long SECOND = 1_000;
     private static final long DAY = 86_400 * SECOND;

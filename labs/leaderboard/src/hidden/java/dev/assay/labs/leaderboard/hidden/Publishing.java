@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
  * Pushing snapshots. An event may take 3 s until it is in the board, a change of the board throttle + 1 s until it is
  * pushed: what is looked at later than both, and a little for the calls, has to be right.
  */
-@Part(id = "D", title = "Publish")
+@Part(id = "D", title = "Publishing")
 final class Publishing {
     private static Arena arena(LeaderboardSolution solution, Schedule schedule, Faults faults, long clock,
             LeaderboardConfig config) {

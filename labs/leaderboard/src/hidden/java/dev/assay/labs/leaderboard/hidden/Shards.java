@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A board on several servers of sorted sets. Content is judged on the servers themselves, without the board. */
-@Part(id = "E", title = "Shards")
+@Part(id = "E", title = "Sharding")
 final class Shards {
     private static final String KEY = "lb";
     private static final List<Long> BOUNDS = List.of(0L, 10L, 20L, 40L);

@@ -39,7 +39,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Playlists that several devices edit, replicas that lag, and a shuffle. */
-@Part(id = "D", title = "Playlists and shuffle")
+@Part(id = "D", title = "Shared playlists and shuffle")
 final class Editing {
     private static World.Setup setup(MusicSolution solution, Schedule schedule) {
         return World.Setup.quiet(schedule, solution.getClass().getPackageName());

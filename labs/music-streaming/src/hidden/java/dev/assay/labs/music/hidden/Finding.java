@@ -26,7 +26,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Search against a naive one, and plays against an oracle. */
-@Part(id = "E", title = "Search and plays")
+@Part(id = "E", title = "Search and play counts")
 final class Finding {
     private static final String[] WORDS = {"Love", "love", "lover", "Lo", "\u0110\u1eddi", "doi",
             "\u0111\u01b0\u1eddng", "Beyonc\u00e9", "Bj\u00f6rk", "bjork",

@@ -11,7 +11,7 @@ import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
 /** Capacity questions. */
-@Part(id = "Q", title = "Capacity questions")
+@Part(id = "Q", title = "Capacity estimates")
 final class Quiz {
     private static void within(String method, String what, double wanted, double given, double tolerance) {
         if (!(Math.abs(given - wanted) <= tolerance * wanted)) {

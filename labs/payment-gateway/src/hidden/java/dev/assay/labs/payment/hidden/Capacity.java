@@ -8,7 +8,7 @@ import dev.assay.simulator.Violation;
 import org.junit.jupiter.api.Test;
 
 /** How big it has to be. */
-@Part(id = "Q", title = "Capacity")
+@Part(id = "Q", title = "Capacity estimates")
 final class Capacity {
     private static void near(String method, double expected, double tolerance, double answer) {
         if (!(Math.abs(answer - expected) <= expected * tolerance)) {

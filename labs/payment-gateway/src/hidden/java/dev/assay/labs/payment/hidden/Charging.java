@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
  * Charging exactly once: without trouble, twice at the same time, with every kind of no answer, and with a death at
  * every call.
  */
-@Part(id = "B", title = "Charge exactly once")
+@Part(id = "B", title = "Charge and book an order")
 final class Charging {
     private static final int MOST_CALLS = 60;
 

@@ -25,7 +25,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Events: late, repeated, in any order, forged, and between a read and a write. */
-@Part(id = "C", title = "Webhooks and pending")
+@Part(id = "C", title = "Webhooks")
 final class Events {
     private static final List<String> CARDS = List.of(Cards.GOOD, Cards.SLOW, Cards.SLOW_DECLINED, Cards.PAGE,
             Cards.DECLINED, Cards.STUCK);

@@ -31,7 +31,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** Two databases, one truth: sales that reach the ledger once, and payouts that leave it once. */
-@Part(id = "E", title = "Outbox, wallet and payout")
+@Part(id = "E", title = "Wallets and payouts")
 final class Posting {
     private static final int MOST_CALLS = 50;
     private static final int MOST_TRANSFERS = 20;

@@ -28,7 +28,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Asking again: not too soon, not too late, not too often, and not with a key that is forgotten. */
-@Part(id = "D", title = "Retry, dead letters and sweeping")
+@Part(id = "D", title = "Backoff and dead letters")
 final class Retrying {
     private static final long MINUTE = 60_000;
     private static final long HOUR = 60 * MINUTE;

@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /** A polite client. */
-@Part(id = "F", title = "The client")
+@Part(id = "F", title = "Retries with backoff")
 final class Client {
     @Test
     @Check(

@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Verdicts in HTTP. */
-@Part(id = "C", title = "HTTP")
+@Part(id = "C", title = "HTTP responses")
 final class Http {
     private static final Optional<Rule> RULE =
             Optional.of(new Rule("api", List.of(), Algorithm.SLIDING_LOG, 17, 60_000));

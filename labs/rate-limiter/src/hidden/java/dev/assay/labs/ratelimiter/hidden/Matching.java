@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Rules: which fits, what is counted, and how they are kept at hand. */
-@Part(id = "B", title = "Rules")
+@Part(id = "B", title = "Rules and the rule cache")
 final class Matching {
     private static final List<String> KEYS = List.of("user", "ip", "path", "plan");
     private static final List<String> VALUES = List.of("x", "y", "X");
