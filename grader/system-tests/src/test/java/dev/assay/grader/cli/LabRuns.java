@@ -15,6 +15,7 @@ import dev.assay.grader.solution.SolutionExaminer;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.UnaryOperator;
 
 /** Runs many variants of one lab's reference solution with a warm compiler and test process. */
 final class LabRuns implements AutoCloseable {
@@ -51,15 +52,20 @@ final class LabRuns implements AutoCloseable {
 
     /** Runs some tests with tracing, regardless of what they depend on. Empty if the variant does not compile. */
     Optional<ExaminationResult> run(SubmittedSources variant, List<LabManifest.Test> tests) {
+        return run(variant, tests, ExaminationRequest::tracing);
+    }
+
+    /** Runs some tests with other options than tracing. */
+    Optional<ExaminationResult> run(
+            SubmittedSources variant, List<LabManifest.Test> tests, UnaryOperator<ExaminationRequest> options) {
         return Optional.of(solutions.classes(variant))
                 .filter(classes -> !classes.isEmpty())
                 .map(classes -> examiner.examine(
-                        ExaminationRequest.of(lab, classes)
+                        options.apply(ExaminationRequest.of(lab, classes)
                                 .withReference(referenceClasses)
                                 .withTests(tests.stream()
                                         .map(LabManifest.Test::withoutNeeds)
-                                        .toList())
-                                .tracing(),
+                                        .toList())),
                         ExaminationProgress.NONE));
     }
 

@@ -3,6 +3,7 @@ package dev.assay.grader.publish.program;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.ProgramFiles;
+import dev.assay.grader.publish.TestApiSources;
 import dev.assay.grader.publish.student.Launcher;
 import java.io.IOException;
 import java.io.InputStream;
@@ -87,6 +88,7 @@ public final class InstallableProgram {
         for (String folder : List.of("docs", "handouts", "grader/course/deploy", "labs/kit/src/main/java")) {
             bundle.addAll(SHARE + folder + "/", checkout.resolve(folder));
         }
+        TestApiSources.addTo(bundle, checkout, root -> SHARE + root);
         AuthorApi.addTo(bundle, SHARE + "api/", installation);
         return bundle;
     }

@@ -1,9 +1,11 @@
 package dev.assay.grader.publish.site;
 
 import dev.assay.grader.publish.LabRows;
+import dev.assay.grader.publish.TestExample;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jsoup.nodes.Element;
 import org.jsoup.select.Elements;
@@ -14,13 +16,14 @@ import org.jsoup.select.Elements;
  * @param guides all that a handout may link to
  */
 record GuideAppendix(List<MarkdownDocument> guides) {
-    /** Reads the site's guides, without their rows about other labs. */
+    /** Reads the site's guides, with the lab's example and without rows about other labs. */
     static GuideAppendix read(SourceTree tree, String labId) throws IOException {
+        Optional<TestExample> example = TestExample.of(tree.projects().getFirst(), labId);
         List<MarkdownDocument> guides = new ArrayList<>();
         for (String path : Stream.concat(HandoutSite.GUIDES.stream(), HandoutSite.CONTRACT_GUIDES.stream())
                 .toList()) {
             if (tree.find(path).isPresent()) {
-                guides.add(MarkdownDocument.read(tree, path, text -> LabRows.only(labId, text)));
+                guides.add(MarkdownDocument.read(tree, path, text -> LabRows.only(labId, example.map(own -> own.insertInto(text)).orElse(text))));
             }
         }
         return new GuideAppendix(guides);

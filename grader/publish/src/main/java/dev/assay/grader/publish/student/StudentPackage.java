@@ -14,6 +14,8 @@ import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.GeneratorComments;
 import dev.assay.grader.publish.LabRows;
 import dev.assay.grader.publish.ProgramFiles;
+import dev.assay.grader.publish.TestApiSources;
+import dev.assay.grader.publish.TestExample;
 import dev.assay.grader.publish.site.OfflineHandout;
 import dev.assay.grader.skeleton.Skeleton;
 import dev.assay.grader.update.Edition;
@@ -288,7 +290,9 @@ public final class StudentPackage {
         if (Files.exists(lab.runJar())) {
             pages.put(RUNNING, guide(RUNNING));
         }
-        pages.put(WRITING_TESTS, writingTests(guide(WRITING_TESTS), bundle));
+        String general = writingTests(guide(WRITING_TESTS), bundle);
+        pages.put(WRITING_TESTS, TestExample.of(sources(), lab.manifest().id()).map(own -> own.insertInto(general)).orElse(general));
+        TestApiSources.addTo(bundle, checkout, _ -> HOME + "/sources/");
         bundle.addAll("contract/", sources().resolve("labs/%s/src/main/java".formatted(lab.manifest().id())));
         List<Bundle.Item> users = bundle.items().entrySet().stream()
                 .filter(item -> item.getKey().startsWith("contract/") || item.getKey().startsWith("src/main/"))

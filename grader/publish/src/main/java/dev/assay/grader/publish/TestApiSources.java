@@ -1,0 +1,30 @@
+package dev.assay.grader.publish;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+/** The sources of the exam's and the simulator's public packages, which students read when they write tests. */
+public final class TestApiSources {
+    private static final List<String> ROOTS = List.of("labs/exam/src/main/java/", "labs/simulator/src/main/java/");
+    private static final Pattern PUBLIC =
+            Pattern.compile("dev/assay/(exam|simulator)(/history|/play|/raft|/service)?/[^/]+");
+
+    private TestApiSources() {}
+
+    /**
+     * Copies the sources into a bundle.
+     *
+     * @param destination maps a source root of the checkout to its folder in the bundle; both end with a slash
+     */
+    public static void addTo(Bundle bundle, Path checkout, UnaryOperator<String> destination) {
+        for (String root : ROOTS) {
+            new Bundle().addAll("", checkout.resolve(root)).items().forEach((path, source) -> {
+                if (PUBLIC.matcher(path).matches()) {
+                    bundle.add(destination.apply(root) + path, source.bytes());
+                }
+            });
+        }
+    }
+}
