@@ -6,58 +6,58 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** What goes wrong with one port call. Which faults are legal is a matter of the port. */
+/** A fault that a test injects into one port call. Each port decides which faults apply to it. */
 public sealed interface Fault {
-    /** The kinds that a port must expect on every call that has an effect. */
+    /** The faults that can happen at any call that has an effect. */
     List<Fault> COMMON = List.of(new CrashBefore(), new CrashAfter(), new LostRequest(), new LostReply());
 
-    /** Nothing goes wrong. */
+    /** The call proceeds normally. */
     record None() implements Fault {}
 
-    /** The caller's process dies before the call leaves it. */
+    /** The caller's process crashes before it sends the request, so the call has no effect. */
     record CrashBefore() implements Fault {}
 
-    /** The caller's process dies when the call has had its effect, before the answer comes. */
+    /** The caller's process crashes after the call takes effect, before the reply arrives. */
     record CrashAfter() implements Fault {}
 
-    /** The request is lost: no effect, and no answer. */
+    /** The request is lost. The call has no effect, and times out with {@code OutcomeUnknown}. */
     record LostRequest() implements Fault {}
 
-    /** The answer is lost: the effect is there, and the caller does not know. */
+    /** The reply is lost. The call takes effect, but times out with {@code OutcomeUnknown}. */
     record LostReply() implements Fault {}
 
     /**
-     * The request dawdles: no answer in time, and the effect comes later.
+     * The request is delayed. The call times out with {@code OutcomeUnknown}, but still takes effect.
      *
-     * @param millis when, after the call
+     * @param millis the time from the start of the call until its effect
      */
     record LateEffect(long millis) implements Fault {}
 
-    /** What was sent is lost and nobody says so: what losing a request means where nobody waits for an answer. */
+    /** A one-way message, such as a push, is lost. The sender gets no exception. */
     record Dropped() implements Fault {}
 
     /**
-     * Bytes that are read are damaged on the way back. Means nothing where nothing is read.
+     * One bit of the returned bytes is flipped. A call that reads no bytes is not affected.
      *
-     * @param bit which bit is flipped, counted modulo how many there are
+     * @param bit the index of the bit, modulo the number of bits returned
      */
     record Damaged(int bit) implements Fault {}
 
-    /** The service is not there, and says so at once: no effect. */
+    /** The service refuses the call with {@code Unavailable}. The call has no effect. */
     record Refused() implements Fault {}
 
     /**
-     * The caller's process stands still before the call leaves it, as in a long garbage collection.
+     * The caller's process pauses before it sends the request, as in a long garbage collection.
      *
-     * @param millis how long
+     * @param millis the length of the pause
      */
     record Pause(long millis) implements Fault {}
 
     /**
-     * The caller's process stands still before the call leaves it until another request has ended, or for so long.
+     * The caller's process pauses before it sends the request, until another request has ended.
      *
      * @param other starts the other request
-     * @param mostMillis after this it goes on anyway: the other may be waiting for it
+     * @param mostMillis the longest pause, because the other request may be waiting for this one
      */
     record PauseFor(Supplier<Request<?>> other, long mostMillis) implements Fault {}
 
@@ -75,7 +75,7 @@ public sealed interface Fault {
         };
     }
 
-    /** Its kind as fixed text, without the call that it strikes; empty for {@link None}. */
+    /** Its kind as fixed text, without the affected call; empty for {@link None}. */
     default String kind() {
         return switch (this) {
             case None _ -> "";
@@ -93,9 +93,9 @@ public sealed interface Fault {
     }
 
     /**
-     * It in words.
+     * Describes the fault for a report.
      *
-     * @param call the call that it strikes
+     * @param call the affected call
      */
     default String inWords(PortCall call) {
         int space = call.operation().indexOf(' ');

@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
-/** Decides what goes wrong: one decision for every port call, before it leaves. */
+/** Chooses the {@link Fault} of each port call, before its request is sent. */
 @FunctionalInterface
 public interface Faults {
     /** Nothing goes wrong. */
     Fault NONE = new Fault.None();
 
-    /** What goes wrong with a call. */
+    /** Returns the fault to inject into a call, or {@link #NONE}. */
     Fault at(PortCall call);
 
     /** Nothing ever goes wrong. */
@@ -47,7 +47,7 @@ public interface Faults {
     }
 
     /**
-     * One fault at many calls in a row. The result counts calls, so create it for each world.
+     * Injects a fault into selected calls. The result counts calls, so create it for each world.
      *
      * @param calls the calls that are counted, from 0
      * @param streak which of them fail; see {@link dev.assay.simulator.Draw#streak}

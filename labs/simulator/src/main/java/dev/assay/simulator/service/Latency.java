@@ -21,7 +21,7 @@ public record Latency(long leastNanos, long mostNanos) {
         }
     }
 
-    /** From so many to so many milliseconds. */
+    /** Returns a random delay between these bounds, in milliseconds. */
     public static Latency millis(long least, long most) {
         return new Latency(least * NANOS_PER_MILLI, most * NANOS_PER_MILLI);
     }

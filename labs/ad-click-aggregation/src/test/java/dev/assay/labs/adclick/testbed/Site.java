@@ -56,7 +56,7 @@ public final class Site {
     private Violation problem;
 
     /**
-     * Empty logs, and nobody works.
+     * Creates empty logs and stores, without workers or writers.
      *
      * @param solution where workers and writers come from
      * @param aggregators where workers get aggregators from
@@ -94,17 +94,17 @@ public final class Site {
         return clicks;
     }
 
-    /** Their topic. */
+    /** Returns the topic of the clicks. */
     public Topic<LogEvent> clickTopic() {
         return clickTopic;
     }
 
-    /** Results. */
+    /** Returns the log to which workers commit their results. */
     public SimulatedTransactionalLog results() {
         return results;
     }
 
-    /** Their topic. */
+    /** Returns the topic of the results. */
     public Topic<Result> resultTopic() {
         return resultTopic;
     }
@@ -145,7 +145,7 @@ public final class Site {
         return start(world.instance(name, WRONG_CLOCK), partition);
     }
 
-    /** The same; and when it dies, its process starts again after two seconds, with the next epoch. */
+    /** Starts a worker for a partition. Two seconds after a crash, it restarts with the next epoch. */
     public Owner keepOwned(int partition, String name) {
         Instance instance = world.instance(name, WRONG_CLOCK);
         instance.whenDead(() -> world.after(RESTART_MILLIS, () -> start(instance, partition)));
@@ -303,7 +303,7 @@ public final class Site {
         }
     }
 
-    /** Lets time pass until all records of a partition are consumed, for at most so long. */
+    /** Advances virtual time until a partition's records are committed. The test fails after {@code mostMillis}. */
     public void awaitConsumed(int partition, long mostMillis) {
         long end = clicks.entries(clickTopic, partition).size();
         await(

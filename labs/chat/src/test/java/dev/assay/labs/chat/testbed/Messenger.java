@@ -89,7 +89,7 @@ public final class Messenger {
             return new Setup(servers, handsets, List.of(skews), faults, config, phoneConfig);
         }
 
-        /** The same with other faults. */
+        /** Returns a copy in which {@code other} chooses the fault of each port call. */
         public Setup withFaults(Faults other) {
             return new Setup(servers, handsets, skewMillis, other, config, phoneConfig);
         }
@@ -105,7 +105,7 @@ public final class Messenger {
         }
     }
 
-    /** Servers that have started, and no phones yet. */
+    /** Starts the servers. Add devices with {@link #phone}. */
     public Messenger(Setup setup, Schedule schedule) {
         this(setup, schedule, ChatPorts.FANOUT.partitions(), World::new);
     }
@@ -164,7 +164,7 @@ public final class Messenger {
 
     // -------------------------------------------------------------------------------------------------- for tests
 
-    /** The world that all this is in. */
+    /** Returns the simulation that runs the servers and phones. */
     public World world() {
         return world;
     }
@@ -219,7 +219,7 @@ public final class Messenger {
         push.connect(connection, receiver);
     }
 
-    /** A new phone, offline. */
+    /** Adds a device, which is offline until {@link Phone#online} is called. */
     public Phone phone(String user, String device) {
         Phone phone = new Phone(this, handsets, user, device);
         phones.put(phone.name(), phone);
@@ -231,7 +231,7 @@ public final class Messenger {
         return List.copyOf(phones.values());
     }
 
-    /** Makes a conversation, and gives its name. */
+    /** Creates a conversation, and returns its id. */
     public String conversation(String name, String creator, String... members) {
         Reply reply = now("create", service -> service.create(name, creator, List.of(members)));
         if (!(reply instanceof Reply.Accepted)) {

@@ -90,7 +90,7 @@ public final class Phone {
         return connection;
     }
 
-    /** What it shows of a conversation. */
+    /** Returns the messages of a conversation that the device has shown, in order. */
     public List<Shown> history(String conversation) {
         return List.copyOf(histories.getOrDefault(conversation, List.of()));
     }
@@ -162,7 +162,7 @@ public final class Phone {
         }
     }
 
-    /** The user writes. Nothing happens while the device is dead. */
+    /** Calls the device's {@code userSends}, unless it has crashed and not yet restarted. */
     public void write(String conversation, String text) {
         if (program != null) {
             typed.add(new Typed(conversation, text));

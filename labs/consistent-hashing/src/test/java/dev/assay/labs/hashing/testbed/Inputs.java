@@ -9,7 +9,7 @@ import dev.assay.simulator.Schedule;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Names, keys and hashers that are drawn. */
+/** Random names, keys and hash functions for tests. */
 public final class Inputs {
     /** Extreme keys, and keys whose first or second jump has the largest or the smallest divisor. */
     public static final List<Long> EXTREME_JUMP_KEYS = List.of(0L, -1L, Long.MIN_VALUE,
@@ -19,7 +19,7 @@ public final class Inputs {
 
     private Inputs() {}
 
-    /** A hasher of this schedule's own with so many bits: few bits make many collisions. */
+    /** Returns a hash function of 1 to 64 bits that differs in each schedule. Few bits cause many collisions. */
     public static Hasher hasher(Schedule schedule, int bits) {
         long salt = schedule.seed();
         return text -> Mix.mix(GOOD.hash(text) ^ salt) >>> (64 - bits);
@@ -31,7 +31,7 @@ public final class Inputs {
         return text -> Mix.mix(GOOD.hash(text) ^ salt);
     }
 
-    /** So many different keys. */
+    /** Returns {@code count} distinct random keys. */
     public static List<String> keys(Schedule schedule, int count) {
         RandomStream random = schedule.stream("keys");
         List<String> keys = new ArrayList<>();

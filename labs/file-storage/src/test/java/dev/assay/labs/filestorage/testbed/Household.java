@@ -118,7 +118,7 @@ public final class Household {
         return new String(content, StandardCharsets.UTF_8);
     }
 
-    /** A user saves something new. */
+    /** Saves new, unique content at a path on a device, as its user would. */
     public void save(int device, String path) {
         String where = ", saved on " + name(device) + " at " + path + ",";
         save(device, path, "E" + ++edits + where + " " + "x".repeat(edits % 5 * 7), "edit E" + edits + where);
@@ -156,7 +156,7 @@ public final class Household {
         return request;
     }
 
-    /** One after the other, some rounds. */
+    /** Calls {@code syncOnce} on each device in turn, once per round. A crashed device restarts in between. */
     public void syncAll(int rounds) {
         for (int round = 0; round < rounds; round++) {
             for (int d = 0; d < devices.size(); d++) {
@@ -166,7 +166,7 @@ public final class Household {
         }
     }
 
-    /** All trees are the same now, and nothing is lost. */
+    /** Fails the test if a device's files differ from the service's, or if an edit was lost. */
     public void requireConverged() {
         Map<String, String> tree = cloud.tree();
         for (int d = 0; d < devices.size(); d++) {
@@ -217,6 +217,7 @@ public final class Household {
                 });
     }
 
+    /** Returns the number of conflict copies in the service. */
     public long copies() {
         return cloud.tree().keySet().stream().filter(path -> path.contains(COPY)).count();
     }

@@ -69,9 +69,9 @@ public final class Hotel {
     private boolean isTicking;
 
     /**
-     * A chain without nights and without instances.
+     * Creates an empty database and a provider. Call {@link #sell} and then {@link #open}.
      *
-     * @param stays counts for the instances
+     * @param stays the night and price calculations that the instances use
      */
     public Hotel(HotelSolution solution, Stays stays, World world, Schedule schedule, HotelConfig config, Bank bank) {
         this.solution = solution;
@@ -112,7 +112,7 @@ public final class Hotel {
         return authorizations.containsKey(id) && authorizations.get(id).cardToken().startsWith(kind);
     }
 
-    /** Puts nights on sale, before anything runs. */
+    /** Adds nights with {@code total} rooms each to the inventory. Call it before the first request. */
     public Hotel sell(long hotelId, long roomTypeId, LocalDate first, int nights, int total, long rateCents) {
         for (int i = 0; i < nights; i++) {
             store.seed(
@@ -194,7 +194,7 @@ public final class Hotel {
         return new HoldRequest(id, "guest of " + id, 1, 1, checkIn, checkIn.plusDays(nights), rooms);
     }
 
-    /** Asks an instance to hold, once. */
+    /** Starts a call of {@code hold} on one instance, without retries. */
     public Request<HoldReply> hold(int server, HoldRequest request) {
         return servers.get(server).request("hold " + request.reservationId(), service -> service.hold(request));
     }
@@ -215,7 +215,7 @@ public final class Hotel {
         return new Client(world, MOST_TRIES, 1_500).ask(() -> begin.apply((first + tries[0]++) % servers.size()));
     }
 
-    /** Asks, waits for the answer for at most ten minutes, and gives it. */
+    /** Advances virtual time until a request ends, for at most ten minutes, and returns its reply. */
     public <R> R answer(Request<R> request) {
         world.runUntilPure(() -> request.state() != Request.State.RUNNING, 600_000);
         witness.require();
@@ -241,7 +241,7 @@ public final class Hotel {
                                 + " never returned a reply."));
     }
 
-    /** Lets time pass. */
+    /** Advances virtual time. The test fails if a commit has broken an invariant. */
     public void runFor(long millis) {
         world.runFor(millis);
         witness.require();
@@ -249,7 +249,7 @@ public final class Hotel {
 
     // ------------------------------------------------------------------------------------------------------ what is
 
-    /** A night of room type 1 of hotel 1. */
+    /** Returns a night's committed inventory row, for room type 1 of hotel 1. */
     public NightRow night(LocalDate date) {
         return store.committed(Schema.INVENTORY, Schema.nightId(1, 1, date)).value();
     }

@@ -60,9 +60,9 @@ public final class Arena {
     private long maxReadWaitMillis;
 
     /**
-     * An arena without instances.
+     * Creates an empty store, log and channel. Start instances with {@link #counting} or {@link #publishing}.
      *
-     * @param parts what instances are built of; a {@link SortedList} replaces an unwritten ranked set
+     * @param parts supplies ranked sets and codecs; a {@link SortedList} replaces an unwritten ranked set
      * @param clock what all clocks show at the world's time 0
      */
     public Arena(LeaderboardSolution solution, Parts parts, World world, Schedule schedule, LeaderboardConfig config,
@@ -190,7 +190,7 @@ public final class Arena {
         }
     }
 
-    /** Somebody wins now. */
+    /** Appends a score event with the current time to the log. */
     public void win(String eventId, String userId, long points) {
         append(new ScoreEvent(eventId, userId, points, now()));
     }

@@ -8,7 +8,7 @@ package dev.assay.labs.music.testbed;
  * @param bitsPerStep at least one step with bits
  */
 public record BandwidthTrace(long stepMs, long[] bitsPerStep) {
-    /** A network that is always as fast. */
+    /** Returns a network with constant bandwidth, in kilobits per second. */
     public static BandwidthTrace steady(long kbps) {
         return new BandwidthTrace(1_000, new long[] {kbps * 1_000});
     }

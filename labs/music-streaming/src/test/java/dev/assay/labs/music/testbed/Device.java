@@ -35,7 +35,7 @@ public final class Device implements PlayerContext {
     private static final long PROBE_EVERY_MS = 250;
     private static final int MOST_EVENTS = 200_000;
 
-    /** What the network does with a fetch. */
+    /** Decides whether a fetch fails. */
     @FunctionalInterface
     public interface Weather {
         /** Everything comes. */
@@ -52,8 +52,8 @@ public final class Device implements PlayerContext {
     /**
      * A fetch fails.
      *
-     * @param error how
-     * @param afterMs when
+     * @param error the error that the player receives
+     * @param afterMs the time from the start of the fetch until the error
      */
     public record Trouble(FetchError error, long afterMs) {}
 
@@ -115,7 +115,7 @@ public final class Device implements PlayerContext {
     private long lastWaitMs;
 
     /**
-     * A device.
+     * Creates a device with one track. Start it with {@link #listen}.
      *
      * @param build makes the player
      * @param segments of the track

@@ -605,7 +605,7 @@ public final class Audit {
 
     // ------------------------------------------------------------------------------------------------ for single tests
 
-    /** Requires that an order was last seen in this state. */
+    /** Fails the test unless the gateway last reported this status for the order. */
     public void requireStatus(String orderId, OrderStatus status) {
         OrderView view = view(orderId);
         Require.about(orderId).found(view == null ? null : ifFinal(view.status())).matches(

@@ -10,7 +10,7 @@ import dev.assay.simulator.service.Bank;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A bank whose cards and accounts do what their names say. */
+/** A simulated bank. The card token or account name determines each outcome. */
 public final class Cards implements Bank {
     /** Captured at once. */
     public static final String GOOD = "tok_good";
@@ -28,7 +28,7 @@ public final class Cards implements Bank {
     public static final String TOO_LITTLE = "tok_too_little";
     /** Captured after 1.5 s, in another currency. */
     public static final String WRONG_CURRENCY = "tok_wrong_currency";
-    /** Never leaves the provider's desk. */
+    /** Stays PROCESSING forever. */
     public static final String STUCK = "tok_stuck";
     /** The provider's page; the buyer pays there after 4 s. */
     public static final String PAGE = "";

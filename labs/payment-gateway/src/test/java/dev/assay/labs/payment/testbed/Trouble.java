@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** What goes wrong, and until when. The first rule that fits a call decides. */
+/** The faults to inject into a shop's port calls. The first rule that matches a call applies. */
 public final class Trouble implements Faults {
     /** What a payment service provider can do: refuse, lose the request, lose the answer, and be late. */
     public static final List<Fault> PSP = List.of(new Fault.Refused(), new Fault.LostRequest(), new Fault.LostReply(),
@@ -28,7 +28,7 @@ public final class Trouble implements Faults {
         Fault at(PortCall call);
     }
 
-    /** Nothing goes wrong yet. */
+    /** Creates a plan without faults. */
     public Trouble(Schedule schedule) {
         this.schedule = schedule.part("trouble");
     }
@@ -42,10 +42,10 @@ public final class Trouble implements Faults {
     }
 
     /**
-     * So many of a thousand calls of a port go wrong.
+     * Injects one of these faults into a port's calls, with a probability of {@code permille} in 1,000.
      *
      * @param port {@code psp}, {@code payments}, {@code ledger} or {@code log}
-     * @param untilMillis from then on none does, virtual time
+     * @param untilMillis the virtual time at which the faults stop
      */
     public Trouble often(String port, int permille, List<Fault> kinds, long untilMillis) {
         Faults drawn = Faults.sometimes(schedule, permille, kinds);
@@ -65,7 +65,7 @@ public final class Trouble implements Faults {
         return this;
     }
 
-    /** Every call that fits goes wrong in this way. */
+    /** Injects the fault into every call that matches the predicate. */
     public Trouble whenever(Predicate<PortCall> fits, Fault fault) {
         rules.add(call -> fits.test(call) ? fault : null);
         return this;

@@ -38,7 +38,7 @@ public final class RaftCluster {
     private final ElectionRules<RaftMessage> elections;
     private int questionsPerHandler = 1;
 
-    /** A cluster on a local network, nobody booted yet, all disks fresh. */
+    /** Creates servers with empty disks on a local network. Start them with {@link #boot}. */
     public RaftCluster(RaftSolution solution, int size, Schedule schedule) {
         this.disks = IntStream.range(0, size).mapToObj(id -> new Disk()).toArray(Disk[]::new);
         this.statuses = new RaftStatus[size];
@@ -108,7 +108,7 @@ public final class RaftCluster {
 
     // ------------------------------------------------------------------------------------------------ looking at it
 
-    /** The simulated world, for everything that is not Raft's. */
+    /** Returns the simulation, through which a test can crash and boot single servers. */
     public Cluster<RaftMessage, RaftNode, RaftContext> world() {
         return world;
     }
@@ -133,7 +133,7 @@ public final class RaftCluster {
         return world.isPuppet(id);
     }
 
-    /** What a running server said of itself after its last handler; null while it does not run. */
+    /** Returns a server's role and term after its last handler; null if it is not running. */
     public RaftStatus status(int id) {
         return statuses[id];
     }

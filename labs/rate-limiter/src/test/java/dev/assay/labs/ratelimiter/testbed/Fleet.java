@@ -24,7 +24,7 @@ public final class Fleet {
     private final List<Instance> instances = new ArrayList<>();
     private final List<DistributedLimiter> limiters = new ArrayList<>();
 
-    /** Machines whose clocks are right. */
+    /** Creates the machines {@code n0}, {@code n1} and so on, without clock skew. */
     public Fleet(RateLimiterSolution solution, RuleMatcher rules, World world, int machines) {
         this(solution, rules, world, machines, machine -> 0);
     }
@@ -62,7 +62,7 @@ public final class Fleet {
         return store;
     }
 
-    /** A machine begins to check a request now. */
+    /** Starts a call of {@code check} on a machine. Use {@link World#await} to get its verdict. */
     public Request<Verdict> check(
             int machine, List<Rule> rules, Rule rule, dev.assay.labs.ratelimiter.Request request) {
         DistributedLimiter limiter = limiters.get(machine);
