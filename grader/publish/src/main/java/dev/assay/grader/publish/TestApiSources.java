@@ -11,6 +11,9 @@ public final class TestApiSources {
     private static final Pattern PUBLIC =
             Pattern.compile("dev/assay/(exam|simulator)(/history|/play|/raft|/service)?/[^/]+");
 
+    /** No test uses this class, and it needs JUnit's launcher, which a project does not compile against. */
+    private static final String LAUNCHER_HOOK = "dev/assay/exam/GraderDefaults.java";
+
     private TestApiSources() {}
 
     /**
@@ -21,7 +24,7 @@ public final class TestApiSources {
     public static void addTo(Bundle bundle, Path checkout, UnaryOperator<String> destination) {
         for (String root : ROOTS) {
             new Bundle().addAll("", checkout.resolve(root)).items().forEach((path, source) -> {
-                if (PUBLIC.matcher(path).matches()) {
+                if (PUBLIC.matcher(path).matches() && !path.equals(LAUNCHER_HOOK)) {
                     bundle.add(destination.apply(root) + path, source.bytes());
                 }
             });

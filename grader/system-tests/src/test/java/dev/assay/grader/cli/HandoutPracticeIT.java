@@ -133,7 +133,7 @@ class HandoutPracticeIT {
         "chat, GapNoSync",
         "consistent-hashing, CollisionOverwrites",
         "file-storage, CutsWithoutMax NoCopy",
-        "hotel-booking, RemembersRequests",
+        "hotel-booking, RepeatIsReused",
         "leaderboard, AboveCountsEquals UnknownIsSuccess",
         "music-streaming, RetriesAtOnce",
         "payment-gateway, SplitRoundsEachPart TimeoutIsFailure",
