@@ -47,7 +47,7 @@ final class BoardTest {
             id = "P27",
             title = "Counting: a restart does not read the whole log again",
             hint = "Store each partition's position with its rows, and load both in start().",
-            hintFor = "reread")
+            hintFor = "positions")
     void fromTheRows(LeaderboardSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Arena arena = CountingTest.arena(solution, schedule, Faults.none(), LeaderboardConfig.standard());
@@ -62,7 +62,7 @@ final class BoardTest {
             Truth.of(arena).requireAtRest(arena, "5 s after a restart");
             int reread = arena.entriesRead() - before;
             Require.that(
-                    "reread",
+                    "positions",
                     reread <= 300,
                     "After a restart, more than 300 entries of the log were read again.",
                     "After a restart, 300 entries of the log may be read again, but " + reread + " were.");
