@@ -352,6 +352,7 @@ public final class Cluster<M, N extends Node<M, C>, C extends Context<M>> {
                     if (histories != null) {
                         histories.handles(timer.machine.id, identity, timer.name, nowNanos());
                     }
+                    timeline.pace().expires(timer.machine.id, timer.name);
                     nodes.expire(timer.machine.id, timer.name);
                 }
             }
@@ -383,6 +384,7 @@ public final class Cluster<M, N extends Node<M, C>, C extends Context<M>> {
     }
 
     private void handOver(int from, int to, M message, int recorded, long identity) {
+        timeline.pace().delivers(from, to, message);
         Puppet<M> puppet = nodes.puppet(to);
         if (histories != null) {
             histories.handles(to, identity, message, nowNanos());

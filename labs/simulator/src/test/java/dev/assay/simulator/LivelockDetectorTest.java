@@ -51,7 +51,8 @@ class LivelockDetectorTest {
         assertEquals("REST", violation.rule());
         assertEquals(
                 "The cluster never becomes idle: more than 100,000 events at one instant, 0 ms, so time cannot"
-                        + " advance. Most recently, S1 set the timer tick to 0 ms.",
+                        + " advance. Most recently, S1 set the timer tick to 0 ms.\nThe last 10,001 events took 0 ms of"
+                        + " simulated time. The most frequent were:\n  10,001 x timer tick on S1.",
                 violation.sentence());
     }
 

@@ -15,6 +15,14 @@ import java.util.stream.Collectors;
 public final class CostProfile {
     static final int SAMPLES = 64;
 
+    /** Counting events takes time, so it is limited to about the last thirtieth of a budget. */
+    private static final int COUNTED_GAPS = 4;
+
+    private static final int MIN_STALL_EVENTS = 1_000;
+
+    /** In instructions or bytes. Above this average, the cost of an event matters more than their number. */
+    private static final int MAX_SHORT_EVENT_COST = 2_000;
+
     /** Sample {@code i} is taken when less than {@code point(i)} remains, so they are taken from the last to the first. */
     private final Hotspot[] samples = new Hotspot[SAMPLES];
 
@@ -22,6 +30,8 @@ public final class CostProfile {
     private long floor;
     private int next;
     private long nextPoint;
+    private Traffic traffic = new Traffic();
+    private int dueAtLastEvent;
 
     /**
      * A place in the submission, and its share of the samples.
@@ -60,6 +70,7 @@ public final class CostProfile {
 
     /** Begins the profile of what remains of a budget. */
     void restart(long remaining) {
+        traffic = new Traffic();
         floor = 0;
         gap = Math.max(0, remaining) / 2 / SAMPLES;
         moveTo(SAMPLES - 1);
@@ -70,6 +81,23 @@ public final class CostProfile {
         floor = Math.max(0, remaining - span) + 1;
         gap = Math.min(span, remaining) / SAMPLES;
         moveTo(SAMPLES - 1);
+    }
+
+    boolean isNearEnd() {
+        return due() <= COUNTED_GAPS && gap > 0 && !isFocused();
+    }
+
+    void count(Traffic.Event event) {
+        if (isNearEnd()) {
+            traffic.add(event);
+            dueAtLastEvent = due();
+        }
+    }
+
+    /** The last events, if they were many and short, and went on until the budget ended. */
+    Optional<Traffic> stall() {
+        long needed = Math.max(MIN_STALL_EVENTS, point(COUNTED_GAPS) / MAX_SHORT_EVENT_COST);
+        return traffic.events() >= needed && dueAtLastEvent <= 1 ? Optional.of(traffic) : Optional.empty();
     }
 
     boolean isFocused() {

@@ -312,6 +312,22 @@ public final class Fuel {
         return isOverdrawn() ? (cause() == Kind.FUEL ? STEPS : BYTES).hotspot() : Optional.empty();
     }
 
+    /** Whether a budget is nearly used up, so that the simulator should report each event to {@link #count}. */
+    public static boolean countsEvents() {
+        return STEPS.isNearEnd() || BYTES.isNearEnd();
+    }
+
+    /** Counts an event for {@link #stall}. */
+    public static void count(Traffic.Event event) {
+        STEPS.count(event);
+        BYTES.count(event);
+    }
+
+    /** What kept repeating, if very many short events have used up the steps or the bytes. */
+    public static Optional<Traffic> stall() {
+        return isOverdrawn() ? (cause() == Kind.FUEL ? STEPS : BYTES).stall() : Optional.empty();
+    }
+
     /** Runs work that is known to take so many steps, and finds the student's most expensive line in it. For the grader only. */
     public static Optional<CostProfile.Hotspot> profile(long steps, Runnable work) {
         STEPS.focus(left + held, steps);

@@ -55,10 +55,8 @@ final class Chronicle {
         if (isOff()) {
             return NOTHING;
         }
-        // Of a transaction's calls the second word says what is done: "tx put orders c1".
-        int space = call.operation().indexOf(' ', call.operation().startsWith("tx ") ? "tx ".length() : 0);
-        String verb = space < 0 ? call.operation() : call.operation().substring(0, space);
-        String rest = space < 0 ? "" : call.operation().substring(space + 1);
+        String verb = PortCall.verb(call.operation());
+        String rest = call.operation().substring(Math.min(verb.length() + 1, call.operation().length()));
         recording.noted(Words.of("calls #" + call.index() + " " + call.port() + "." + call.operation()));
         return recording.sent(now(), task.name(), call.port(), true, verb, Words.of(rest), task.event);
     }

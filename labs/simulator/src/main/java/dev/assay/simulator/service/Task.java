@@ -15,6 +15,8 @@ final class Task {
     private final Lease lease;
     Fiber fiber;
     int depth;
+    /** Its port calls and sleeps so far. */
+    int calls;
     /** Whose static fields it sees: its instance's, or those of the object whose method it is in. */
     Statics statics;
 

@@ -461,7 +461,9 @@ final class WorldTest {
                 counters.get("k");
             }
         });
-        assertEquals("livelock", assertThrows(Violation.class, world::runToRest).rule());
+        Violation violation = assertThrows(Violation.class, world::runToRest);
+        assertEquals("livelock", violation.rule());
+        assertTrue(violation.sentence().contains("x counters.get by the instance a (forever)."), violation.sentence());
     }
 
     @Test

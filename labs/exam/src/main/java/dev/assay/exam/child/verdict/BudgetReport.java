@@ -6,6 +6,7 @@ import dev.assay.simulator.fuel.CostProfile;
 import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
 import dev.assay.simulator.fuel.Statics;
+import dev.assay.simulator.fuel.Traffic;
 import dev.assay.simulator.text.PrintLog;
 import java.util.Optional;
 
@@ -25,11 +26,20 @@ public final class BudgetReport {
     public static Verdict of(String headline, String limit, String needlessCalls) {
         boolean isFuel = Fuel.cause() == Exhausted.Kind.FUEL;
         String text = headline + (isFuel ? " " + advice(needlessCalls) : "");
+        Optional<String> stall = Fuel.stall().map(Traffic::describe);
+        // If one request made all the calls, its most expensive line is inside the loop, and worth showing.
+        if (stall.isPresent() && Fuel.ending() != CostProfile.Ending.ONE_LONG_CALL) {
+            return FaultAttribution.spent(Fuel.cause(), "")
+                    .saying(headline.formatted(limit) + " The budget went into very many short handlers or calls, so look for "
+                            + needlessCalls + "." + stall.get())
+                    .stating(text.formatted(""), "");
+        }
         Optional<CostProfile.Hotspot> hotspot = Fuel.hotspot();
         // After many calls, the line at which the budget happened to end would only mislead.
         boolean hidesStop = Fuel.place().isEmpty()
                 || (hotspot.isPresent() && isFuel && Fuel.ending() == CostProfile.Ending.MANY_CALLS);
         String message = text.formatted(limit + (hidesStop ? "" : " and was stopped at " + Fuel.place()))
+                + stall.orElse("")
                 + hotspot.map(found -> found.describe("the budget's second half"))
                         .orElse("");
         // Whether a verdict has a line affects the budgets of later tests, so the profile must not change that.
