@@ -12,13 +12,13 @@ import java.util.function.Consumer;
 final class PendingSeries {
     private static final long BUDGET = 50_000_000;
 
-    private record Request(Series.Chart chart, String name, Consumer<Plot.Points> measurement) {}
+    private record Request(Plot plot, String name, Consumer<Plot.Points> measurement) {}
 
     private final List<Request> requests = new ArrayList<>();
 
-    void add(Series.Chart chart, String name, Consumer<Plot.Points> measurement) {
+    void add(Plot plot, String name, Consumer<Plot.Points> measurement) {
         for (Request earlier : requests) {
-            if (earlier.name().equals(name) && earlier.chart().title().equals(chart.title())) {
+            if (earlier.name().equals(name) && earlier.plot().chart().title().equals(plot.chart().title())) {
                 return;
             }
         }
@@ -26,7 +26,7 @@ final class PendingSeries {
             throw new IllegalStateException(
                     "a test may measure at most " + Series.MAX_PER_TEST + " series; move the others to another test");
         }
-        requests.add(new Request(chart, name, measurement));
+        requests.add(new Request(plot, name, measurement));
     }
 
     List<Series> measure(Judge judge) {
@@ -46,13 +46,13 @@ final class PendingSeries {
             Fuel.check();
             return points.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(new Series(request.chart(), request.name(), points, ""));
+                    : Optional.of(request.plot().series(request.name(), points));
         } catch (Throwable thrown) {
             // The exact class, because the getMessage of a subclass would be student code.
             if (thrown.getClass() == UnsupportedOperationException.class && thrown.getMessage() != null) {
                 return Optional.empty();
             }
-            return Optional.of(new Series(request.chart(), request.name(), List.of(), problem(thrown, judge)));
+            return Optional.of(new Series(request.plot().chart(), request.name(), List.of(), problem(thrown, judge)));
         }
     }
 

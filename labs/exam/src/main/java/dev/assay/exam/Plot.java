@@ -4,7 +4,10 @@ import dev.assay.exam.protocol.Series;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.ToDoubleBiFunction;
 
 /**
  * A small table of measurements, which {@code assay check} summarizes and draws in check.html. Several public tests may
@@ -17,19 +20,21 @@ import java.util.function.Consumer;
  */
 public final class Plot {
     private final Series.Chart chart;
+    private final Optional<Function<List<Series.Point>, Series.Statistic>> summary;
 
-    private Plot(Series.Chart chart) {
+    private Plot(Series.Chart chart, Optional<Function<List<Series.Point>, Series.Statistic>> summary) {
         this.chart = chart;
+        this.summary = summary;
     }
 
     /** A plot with a row for each series: a bar for a single value, or a dot for each of several. */
     public static Plot values(String title, String unit) {
-        return new Plot(new Series.Chart(Series.Kind.VALUES, title, unit, "", List.of()));
+        return new Plot(new Series.Chart(Series.Kind.VALUES, title, unit, "", List.of()), Optional.empty());
     }
 
     /** A plot with a curve for each series, all on the same linear scales. The title should give the unit of y. */
     public static Plot curves(String title, String xLabel) {
-        return new Plot(new Series.Chart(Series.Kind.CURVES, title, xLabel, "", List.of()));
+        return new Plot(new Series.Chart(Series.Kind.CURVES, title, xLabel, "", List.of()), Optional.empty());
     }
 
     /**
@@ -39,7 +44,31 @@ public final class Plot {
      * @throws IllegalArgumentException if it exceeds the limits of {@link Points}
      */
     public Plot against(String name, Consumer<Points> baseline) {
-        return new Plot(new Series.Chart(chart.kind(), chart.title(), chart.axis(), name, Points.of(baseline)));
+        return new Plot(new Series.Chart(chart.kind(), chart.title(), chart.axis(), name, Points.of(baseline)), summary);
+    }
+
+    /**
+     * The same plot, in which the number that answers the plot's question summarizes each series, instead of its range.
+     *
+     * @param label follows the number, as in {@code 20 at the peak}
+     * @param statistic gets the x and the y values of at least one point, in their order. If it throws, or its result
+     *     exceeds the limits of {@link Points}, the series is reported as not measured.
+     */
+    public Plot summarizedBy(String label, ToDoubleBiFunction<double[], double[]> statistic) {
+        Objects.requireNonNull(label);
+        return new Plot(chart, Optional.of(points -> {
+            double[] x = points.stream().mapToDouble(Series.Point::x).toArray();
+            double[] y = points.stream().mapToDouble(Series.Point::y).toArray();
+            return new Series.Statistic(statistic.applyAsDouble(x, y), label);
+        }));
+    }
+
+    Series.Chart chart() {
+        return chart;
+    }
+
+    Series series(String name, List<Series.Point> points) {
+        return new Series(chart, name, points, "", summary.map(statistic -> statistic.apply(points)));
     }
 
     /**
@@ -54,7 +83,7 @@ public final class Plot {
     public void measure(String name, Consumer<Points> measurement) {
         TestContext context = Submission.testContext();
         if (context.isJudged()) {
-            context.pendingSeries().add(chart, Objects.requireNonNull(name), measurement);
+            context.pendingSeries().add(this, Objects.requireNonNull(name), measurement);
         }
     }
 

@@ -73,4 +73,15 @@ class PlotTest {
         assertEquals(16, context.measurePlots().size());
         assertThrows(IllegalStateException.class, () -> PLOT.measure("another", points -> points.add(1)));
     }
+
+    @Test
+    void aDeclaredStatisticSummarizesEachSeriesOrIsReportedAsAProblem() {
+        Plot plot = PLOT.summarizedBy("ms per key", (x, y) -> x[0] / y[0]).against("limit", points -> points.add(1));
+        plot.measure("ring", points -> points.add(6, 2));
+        plot.measure("infinite", points -> points.add(6, 0));
+
+        List<Series> series = context.measurePlots();
+        assertEquals(Optional.of(new Series.Statistic(3, "ms per key")), series.getFirst().statistic());
+        assertEquals("a plot takes only numbers from -10^12 to 10^12", series.getLast().problem());
+    }
 }

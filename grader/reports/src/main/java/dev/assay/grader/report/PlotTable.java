@@ -47,15 +47,22 @@ public record PlotTable(Series.Chart chart, List<Series> series, List<String> no
         return tables;
     }
 
-    /** Each series' name and {@linkplain #range range}. */
+    /** Each series' name and {@linkplain #statistic statistic}. */
     public List<String> summary() {
         return series.stream()
-                .map(one -> "%s: %s".formatted(one.name(), range(one)))
+                .map(one -> "%s: %s".formatted(one.name(), statistic(one)))
                 .toList();
     }
 
+    /** The statistic that the plot declares, or else the range of the series. */
+    public String statistic(Series one) {
+        return one.statistic()
+                .map(declared -> number(declared.value()) + " " + declared.label())
+                .orElseGet(() -> range(one));
+    }
+
     /** The lowest and the highest value of a series, or the end of a curve that only rises. */
-    public String range(Series one) {
+    private String range(Series one) {
         DoubleSummaryStatistics values = new DoubleSummaryStatistics();
         boolean rises = chart.kind() == Series.Kind.CURVES;
         for (Point point : one.points()) {

@@ -138,8 +138,8 @@ class InstalledProgramIT {
         solve(name -> name.compareTo("H") >= 0);
         Run checked = student("check");
         assertSays(0, "All 23 public tests passed", checked);
-        assertSays(0, "fixed window: rises to 20", checked);
-        assertTrue(Files.readString(folder.resolve("rate-limiter/assay-out/check.html")).contains("sliding log: rises to 10"));
+        assertSays(0, "fixed window: 20 at the peak", checked);
+        assertTrue(Files.readString(folder.resolve("rate-limiter/assay-out/check.html")).contains("sliding log: 10 at the peak"));
         Run graded = assay("grade", "rate-limiter", "rate-limiter", "--fail-under", "100");
         assertSays(0, "100", graded);
         assertFalse(graded.output().contains("another edition"), graded.output());

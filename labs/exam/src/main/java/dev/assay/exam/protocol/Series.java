@@ -2,6 +2,7 @@ package dev.assay.exam.protocol;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * What a public test has measured of one algorithm. Student code controls the numbers, so no score may depend on them.
@@ -9,8 +10,9 @@ import java.util.Objects;
  *
  * @param points at most {@link #MAX_POINTS}; empty if and only if there is a problem
  * @param problem why the measurement could not be completed, or an empty string
+ * @param statistic the number that summarizes the points, if the plot declares one
  */
-public record Series(Chart chart, String name, List<Point> points, String problem) {
+public record Series(Chart chart, String name, List<Point> points, String problem, Optional<Statistic> statistic) {
     /** The limit on the series of one test. */
     public static final int MAX_PER_TEST = 16;
 
@@ -26,6 +28,18 @@ public record Series(Chart chart, String name, List<Point> points, String proble
         points = bounded(points);
         if (points.isEmpty() == problem.isEmpty()) {
             throw new IllegalArgumentException("a series needs either points or a problem");
+        }
+    }
+
+    /** A series without a statistic. */
+    public Series(Chart chart, String name, List<Point> points, String problem) {
+        this(chart, name, points, problem, Optional.empty());
+    }
+
+    /** A number from -10^12 to 10^12, and the words that follow it. */
+    public record Statistic(double value, String label) {
+        public Statistic {
+            requireInRange(value);
         }
     }
 
@@ -54,9 +68,8 @@ public record Series(Chart chart, String name, List<Point> points, String proble
     /** Two numbers from -10^12 to 10^12. */
     public record Point(double x, double y) {
         public Point {
-            if (!(Math.abs(x) <= MAX_MAGNITUDE && Math.abs(y) <= MAX_MAGNITUDE)) {
-                throw new IllegalArgumentException("a plot takes only numbers from -10^12 to 10^12");
-            }
+            requireInRange(x);
+            requireInRange(y);
         }
     }
 
@@ -65,5 +78,11 @@ public record Series(Chart chart, String name, List<Point> points, String proble
             throw new IllegalArgumentException("a series may have at most " + MAX_POINTS + " points");
         }
         return List.copyOf(points);
+    }
+
+    private static void requireInRange(double value) {
+        if (!(Math.abs(value) <= MAX_MAGNITUDE)) {
+            throw new IllegalArgumentException("a plot takes only numbers from -10^12 to 10^12");
+        }
     }
 }

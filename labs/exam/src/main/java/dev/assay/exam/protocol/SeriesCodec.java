@@ -3,6 +3,7 @@ package dev.assay.exam.protocol;
 import static dev.assay.exam.protocol.Series.MAX_LABEL_CHARS;
 
 import java.util.List;
+import java.util.Optional;
 
 /** Writes and reads a {@link Series} within a frame. */
 final class SeriesCodec {
@@ -17,7 +18,10 @@ final class SeriesCodec {
                 .list(chart.baseline(), Series.MAX_POINTS, "points", SeriesCodec::point)
                 .text(series.name(), MAX_LABEL_CHARS)
                 .list(series.points(), Series.MAX_POINTS, "points", SeriesCodec::point)
-                .text(series.problem(), Bounds.MOST_NAME_CHARS);
+                .text(series.problem(), Bounds.MOST_NAME_CHARS)
+                .flag(series.statistic().isPresent());
+        series.statistic()
+                .ifPresent(one -> sink.number(Double.doubleToLongBits(one.value())).text(one.label(), MAX_LABEL_CHARS));
     }
 
     private static void point(FrameWriter sink, Series.Point point) {
@@ -32,7 +36,8 @@ final class SeriesCodec {
                     source.text(MAX_LABEL_CHARS),
                     source.text(MAX_LABEL_CHARS),
                     points(source));
-            return new Series(chart, source.text(MAX_LABEL_CHARS), points(source), source.text(Bounds.MOST_NAME_CHARS));
+            return new Series(chart, source.text(MAX_LABEL_CHARS), points(source), source.text(Bounds.MOST_NAME_CHARS),
+                    statistic(source));
         } catch (IllegalArgumentException e) {
             throw new MalformedFrame(e.getMessage());
         }
@@ -43,5 +48,11 @@ final class SeriesCodec {
                 Series.MAX_POINTS,
                 () -> new Series.Point(
                         Double.longBitsToDouble(source.number()), Double.longBitsToDouble(source.number())));
+    }
+
+    private static Optional<Series.Statistic> statistic(FrameReader source) throws MalformedFrame {
+        return source.flag()
+                ? Optional.of(new Series.Statistic(Double.longBitsToDouble(source.number()), source.text(MAX_LABEL_CHARS)))
+                : Optional.empty();
     }
 }

@@ -91,7 +91,7 @@ class FrameCodecTest {
                             new Reach(1L << 35, List.of(new Reach.Situation("EXPIRY/SLOW", "X1", 3, true))),
                             List.of(new Series(
                                     new Series.Chart(Series.Kind.CURVES, "Load", "ms", "ideal", List.of(new Series.Point(0, 1))),
-                                    "ring", List.of(new Series.Point(-2.5, 1e12)), "")))),
+                                    "ring", List.of(new Series.Point(-2.5, 1e12)), "", Optional.of(new Series.Statistic(2.5, "at most")))))),
             new Skipped("A2", "A1"),
             new Printed("hello\n", 17),
             new Discovered(

@@ -11,7 +11,7 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Draws measured series one below the other on common axes, so that none hides another and no color is needed. */
+/** Draws measured series in separate panels with equal scales, so that none hides another and no color is needed. */
 final class SeriesPlot {
     private static final int WIDTH = 340;
     private static final int RIGHT = 316;
@@ -53,7 +53,7 @@ final class SeriesPlot {
         vertical = Axis.of(values, 3);
         horizontal = Axis.of(hasCurves ? points.stream().mapToDouble(Point::x).summaryStatistics() : values, 5);
         left = hasCurves ? 48 : WIDTH - RIGHT;
-        panelHeight = !hasCurves ? 14 : table.series().size() == 1 ? 120 : 60;
+        panelHeight = !hasCurves ? 14 : 100;
     }
 
     static Element of(PlotTable table) {
@@ -66,24 +66,35 @@ final class SeriesPlot {
         return plot;
     }
 
-    private Element figure() {
-        Element svg = Element.of("svg").with("role", "img").with("aria-label", String.join("; ", table.summary()));
-        Element numbers = Element.of("dl");
+    private Element picture(List<Series> shown) {
+        String summary = String.join("; ", new PlotTable(chart, shown, List.of()).summary());
+        Element svg = Element.of("svg").with("role", "img").with("aria-label", summary);
         int bottom = 0;
-        for (Series series : table.series()) {
+        for (Series series : shown) {
             bottom += NAME_HEIGHT + panelHeight;
             svg.add(panel(series).with("transform", "translate(0 %d)".formatted(bottom)));
-            numbers.text("dt", "", series.name()).add(listed(series.points()));
         }
         for (long tick = horizontal.first(); tick <= horizontal.last(); tick++) {
             double value = tick * horizontal.step();
             svg.add(label(x(value), bottom + 14, "middle", tickLabel(value)));
         }
-        svg.add(label((left + RIGHT) / 2, bottom + 32, "middle", chart.axis()))
+        return svg.add(label((left + RIGHT) / 2, bottom + 32, "middle", chart.axis()))
                 .with("viewBox", "0 0 %d %d".formatted(WIDTH, bottom + 44));
+    }
+
+    /** Each curve is a picture of its own, so that a wide page can put them side by side. */
+    private Element figure() {
+        Element pictures = Element.of("div", "panels");
+        if (hasCurves) {
+            table.series().forEach(series -> pictures.add(picture(List.of(series))));
+        } else {
+            pictures.add(picture(table.series()));
+        }
+        Element numbers = Element.of("dl");
+        table.series().forEach(series -> numbers.text("dt", "", series.name()).add(listed(series.points())));
         Element figure = Element.of("figure")
                 .add(
-                        svg,
+                        pictures,
                         Element.of("details").text("summary", "", "All values").add(numbers));
         if (!chart.baseline().isEmpty()) {
             numbers.text("dt", "", chart.baselineName()).add(listed(chart.baseline()));
@@ -94,7 +105,7 @@ final class SeriesPlot {
 
     /** A panel's lower edge is at y = 0. */
     private Element panel(Series series) {
-        String range = table.range(series);
+        String range = table.statistic(series);
         int room = Math.max(8, (RIGHT - left) / CHAR_WIDTH - range.length());
         String name = series.name().length() > room ? series.name().substring(0, room - 1) + "…" : series.name();
         Element panel = Element.of("g")

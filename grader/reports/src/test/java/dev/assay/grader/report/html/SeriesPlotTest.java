@@ -10,6 +10,7 @@ import dev.assay.exam.protocol.Series.Kind;
 import dev.assay.grader.report.PlotTable;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -71,5 +72,13 @@ class SeriesPlotTest {
                 .getFirst();
         assertEquals(64, plot.series().size());
         assertTrue(plot.notes().getFirst().startsWith("Only the first 64"));
+    }
+
+    @Test
+    void eachCurveIsAPictureWithItsDeclaredStatistic() {
+        String plot = drawn(
+                new Series(PASSED, "log", List.of(new Series.Point(1, 15)), "", Optional.of(new Series.Statistic(10, "at the peak"))),
+                series(PASSED, "window", 0, 20));
+        assertTrue(plot.contains("\"log: 10 at the peak\"") && plot.contains("\"window: rises to 20\""), plot);
     }
 }

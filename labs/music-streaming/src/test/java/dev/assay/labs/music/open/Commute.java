@@ -6,6 +6,7 @@ import dev.assay.labs.music.MusicSolution;
 import dev.assay.labs.music.testbed.BandwidthTrace;
 import dev.assay.labs.music.testbed.Listening;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /** Plays a track while the bandwidth drops and recovers, for the plots in check.html. It fails no test. */
 final class Commute {
@@ -14,14 +15,22 @@ final class Commute {
     private static final BandwidthTrace TRACE = new BandwidthTrace(
             STEP_SECONDS * 1_000L,
             Arrays.stream(KBPS).mapToLong(kbps -> kbps * 1_000L * STEP_SECONDS).toArray());
-    private static final Plot BUFFER = Plot.curves("Buffered audio, in seconds", "time in seconds");
+    private static final Plot BUFFER = Plot.curves("Buffered audio, in seconds", "time in seconds")
+            .summarizedBy("at the lowest after 50 s", (seconds, buffered) -> IntStream.range(0, seconds.length)
+                    .filter(i -> seconds[i] >= 2 * STEP_SECONDS)
+                    .mapToDouble(i -> buffered[i])
+                    .min()
+                    .orElseThrow());
     private static final Plot BIT_RATE = Plot.curves("Bit rate of the fetched segments, in kbit/s", "time in seconds")
             .against("the network's bandwidth", points -> {
                 for (int step = 0; step < KBPS.length; step++) {
                     points.add(step * STEP_SECONDS, KBPS[step]);
                     points.add((step + 1) * STEP_SECONDS, KBPS[step]);
                 }
-            });
+            })
+            .summarizedBy("switches", (_, kbps) -> (double) IntStream.range(1, kbps.length)
+                    .filter(i -> kbps[i] != kbps[i - 1])
+                    .count());
 
     private Commute() {}
 
