@@ -21,6 +21,7 @@ import java.lang.classfile.MethodModel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -117,9 +118,14 @@ public record OwnTests(List<SourceFile> sources, List<String> edited) {
                 .toList();
     }
 
-    /** The enabled test methods of compiled tests, by class name and then in the order of the source. */
-    static List<LabManifest.Test> discover(Compiled.Classes compiled) {
-        List<LabManifest.Test> tests = new ArrayList<>();
+    /**
+     * The enabled test methods of compiled tests, by class name and then in the order of the source. A test is named
+     * after the id of its {@code @Check}. It is named after its method if that id is missing or ambiguous, or if
+     * {@code selected} has that name.
+     */
+    static List<LabManifest.Test> discover(Compiled.Classes compiled, Set<String> selected) {
+        record Found(String className, MethodModel method, String byMethod, String declared) {}
+        List<Found> found = new ArrayList<>();
         Set<String> ids = new HashSet<>();
         compiled.bytes().forEach((name, bytes) -> {
             ClassModel type = ClassFile.of().parse(bytes);
@@ -129,11 +135,25 @@ public record OwnTests(List<SourceFile> sources, List<String> edited) {
                 if (isTest
                         && annotation(method, "Disabled").isEmpty()
                         && annotation(type, "Disabled").isEmpty()) {
-                    tests.add(test(name, method, ids));
+                    String byMethod = id(method.methodName().stringValue(), ids);
+                    String declared = value(method, "Check", "id").map(OwnTests::qualified).orElse(byMethod);
+                    found.add(new Found(name, method, byMethod, declared));
                 }
             }
         });
+        List<LabManifest.Test> tests = new ArrayList<>();
+        List<String> declared = found.stream().map(Found::declared).toList();
+        for (Found one : found) {
+            boolean isAmbiguous = ids.contains(one.declared()) || Collections.frequency(declared, one.declared()) > 1;
+            String id = isAmbiguous || selected.contains(one.byMethod()) ? one.byMethod() : one.declared();
+            tests.add(test(one.className(), one.method(), id));
+        }
         return tests;
+    }
+
+    /** The full id of an own test with this id or method name, such as {@code own.MY1} for {@code MY1}. */
+    public static String qualified(String name) {
+        return id(name, new HashSet<>());
     }
 
     private static String id(String name, Set<String> takenIds) {
@@ -148,9 +168,8 @@ public record OwnTests(List<SourceFile> sources, List<String> edited) {
         return id;
     }
 
-    private static LabManifest.Test test(String className, MethodModel method, Set<String> takenIds) {
+    private static LabManifest.Test test(String className, MethodModel method, String id) {
         String name = method.methodName().stringValue();
-        String id = id(name, takenIds);
         String title = value(method, "Check", "title")
                 .or(() -> value(method, "DisplayName", "value"))
                 .orElse(className.substring(className.lastIndexOf('.') + 1));

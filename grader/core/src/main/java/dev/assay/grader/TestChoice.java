@@ -12,8 +12,10 @@ import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -71,6 +73,9 @@ public record TestChoice(OwnTests own, List<String> only, boolean showsPassed) {
                                                 + " copy your version into a new file. If the project is older than the lab, update it.")));
         Lab lab = all.lab();
         List<LabManifest.Test> tests = new ArrayList<>(all.tests());
+        // An own test may be selected without its prefix, unless the lab has a test of that id.
+        Set<String> selected = new HashSet<>(only);
+        only.stream().filter(id -> lab.manifest().test(id).isEmpty()).map(OwnTests::qualified).forEach(selected::add);
         SortedMap<String, byte[]> classes = new TreeMap<>(all.submission());
         if (!own.sources().isEmpty()) {
             Optional<JUnitLinker> junit = lab.manifest()
@@ -89,7 +94,7 @@ public record TestChoice(OwnTests own, List<String> only, boolean showsPassed) {
                     classes.putAll(junit.get().linkOwnTests(compiled, program));
                 }
                 case Compiled.Classes compiled -> {
-                    tests.addAll(OwnTests.discover(compiled));
+                    tests.addAll(OwnTests.discover(compiled, selected));
                     compiled.bytes().forEach((name, bytes) -> classes.put(ExaminationOrder.OWN_CLASS + name, bytes));
                 }
                 case Compiled.Diagnostics(List<Diagnostic> errors) ->
@@ -107,7 +112,7 @@ public record TestChoice(OwnTests own, List<String> only, boolean showsPassed) {
                     .withGoals(manifest.goals().stream()
                             .filter(goal -> only.contains(goal.id()))
                             .toList());
-            tests.removeIf(test -> !only.contains(test.id()));
+            tests.removeIf(test -> !selected.contains(test.id()));
             tests.replaceAll(LabManifest.Test::withoutNeeds);
         }
         Lab chosen = new Lab(manifest.withPart(OwnTests.PART).withTests(tests).withPublicTests(), lab.folder());

@@ -9,9 +9,17 @@ import java.util.Locale;
  *
  * @param tests ids of the step's tests in this scorecard, at least one
  * @param unwritten the step's own methods that still have the skeleton's stub, in the order of work
+ * @param awaitsGrading whether the step consists of answers that only hidden tests check, and those have not run
  */
 public record StepProgress(
-        String id, String title, State state, List<String> tests, List<Scorecard.UnwrittenMethod> unwritten) {
+        String id, String title, State state, List<String> tests, List<Scorecard.UnwrittenMethod> unwritten,
+        boolean awaitsGrading) {
+
+    /** A step of a grade. */
+    public StepProgress(
+            String id, String title, State state, List<String> tests, List<Scorecard.UnwrittenMethod> unwritten) {
+        this(id, title, state, tests, unwritten, false);
+    }
     /** Copies the lists. */
     public StepProgress {
         tests = List.copyOf(tests);

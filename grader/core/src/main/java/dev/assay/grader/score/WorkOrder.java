@@ -133,7 +133,10 @@ public final class WorkOrder {
                         wholeStubs(guidance.newMethods(step)).stream()
                                 .filter(stub -> state != State.PASSED || (stub.stopsTests() && !stub.isUnused()))
                                 .map(UnwrittenCode::method)
-                                .toList()));
+                                .toList(),
+                        !step.parts().isEmpty()
+                                && guidance.closed().containsAll(step.parts())
+                                && tests.stream().noneMatch(test -> step.parts().contains(test.part()))));
             }
             isEarlierUnfinished |= open.stream().anyMatch(test -> !test.isHidden());
         }

@@ -122,7 +122,7 @@ final class Sentences {
         }
         List<String> details = new ArrayList<>();
         Failures.placeBesides(test.message().orElse(""), test).ifPresent(place -> details.add("at " + line(place)));
-        if (test.schedule().orElse(0) > 0) {
+        if (test.schedule().orElse(0) > 0 && !StressSummary.isStress(test)) {
             details.add("schedule %d of %d was the first to fail".formatted(
                     test.schedule().getAsInt() + 1, test.schedules()));
         }

@@ -16,12 +16,20 @@ public final class StepText {
                 .filter(test -> step.tests().contains(test.id()))
                 .toList();
         return switch (step.state()) {
-            case PASSED -> StressSummary.isStress(tests.getFirst()) ? "no test failed" : "passed";
+            case PASSED -> StressSummary.isStress(tests.getFirst()) ? "no test failed" : step.awaitsGrading() ? "answered" : "passed";
             case STARTED -> passed(tests);
             case NOT_STARTED -> "not started";
             case WAITING ->
                 tests.stream().allMatch(test -> test.status() == TestStatus.PASSED) ? "stopped early" : "later";
         };
+    }
+
+    /** A sentence for each step whose result is {@code answered}. */
+    public static List<String> notes(Scorecard card) {
+        return card.steps().stream()
+                .filter(step -> step.awaitsGrading() && step.state() == StepProgress.State.PASSED)
+                .map(step -> "Only grading checks all answers of step %s.".formatted(Sentences.line(step.id())))
+                .toList();
     }
 
     static String passed(List<TestScore> tests) {

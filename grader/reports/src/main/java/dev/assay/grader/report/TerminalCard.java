@@ -4,6 +4,7 @@ import static dev.assay.grader.report.TerminalPage.INDENT;
 import static dev.assay.grader.report.TerminalPage.safe;
 import static dev.assay.grader.report.TerminalPage.safeLines;
 
+import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.report.TerminalPage.Colour;
 import dev.assay.grader.score.Points;
 import dev.assay.grader.score.Scorecard;
@@ -119,10 +120,12 @@ public final class TerminalCard {
 
     private final Scorecard card;
     private final Style style;
+    private final List<SourceFile> sources;
     private final int width;
     private final TerminalPage page;
 
-    private TerminalCard(Scorecard card, Style style) {
+    private TerminalCard(Scorecard card, Style style, List<SourceFile> sources) {
+        this.sources = sources;
         this.card = card;
         this.style = style;
         this.page = new TerminalPage(style);
@@ -134,8 +137,13 @@ public final class TerminalCard {
         return render(card, style, List.of());
     }
 
-    private static String render(Scorecard card, Style style, List<PlotTable> plots) {
-        TerminalCard terminal = new TerminalCard(card, style);
+    /** The same, with the line of each compile error quoted from these sources. */
+    public static String render(Scorecard card, Style style, List<SourceFile> sources) {
+        return render(card, style, List.of(), sources);
+    }
+
+    private static String render(Scorecard card, Style style, List<PlotTable> plots, List<SourceFile> sources) {
+        TerminalCard terminal = new TerminalCard(card, style, sources);
         terminal.title();
         if (card.status() == Scorecard.Status.UNGRADABLE) {
             terminal.ungradable();
@@ -161,15 +169,15 @@ public final class TerminalCard {
      * @param showsAll whether every failure is explained in full
      */
     public static String progress(Scorecard card, Style style, boolean showsAll) {
-        return progress(card, style, showsAll, List.of());
+        return progress(card, style, showsAll, List.of(), List.of());
     }
 
-    /** The same with a summary of each plot. */
-    public static String progress(Scorecard card, Style style, boolean showsAll, List<PlotTable> plots) {
+    /** The same with a summary of each plot, and with the line of each compile error. */
+    public static String progress(Scorecard card, Style style, boolean showsAll, List<PlotTable> plots, List<SourceFile> sources) {
         if (card.steps().isEmpty()) {
-            return render(card, style, plots);
+            return render(card, style, plots, sources);
         }
-        TerminalCard terminal = new TerminalCard(card, style);
+        TerminalCard terminal = new TerminalCard(card, style, sources);
         TerminalProgress progress = new TerminalProgress(card, terminal.page);
         terminal.title();
         progress.steps();
@@ -334,6 +342,7 @@ public final class TerminalCard {
             for (String text : Cells.wrap(safeLines(one.message()), width - INDENT)) {
                 page.line((" ".repeat(INDENT) + text).stripTrailing());
             }
+            SourceLine.write(one, sources, page);
         });
         more(card.diagnostics().size());
     }

@@ -53,6 +53,7 @@ final class TerminalProgress {
                             page.paint(row.colour(), Cells.padStart(row.result(), results)))
                     .stripTrailing());
         }
+        StepText.notes(card).forEach(note -> Cells.wrap(note, page.width()).forEach(page::line));
     }
 
     /** @param showsAll whether to explain every failure, except those of tests that stopped at a stub */

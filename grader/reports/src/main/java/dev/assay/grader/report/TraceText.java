@@ -278,7 +278,7 @@ public final class TraceText {
     }
 
     /** The two largest units, such as {@code 3d 4h}, of at least a minute. */
-    private static String coarse(Duration time) {
+    public static String coarse(Duration time) {
         if (time.toDays() > 0) {
             return time.toDays() + "d " + time.toHoursPart() + "h";
         }
@@ -286,7 +286,7 @@ public final class TraceText {
     }
 
     /** Milliseconds with three decimals during the first hour, and then such as {@code 3d 04:05:06.789}. */
-    private static String millis(long nanos) {
+    public static String millis(long nanos) {
         Duration time = Duration.ofNanos(nanos);
         if (time.toHours() > 0) {
             return (time.toDays() == 0 ? "" : time.toDays() + "d ") + String.format(Locale.ROOT, "%02d:%02d:%02d.%03d",

@@ -48,6 +48,7 @@ class CheckIT {
         assertEquals(0, result.exitCode(), result.out() + result.err());
         assertTrue(result.out().matches("(?s)Raft leader election +19 of 19 passed\n.*"), result.out());
         assertTrue(result.out().contains("All 19 public tests passed."), result.out());
+        assertTrue(result.out().contains("Watch your solution run"), result.out());
         assertFalse(Files.exists(folder.resolve("scratch/assay-out/score.json")), "a check is no grade");
     }
 

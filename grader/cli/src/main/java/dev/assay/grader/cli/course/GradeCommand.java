@@ -273,7 +273,7 @@ public final class GradeCommand extends LabCommand {
                 ReportContent content = new ReportContent(
                         card, sources, traces, audience, sourceRoot(lab), classroom50, later, lab.manifest().tests());
                 List<Path> written = write(folder, content);
-                terminal.out().print(TerminalCard.render(card, style().of(path, out.toString())));
+                terminal.out().print(TerminalCard.render(card, style().of(path, out.toString()), sources));
                 terminal.out().flush();
                 if (card.dependsOnMachine()) {
                     terminal.say((card.lab().canVary()

@@ -1,12 +1,16 @@
 package dev.assay.grader.cli.student;
 
 import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.Step;
 import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.score.Scorecard;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.ZipFile;
 
 /**
  * What a student does next, after all selected tests of a lab with steps have passed.
@@ -37,6 +41,17 @@ record AfterPassing(LabManifest lab, Optional<Step> step, TerminalCard.Style sty
                                 .onProject(
                                         "stress", step.map(AfterPassing::option).orElse("")))
                 : nextStep();
+    }
+
+    /** How to watch the solution run; empty if only one step was checked, or if the lab has no playground. */
+    Optional<String> explore(Path publicJar) throws IOException {
+        if (step.isPresent() || !lab.has(Capability.SIMULATED_SERVERS)) {
+            return Optional.empty();
+        }
+        try (ZipFile jar = new ZipFile(publicJar.toFile())) {
+            return Optional.ofNullable(jar.getEntry(lab.contract().replace('.', '/') + "/testbed/Plays.class"))
+                    .map(_ -> "Watch your solution run, message by message: " + style.runOn("").onProject("explore", ""));
+        }
     }
 
     /** Where to continue after the selected step. */

@@ -13,6 +13,7 @@ import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.cli.terminal.ProgressLine;
 import dev.assay.grader.examine.ExaminationResult;
 import dev.assay.grader.intake.Rejected;
+import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.Lab;
@@ -25,6 +26,7 @@ import dev.assay.grader.score.Scorecard.TestStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -144,10 +146,10 @@ public final class CheckCommand extends LabCommand {
     private void requireNamedTests(Scorecard card, Lab lab) {
         for (String id : selection.namedTests()) {
             boolean isUnknown = card.status() == Scorecard.Status.GRADED
-                    && card.tests().stream().noneMatch(test -> test.id().equals(id));
+                    && card.tests().stream().noneMatch(test -> test.id().equals(id) || test.id().equals(OwnTests.qualified(id)));
             if (isUnknown) {
                 throw usage(("--test: test %s does not exist, is hidden or does not compile; the supplied tests are %s. Select one of"
-                        + " your own tests by its method, as in --test own.myMethod").formatted(
+                        + " your own tests by the id of its @Check if that is unique, or by its method, as in --test own.myMethod").formatted(
                         id, String.join(", ", lab.manifest().entries().stream().map(LabManifest.Test::id).toList())));
             }
         }
@@ -158,8 +160,9 @@ public final class CheckCommand extends LabCommand {
     private int check(Grader grader, Subject subject, OutputFolder folder, ProgressLine line)
             throws IOException, Rejected {
         Graded graded;
+        OwnTests own;
         try {
-            OwnTests own = noOwnTests ? OwnTests.NONE : OwnTests.in(subject.path(), subject.program(), subject.lab());
+            own = noOwnTests ? OwnTests.NONE : OwnTests.in(subject.path(), subject.program(), subject.lab());
             graded = grader.check(
                     subject.lab(), subject.path(), choice(own, subject.lab()), subject.earlier(),
                     line.watcher());
@@ -174,7 +177,9 @@ public final class CheckCommand extends LabCommand {
             case Graded.Verdict verdict -> {
                 requireNamedTests(verdict.card(), subject.lab());
                 List<PlotTable> plots = plots(verdict);
-                tell(verdict.card(), plots, subject);
+                List<SourceFile> sources = new ArrayList<>(verdict.sources());
+                own.sources().forEach(test -> sources.add(SourceFile.of("src/test/java/" + test.path(), test.text())));
+                tell(verdict.card(), plots, sources, subject);
                 pointToOutput(verdict, subject);
                 new FailurePage(terminal, folder, out, PAGE).write(verdict.card(), verdict.sources(), verdict.traces(), style(subject), plots);
                 yield exitCode(verdict.card());
@@ -200,8 +205,8 @@ public final class CheckCommand extends LabCommand {
                 : List.of();
     }
 
-    private void tell(Scorecard card, List<PlotTable> plots, Subject subject) {
-        terminal.out().print(TerminalCard.progress(card, style(subject), selection.showsAllFailures(), plots));
+    private void tell(Scorecard card, List<PlotTable> plots, List<SourceFile> sources, Subject subject) throws IOException {
+        terminal.out().print(TerminalCard.progress(card, style(subject), selection.showsAllFailures(), plots, sources));
         if (card.max() > 0 && card.status() == Scorecard.Status.GRADED) {
             terminal.out().println(subject.lab().manifest().has(Capability.PUBLIC_POINTS)
                     ? "These are the points of the tests that you have. Your course may grade with more tests."
@@ -209,9 +214,9 @@ public final class CheckCommand extends LabCommand {
         }
         LabManifest lab = subject.lab().manifest();
         if (exitCode(card) == ExitCode.HOLDS && !card.steps().isEmpty() && selection.namedTests().isEmpty()) {
-            new AfterPassing(lab, selection.step(lab), style(subject))
-                    .check(card)
-                    .ifPresent(advice -> terminal.out().print("\n" + advice + "\n"));
+            AfterPassing next = new AfterPassing(lab, selection.step(lab), style(subject));
+            next.check(card).ifPresent(advice -> terminal.out().print("\n" + advice + "\n"));
+            next.explore(subject.lab().publicJar()).ifPresent(terminal.out()::println);
         }
         terminal.out().flush();
     }

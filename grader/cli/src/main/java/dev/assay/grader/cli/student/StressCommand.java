@@ -265,7 +265,7 @@ public final class StressCommand extends LabCommand {
     private int explainUnfit(Installation program, Lab lab, SubmissionBuild.Failed failed) {
         var card = scorer(program, lab, lab.manifest())
                 .ungradable(failed.sources(), failed.diagnostics(), failed.refusals());
-        terminal.out().print(TerminalCard.render(card, style()));
+        terminal.out().print(TerminalCard.render(card, style(), failed.sources().map(SubmittedSources::files).orElse(List.of())));
         return ExitCode.UNGRADABLE;
     }
 

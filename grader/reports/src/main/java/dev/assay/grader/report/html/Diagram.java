@@ -65,7 +65,7 @@ final class Diagram {
                         ("%d events on %d nodes; time runs downwards. The list next to the diagram describes the"
                                 + " same steps.")
                                 .formatted(run.events().size(), words.lanesInUse().size())));
-        layout.events().stream().filter(row -> words.isFailing(row.event())).forEach(row -> svg.add(band(row)));
+        layout.events().stream().filter(row -> words.isMarked(row.event())).forEach(row -> svg.add(band(row)));
         words.lanesInUse().forEach(lane -> lane(svg, lane));
         layout.events().forEach(row -> fault(svg, row));
         layout.messages().forEach(arrow -> arrow(svg, arrow));
@@ -104,7 +104,7 @@ final class Diagram {
         svg.add(text("time", layout.times(), NAMES, "end", "ms"));
         String before = "";
         for (Row row : layout.events()) {
-            String time = EventWords.millis(row.event().timeNanos());
+            String time = EventWords.time(row.event().timeNanos());
             if (!time.equals(before)) {
                 svg.add(text("time", layout.times(), row.y() + 4, "end", time));
             }
@@ -116,7 +116,7 @@ final class Diagram {
 
     private void mark(Element svg, Row row) {
         int r = DiagramLayout.MARK;
-        String style = "mark " + row.event().kind().word() + (words.isFailing(row.event()) ? " failing" : "");
+        String style = "mark " + row.event().kind().word() + (words.isMarked(row.event()) ? " failing" : "");
         Element mark = switch (row.event().kind()) {
             case TIMER, FAULT -> Element.of("rect", style)
                     .with("x", row.x() - r + 1).with("y", row.y() - r + 1)
@@ -127,7 +127,7 @@ final class Diagram {
                     .with("cx", row.x()).with("cy", row.y()).with("r", r);
         };
         svg.add(mark);
-        String number = row.event().kind() == EventKind.CRASH || words.isFailing(row.event()) ? "no turned" : "no";
+        String number = row.event().kind() == EventKind.CRASH || words.isMarked(row.event()) ? "no turned" : "no";
         svg.add(text(number, row.x(), row.y() + 4, "middle", Integer.toString(row.number())));
     }
 

@@ -36,8 +36,10 @@ final class DiagramLabels {
 
     private final FailedRun run;
     private final EventWords words;
+    private final boolean showsValues;
 
-    DiagramLabels(FailedRun run, EventWords words) {
+    DiagramLabels(FailedRun run, EventWords words, boolean showsValues) {
+        this.showsValues = showsValues;
         this.run = run;
         this.words = words;
     }
@@ -55,11 +57,16 @@ final class DiagramLabels {
         List<String> lines = new ArrayList<>();
         if (words.isFailing(event)) {
             lines.add("✗ fails here");
+        } else if (words.isMarked(event)) {
+            lines.add("✗ wrong value");
         }
         if (!words.brief(event).isEmpty() && event.lane().isPresent()) {
             lines.add(cut(words.brief(event)));
         }
-        event.changes().forEach(field -> lines.add(change(field)));
+        if (showsValues) {
+            event.changes().forEach(field -> lines.add(change(field)));
+            lines.addAll(call(event));
+        }
         if (lines.size() <= MOST_LINES) {
             return lines;
         }
@@ -67,6 +74,27 @@ final class DiagramLabels {
         List<String> some = new ArrayList<>(lines.subList(0, MOST_LINES - 1));
         some.add("and %d more".formatted(more));
         return some;
+    }
+
+    /** The arguments and the answer of a call that a service handles, unless it has changed rows to show. */
+    private List<String> call(Event event) {
+        FailedRun.Message message = words.handledBy(event);
+        List<String> lines = new ArrayList<>();
+        if (message != null && event.changes().isEmpty()) {
+            event.journal().stream().filter(entry -> entry.startsWith("answers ")).findFirst().ifPresent(answer -> {
+                lines.add(cutMiddle(PADDING.matcher(EventWords.fields(message.body())).replaceAll("")));
+                lines.add(cut(answer));
+            });
+        }
+        lines.removeIf(String::isEmpty);
+        return lines;
+    }
+
+    /** A call's value follows its key, so the end is kept. */
+    private static String cutMiddle(String text) {
+        return cut(text.length() <= MOST_CHARS
+                ? text
+                : text.substring(0, MIN_VALUE_CHARS) + "..." + text.substring(text.length() - MIN_VALUE_CHARS));
     }
 
     /** A changed value as a label. The former value is left out first, then the beginning of the name. */
@@ -105,7 +133,7 @@ final class DiagramLabels {
             if (!text.isEmpty()) {
                 Box box = Geometry.best(besides(row, text, times), taken, lines);
                 taken.add(box);
-                labels.add(new Label(box, text, false, words.isFailing(row.event())));
+                labels.add(new Label(box, text, false, words.isMarked(row.event())));
             }
         }
         for (Arrow arrow : arrows) {

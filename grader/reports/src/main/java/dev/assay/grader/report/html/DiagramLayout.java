@@ -70,16 +70,19 @@ final class DiagramLayout {
     record Life(int x, int from, int to) {}
 
     DiagramLayout(FailedRun run, EventWords words) {
-        this(run, words, _ -> 0);
+        this(run, words, _ -> 0, true);
     }
 
-    /** @param minHeight the pixels that the text beside an event needs */
-    DiagramLayout(FailedRun run, EventWords words, ToIntFunction<Event> minHeight) {
+    /**
+     * @param minHeight the pixels that the text beside an event needs
+     * @param showsValues whether events are labelled with their values, which makes the lanes wider
+     */
+    DiagramLayout(FailedRun run, EventWords words, ToIntFunction<Event> minHeight, boolean showsValues) {
         this.run = run;
         this.words = words;
-        this.labels = new DiagramLabels(run, words);
+        this.labels = new DiagramLabels(run, words, showsValues);
         this.times = run.events().stream()
-                .mapToInt(event -> DiagramLabels.widthOf(EventWords.millis(event.timeNanos())))
+                .mapToInt(event -> DiagramLabels.widthOf(EventWords.time(event.timeNanos())))
                 .max().orElse(0);
         boolean hasFaults = run.events().stream().anyMatch(event -> event.lane().isEmpty());
         List<Lane> used = words.lanesInUse();

@@ -1,5 +1,6 @@
 package dev.assay.grader.report.html;
 
+import dev.assay.grader.report.TraceText;
 import dev.assay.grader.trace.FailedRun;
 import dev.assay.grader.trace.FailedRun.Event;
 import dev.assay.grader.trace.FailedRun.EventKind;
@@ -19,6 +20,8 @@ import java.util.stream.Collectors;
 /** The events and messages of a failed run in words, for its diagram and for the list beside it. */
 final class EventWords {
     private static final long NANOS_PER_TENTH = 100_000;
+    private static final long NANOS_PER_HOUR = 3_600_000_000_000L;
+    private static final String SETTINGS = "settings: ";
     private static final String QUESTION = "asked by the tests";
     private static final int TENTHS_PER_MS = 10;
 
@@ -126,7 +129,26 @@ final class EventWords {
 
     /** What the event's handler did to the world; that the tests looked at the node after it is of no interest. */
     List<String> deeds(Event event) {
-        return event.journal().stream().filter(entry -> !entry.equals(QUESTION)).toList();
+        return event.journal().stream().filter(entry -> !entry.equals(QUESTION) && !entry.startsWith(SETTINGS)).toList();
+    }
+
+    /** The run's settings, which a trace stores in the journal of an event. */
+    List<String> settings() {
+        return run.events().stream()
+                .flatMap(event -> event.journal().stream())
+                .filter(entry -> entry.startsWith(SETTINGS))
+                .map(entry -> entry.substring(SETTINGS.length()))
+                .toList();
+    }
+
+    /** Whether a line of a journal marks the write of the value that the test found. */
+    static boolean isWrongWrite(String entry) {
+        return entry.startsWith("WRONG VALUE");
+    }
+
+    /** Whether an event is shown in red, because the test failed in it or because it wrote the wrong value. */
+    boolean isMarked(Event event) {
+        return isFailing(event) || event.journal().stream().anyMatch(EventWords::isWrongWrite);
     }
 
     /** The lanes in which something happens, or which somebody writes to. */
@@ -151,8 +173,16 @@ final class EventWords {
         return String.join(" · ", words);
     }
 
-    /** Virtual time in milliseconds, one decimal, rounded down. */
-    static String millis(long nanos) {
+    /** The same as {@link #time}, with the unit if it is in milliseconds. */
+    static String timeWithUnit(long nanos) {
+        return time(nanos) + (nanos < NANOS_PER_HOUR ? " ms" : "");
+    }
+
+    /** Virtual time in milliseconds with one decimal, rounded down; after the first hour, in days and hours. */
+    static String time(long nanos) {
+        if (nanos >= NANOS_PER_HOUR) {
+            return TraceText.millis(nanos);
+        }
         long tenths = nanos / NANOS_PER_TENTH;
         return tenths / TENTHS_PER_MS + "." + tenths % TENTHS_PER_MS;
     }

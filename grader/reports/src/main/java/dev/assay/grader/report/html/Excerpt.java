@@ -1,6 +1,7 @@
 package dev.assay.grader.report.html;
 
 import dev.assay.grader.intake.SourceFile;
+import dev.assay.grader.report.SourceLine;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,8 +97,7 @@ final class Excerpt {
                     .text(content));
             code.lines("\n");
             if (column > 0 && column <= MOST_LINE_CHARS) {
-                String ahead = content(text.get(number - 1).substring(
-                        0, Math.min(column - 1, text.get(number - 1).length())));
+                String ahead = content(SourceLine.before(text.get(number - 1), column));
                 code.add(Element.of("span", "caret").with("aria-hidden", "true").lines(
                         " ".repeat(width + 4 + ahead.length()) + "^\n"));
             }

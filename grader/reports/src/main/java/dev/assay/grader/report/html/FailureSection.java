@@ -1,10 +1,12 @@
 package dev.assay.grader.report.html;
 
 import dev.assay.grader.report.Cells;
+import dev.assay.grader.report.TraceText;
 import dev.assay.grader.trace.FailedRun;
 import dev.assay.grader.trace.FailedRun.Event;
 import dev.assay.grader.trace.FailedRun.Message;
 import dev.assay.grader.trace.ServiceEvents;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +23,9 @@ final class FailureSection {
 
     private static final int LINE_PIXELS = 16;
     private static final int PADDING_PIXELS = 14;
+
+    /** The steps' text covers the last lanes of a wider diagram. It has all values, so the diagram can do without. */
+    private static final int MAX_DIAGRAM_PIXELS = 720;
 
     /** How a line of the journal ends if student code caused it. */
     private static final Pattern PLACE = Pattern.compile(" \\[([^\\s\\[]+\\.java):(\\d{1,9})]$");
@@ -48,7 +53,10 @@ final class FailureSection {
      */
     Element told(boolean isOpen) {
         String id = Anchor.ofSteps(testId);
-        DiagramLayout layout = new DiagramLayout(run, words, event -> heightOf(step(event)));
+        DiagramLayout layout = new DiagramLayout(run, words, event -> heightOf(step(event)), true);
+        if (layout.width() > MAX_DIAGRAM_PIXELS && ServiceEvents.callsServices(run)) {
+            layout = new DiagramLayout(run, words, event -> heightOf(step(event)), false);
+        }
         Diagram diagram = new Diagram(run, words, layout);
         Element box = Element.of("div", "drawing").add(diagram.names(), diagram.drawn(id, "What happened in " + testId));
         Element steps = Element.of("ol", "steps");
@@ -70,6 +78,11 @@ final class FailureSection {
         }
         details.add(Element.of("summary").text("Trace of %s (%d %s)".formatted(
                 run.hasPassed() ? "one run" : "the failure", run.events().size(), run.events().size() == 1 ? "step" : "steps")));
+        words.settings().forEach(settings -> details.add(Element.of("p", "again").text("Settings: ").text("code", "", settings)));
+        layout.events().stream().filter(row -> words.isMarked(row.event()) && !words.isFailing(row.event()))
+                .forEach(row -> details.add(Element.of("p", "verdict").text("✗ ")
+                        .add(Element.of("a").with("href", "#" + stepId(row.event())).text("Step " + row.number()))
+                        .text(" of this trace wrote the wrong value.")));
         if (!run.verdict().history().isEmpty()) {
             details.add(history(id + "_history"));
         }
@@ -140,6 +153,10 @@ final class FailureSection {
                 .add(stretches.reversed());
     }
 
+    private String stepId(Event event) {
+        return Anchor.ofSteps(testId) + "_event_" + event.id();
+    }
+
     private String foldId(Event event) {
         return Anchor.ofSteps(testId) + "_before_" + event.id();
     }
@@ -148,13 +165,18 @@ final class FailureSection {
 
     private Element step(Event event) {
         Element step = Element.of("div");
+        Event previous = run.events().get(Math.max(0, run.events().indexOf(event) - 1));
+        Duration gap = Duration.ofNanos(event.timeNanos() - previous.timeNanos());
+        if (gap.toMinutes() > 0) {
+            step.text("p", "quiet", TraceText.coarse(gap) + " later");
+        }
         int folded = run.foldedBefore(event).size();
         if (folded > 0) {
             step.add(Element.of("p").add(Element.of("a").with("href", "#" + foldId(event))
                     .text(folded == 1 ? "after 1 folded event" : "after %d folded events".formatted(folded))));
         }
         Element sentence = Element.of("p", "what")
-                .text("span", "when", EventWords.millis(event.timeNanos()) + " ms").text(" ");
+                .text("span", "when", EventWords.timeWithUnit(event.timeNanos())).text(" ");
         event.lane().ifPresent(lane -> sentence.text("strong", "who", words.lane(lane)).text(" "));
         Message message = words.handledBy(event);
         if (message != null) {
@@ -173,13 +195,15 @@ final class FailureSection {
             step.text("p", "body", EventWords.fields(message.body()));
         }
         journal(step, event);
-        if (!event.changes().isEmpty()) {
+        if (ServiceEvents.callsServices(run)) {
+            event.changes().forEach(row -> step.add(Element.of("p", "now").text("strong", "", row.name()).text(" " + row.value())));
+        } else if (!event.changes().isEmpty()) {
             step.add(Element.of("p", "now").text("now ").text("strong", "", EventWords.fields(event.changes())));
         }
         if (words.isFailing(event)) {
             step.add(verdict("fails here")).text("p", "body", run.verdict().message().lines().findFirst().orElse(""));
         }
-        return Element.of("li", words.isFailing(event) ? "failing" : "").add(step);
+        return (words.isMarked(event) ? Element.of("li", "failing").with("id", stepId(event)) : Element.of("li")).add(step);
     }
 
     private Element verdict(String where) {
@@ -192,7 +216,7 @@ final class FailureSection {
                 list.add(Element.of("li", "remark").text("prints: ").text("bdi", "", remark)));
         List<EventEffects.Deed> deeds = EventEffects.of(event, words);
         for (EventEffects.Deed deed : deeds.subList(0, Math.min(deeds.size(), MOST_DEEDS))) {
-            Element item = Element.of("li").text(deed.text());
+            Element item = Element.of("li", EventWords.isWrongWrite(deed.text()) ? "wrong" : "").text(deed.text());
             list.add(deed.fate().isEmpty()
                     ? item
                     : item.text("span", "fate " + deed.style(), " (%s)".formatted(deed.fate())));
@@ -205,7 +229,7 @@ final class FailureSection {
         }
     }
 
-    /** The source of the last thing that student code did on the failing node. */
+    /** The source of the last thing that student code did on the failing node. It may be correct, so it is not red. */
     private Optional<Element> lastLine() {
         Optional<Event> failing = run.events().stream().filter(words::isFailing).findFirst();
         // An instance of a service serves several requests at once, so its earlier events may belong to another.
@@ -216,7 +240,7 @@ final class FailureSection {
                 .map(PLACE::matcher)
                 .filter(Matcher::find)
                 .findFirst()
-                .map(place -> Element.of("div")
+                .map(place -> Element.of("div", "context")
                         .text("p", "quiet", "The last action of your code on that node before the failure:")
                         .add(excerpt.of(place.group(1), Integer.parseInt(place.group(2)), 0, " in the trace of " + testId)));
     }

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
  * answer. Each call and each answer has a row of its own, so order is to scale and duration is not.
  */
 final class HistoryDiagram {
-    private static final int TIMES_WIDTH = 64;
+    private static final int MIN_TIMES_PIXELS = 64;
     private static final int NAMES_Y = 16;
     private static final int FIRST_ROW_Y = 40;
     private static final int ROW_HEIGHT = 22;
@@ -29,6 +29,7 @@ final class HistoryDiagram {
     private final List<Operation> history;
     private final List<String> clients;
     private final List<Row> rows = new ArrayList<>();
+    private final int timesWidth;
     private final int columnWidth;
 
     /** The call or the answer of the operation with this index. */
@@ -47,11 +48,12 @@ final class HistoryDiagram {
                 .mapToInt(row -> Math.max(label(row).length(), cut(of(row).client()).length()))
                 .max()
                 .orElseThrow();
+        this.timesWidth = Math.max(MIN_TIMES_PIXELS, DiagramLabels.widthOf(EventWords.time(nanos(rows.getLast()))));
         this.columnWidth = BAR_WIDTH + 2 * GAP + (int) Math.ceil(chars * CHAR_WIDTH);
     }
 
     int width() {
-        return TIMES_WIDTH + GAP + clients.size() * columnWidth;
+        return timesWidth + GAP + clients.size() * columnWidth;
     }
 
     int height() {
@@ -73,18 +75,18 @@ final class HistoryDiagram {
                 .with("viewBox", "0 0 %d %d".formatted(width(), height()))
                 .add(Element.of("title").with("id", id + "_title").text(title))
                 .add(Element.of("desc").with("id", id + "_desc").text(description()));
-        svg.add(text("time", TIMES_WIDTH, NAMES_Y, "end", "ms"));
+        svg.add(text("time", timesWidth, NAMES_Y, "end", "ms"));
         for (String client : clients) {
             int middle = x(client) + BAR_WIDTH / 2;
             svg.add(text("lane", x(client), NAMES_Y, "start", cut(client)));
             svg.add(line("down", new Line(middle, NAMES_Y + 8, middle, height() - 10)));
         }
         rows.stream().filter(this::precedesContradiction).map(row -> y(row) + ROW_HEIGHT / 2)
-                .forEach(y -> svg.add(line("fault", new Line(TIMES_WIDTH + GAP / 2, y, width(), y))));
+                .forEach(y -> svg.add(line("fault", new Line(timesWidth + GAP / 2, y, width(), y))));
         IntStream.range(0, history.size()).forEach(operation -> svg.add(bar(operation)));
         for (Row row : rows) {
             String style = of(row).isContradicting() ? row.isAnswer() ? "verdict" : "" : "type";
-            svg.add(text("time", TIMES_WIDTH, y(row) + 4, "end", EventWords.millis(nanos(row))));
+            svg.add(text("time", timesWidth, y(row) + 4, "end", EventWords.time(nanos(row))));
             svg.add(text(style, x(of(row).client()) + BAR_WIDTH + 6, y(row) + 4, "start", label(row)));
         }
         return svg;
@@ -93,9 +95,9 @@ final class HistoryDiagram {
     private String description() {
         return history.stream()
                 .filter(Operation::isContradicting)
-                .map(one -> "%s calls %s at %s ms and receives %s at %s ms.".formatted(
-                        one.client(), one.request(), EventWords.millis(one.calledNanos()), one.answer(),
-                        EventWords.millis(one.answeredNanos())))
+                .map(one -> "%s calls %s at %s and receives %s at %s.".formatted(
+                        one.client(), one.request(), EventWords.timeWithUnit(one.calledNanos()), one.answer(),
+                        EventWords.timeWithUnit(one.answeredNanos())))
                 .collect(Collectors.joining(" "));
     }
 
@@ -126,7 +128,7 @@ final class HistoryDiagram {
     }
 
     private int x(String client) {
-        return TIMES_WIDTH + GAP + clients.indexOf(client) * columnWidth;
+        return timesWidth + GAP + clients.indexOf(client) * columnWidth;
     }
 
     private int y(Row row) {

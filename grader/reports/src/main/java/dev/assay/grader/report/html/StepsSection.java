@@ -25,7 +25,8 @@ final class StepsSection {
                 .add(Element.of("h2").with("id", "lab_steps").text("Steps"))
                 .add(Element.of("table", "progress")
                         .with("aria-labelledby", "lab_steps")
-                        .add(Element.of("thead").add(titles), rows)));
+                        .add(Element.of("thead").add(titles), rows))
+                .add(StepText.notes(card).stream().map(note -> Element.of("p", "quiet").text(note)).toList()));
     }
 
     private static Element row(Scorecard card, StepProgress step) {

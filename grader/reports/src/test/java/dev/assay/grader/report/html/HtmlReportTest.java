@@ -94,7 +94,7 @@ class HtmlReportTest {
     void ungradable() {
         String page = page(SampleOutcomes.SCORER.ungradable(
                 Optional.of(SampleOutcomes.SUBMISSION),
-                List.of(new Diagnostic("sample/Solution.java", 10, 4, Diagnostic.Severity.ERROR, "cannot find symbol")),
+                List.of(new Diagnostic("sample/Solution.java", 10, 25, Diagnostic.Severity.ERROR, "cannot find symbol")),
                 List.of(new Refusal("sample/Solution.java", 8, Refusal.Rule.values()[0], "Threads are not for you.",
                         "Use a timer."))));
         assertTrue(page.contains("not graded"), page);
