@@ -82,7 +82,7 @@ final class DiagramLabels {
         List<String> lines = new ArrayList<>();
         if (message != null && event.changes().isEmpty()) {
             event.journal().stream().filter(entry -> entry.startsWith("answers ")).findFirst().ifPresent(answer -> {
-                lines.add(cutMiddle(PADDING.matcher(EventWords.fields(message.body())).replaceAll("")));
+                lines.add(cutMiddle(PADDING.matcher(EventWords.fields(message.body())).replaceAll("").strip()));
                 lines.add(cut(answer));
             });
         }
@@ -90,11 +90,11 @@ final class DiagramLabels {
         return lines;
     }
 
-    /** A call's value follows its key, so the end is kept. */
+    /** A call's value follows its key, so the last word is kept. */
     private static String cutMiddle(String text) {
         return cut(text.length() <= MOST_CHARS
                 ? text
-                : text.substring(0, MIN_VALUE_CHARS) + "..." + text.substring(text.length() - MIN_VALUE_CHARS));
+                : text.substring(0, MIN_VALUE_CHARS) + "..." + text.substring(Math.max(text.lastIndexOf(' '), text.length() - MIN_VALUE_CHARS)));
     }
 
     /** A changed value as a label. The former value is left out first, then the beginning of the name. */

@@ -56,6 +56,6 @@ class ServiceTraceTest {
     @Test
     void aFigureHasTheArgumentsAndAnswersOfCalls() {
         String figure = TraceFigure.svg(RUN, "A race");
-        assertTrue(figure.contains("k 7</text>") && figure.contains(">answers 8</text>"), figure);
+        assertTrue(figure.contains("k... 7</text>") && figure.contains(">answers 8</text>"), figure);
     }
 }
