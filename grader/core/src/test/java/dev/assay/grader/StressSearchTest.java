@@ -77,7 +77,7 @@ class StressSearchTest {
                 Optional.empty(),
                 "",
                 "",
-                Observations.NONE.exploring(new Reach(10, List.of())));
+                Observations.NONE.exploring(new Reach(10, List.of(), List.of())));
         Outcome failed = new Outcome("P1", Outcome.Status.FAILED, "M1", "Wrong.", "", 0, 0, 1, 5, "");
         for (int atOnce : List.of(1, 8)) {
             StressSearch search = new StressSearch(1, 100, atOnce);

@@ -42,6 +42,11 @@ final class CostEvidence {
         subject = Optional.empty();
     }
 
+    /** Whether the current workload, or else the test itself, has measured any work. */
+    boolean hasMeasured() {
+        return count > 0;
+    }
+
     Work measure(Runnable code) {
         Position position = new Position(workload, count++);
         long steps = Fuel.spent();

@@ -69,6 +69,7 @@ public final class Schedules {
         }
         index = at;
         progress.begin(at);
+        testContext.beginSchedule();
         return true;
     }
 }

@@ -53,7 +53,7 @@ public final class TestContext {
     private TestProgress progress = new TestProgress();
     private Optional<StressWorkload> workload = Optional.empty();
     private Optional<FailureFilter> failureFilter = Optional.empty();
-    private Optional<Long> ownFuel = Optional.empty();
+    private final BudgetMeter meter = new BudgetMeter();
     private Optional<Verdict> verdict = Optional.empty();
     private Optional<FailedSchedule> failed = Optional.empty();
     private Optional<TextTail.Snapshot> failureOutput = Optional.empty();
@@ -374,14 +374,11 @@ public final class TestContext {
     /** The schedules of a workload, which are numbered after those that have run. */
     private Schedules begin(StressWorkload next) {
         collectSituations();
+        meter.beginWorkload(next.check().id(), costs.hasMeasured());
         workload = Optional.of(next);
         costs.beginWorkload(next.check().id());
         failureFilter = next.filter();
         progress.continueNumbering();
-        // Each workload has the whole budget, as it has in `assay stress`.
-        Fuel.check();
-        ownFuel = ownFuel.or(() -> Optional.of(Fuel.spent()));
-        Fuel.renew();
         return new Schedules("graded " + next.check().id(), next.portfolio().times(seedFactor), this, progress);
     }
 
@@ -402,7 +399,18 @@ public final class TestContext {
 
     /** The steps that the test spent before its stress workloads, or else those of the part that exceeded a budget. */
     public long fuelSpent() {
-        return ownFuel.filter(_ -> !Fuel.tripped()).orElseGet(Fuel::spent);
+        return meter.spent();
+    }
+
+    /** What the test has needed of each of its budgets. For the grader's child only. */
+    public List<Reach.BudgetUse> budgetUses() {
+        return meter.uses(costs.hasMeasured());
+    }
+
+    void beginSchedule() {
+        if (results != null && workload.isPresent()) {
+            meter.beginSchedule(budget);
+        }
     }
 
     CostEvidence costs() {

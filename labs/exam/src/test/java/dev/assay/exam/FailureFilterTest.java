@@ -95,6 +95,17 @@ class FailureFilterTest {
         assertEquals(3, Submission.testContext().schedulesBegun());
     }
 
+    @Test
+    void eachScheduleOfAWorkloadGetsAWholeBudget() throws Exception {
+        Fuel.refill(1_000);
+        try {
+            assertEquals(List.of(), failingParts(_ -> Fuel.charge(1_000)));
+            assertEquals(List.of("C"), failingParts(_ -> Fuel.charge(1_001)));
+        } finally {
+            Fuel.refill(Long.MAX_VALUE / 2);
+        }
+    }
+
     private static List<String> failingParts(Schedules.ScheduleBody body) throws NoSuchMethodException {
         Method stress = FailureFilterTest.class.getDeclaredMethod("workload");
         List<String> failing = new ArrayList<>();
@@ -103,7 +114,7 @@ class FailureFilterTest {
             Fuel.renew();
             TestContext context = TestContext.onClassPath();
             Submission.begin(context);
-            context.share(results, 1);
+            context.share(results, 1_000);
             var workload =
                     new StressWorkload(stress, stress.getAnnotation(AlsoRuns.class), owner.getDeclaredMethod("test"));
             try {

@@ -44,6 +44,7 @@ final class SolutionCheck {
     private final Map<Long, SolutionExaminer> examiners = new ConcurrentHashMap<>();
     private final List<List<Outcome>> referenceOutcomes = new ArrayList<>();
     private Optional<SolutionResult> referenceResult = Optional.empty();
+    private final List<String> budgetShortfalls = new ArrayList<>();
     private int done;
 
     /**
@@ -87,6 +88,11 @@ final class SolutionCheck {
     /** For each seed, the reference's outcomes of the tests that can cost points. */
     List<List<Outcome>> referenceOutcomes() {
         return referenceOutcomes;
+    }
+
+    /** Where the instruction budgets leave too little room for an alternative solution. */
+    List<String> budgetShortfalls() {
+        return budgetShortfalls;
     }
 
     /** The examiner that {@link #run} used for the first seed, which may know what each test reaches. */
@@ -231,6 +237,10 @@ final class SolutionCheck {
                         new OutcomeCheck(lab, options.isMatrix(), problems).check(candidate, marked.outcomes());
                 results.merge(candidate, result, (earlier, later) -> earlier.holds() ? later : earlier);
                 problems.forEach(problem -> findings.problems.add(where + problem));
+                if (candidate.role() == Role.UNUSUAL && options.seedFactor() == 1) {
+                    new BudgetCheck(lab.manifest(), marked.outcomes()).shortfalls()
+                            .forEach(shortfall -> budgetShortfalls.add(where + candidate.place() + ": " + shortfall));
+                }
                 if (candidate.role() == Role.REFERENCE) {
                     referenceOutcomes.add(marked.outcomes().stream()
                             .filter(one -> lab.manifest().canCostPoints(lab.manifest().test(one.testId()).orElseThrow()))

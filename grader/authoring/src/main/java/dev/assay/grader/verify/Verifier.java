@@ -172,6 +172,8 @@ public final class Verifier {
         boolean isAsWritten = lab.overrides().isEmpty() && lab.courseKey().isEmpty()
                 && options.rootSeeds().equals(VerifyOptions.QUICK.rootSeeds());
         (isAsWritten ? findings.advice : findings.warnings).addAll(situations.shortfalls());
+        (isAsWritten && installation.packOf(manifest.id()).isEmpty() ? findings.advice : findings.warnings)
+                .addAll(check.budgetShortfalls());
         Map<String, Set<String>> killers = check.killers();
 
         List<KnownSolution> flawed = solutions.all().stream().filter(one -> one.role() == Role.FLAWED).toList();

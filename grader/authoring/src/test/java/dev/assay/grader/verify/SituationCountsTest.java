@@ -16,7 +16,7 @@ class SituationCountsTest {
     private static final List<Discovered.Situation> LISTED = List.of(new Discovered.Situation("FULL", "It is full"));
 
     private static Outcome test(String id, String workload, int schedules, boolean isExhaustive) {
-        Reach reach = new Reach(0, List.of(new Reach.Situation("FULL", workload, schedules, isExhaustive)));
+        Reach reach = new Reach(0, List.of(new Reach.Situation("FULL", workload, schedules, isExhaustive)), List.of());
         return new Outcome(
                 id,
                 Outcome.Status.PASSED,

@@ -60,6 +60,7 @@ class VerifierTest {
     private DiscoveredTests discovery;
     private final Map<String, String> troubles = new HashMap<>();
     private final List<String> papers = Collections.synchronizedList(new ArrayList<>());
+    private long fuelSpent = 1;
     private String statement = "It broke.";
 
     @BeforeAll
@@ -170,7 +171,7 @@ class VerifierTest {
             boolean isInWorkload = fails && classes.contains("fails " + test.id() + " under stress");
             outcomes.add(unmet.map(need -> Outcome.skipped(test.id(), need)).orElseGet(() -> new Outcome(
                     test.id(), fails ? Outcome.Status.FAILED : Outcome.Status.PASSED, fails ? "M1" : "",
-                    fails ? "It broke." : "", "", 0, fails ? 7 : -1, 1, 1, "", Optional.empty(), statement, "",
+                    fails ? "It broke." : "", "", 0, fails ? 7 : -1, 1, fuelSpent, "", Optional.empty(), statement, "",
                     Observations.NONE.from(new Observations.Origin(isInWorkload ? "X1" : "", "")))));
         }
         // An instrumented solution reports that each test reaches all of its blocks.
@@ -181,6 +182,16 @@ class VerifierTest {
 
     private List<String> problems() {
         return verify(VerifyOptions.QUICK).problems();
+    }
+
+    @Test
+    void a_tight_budget_is_advice_under_the_standard_seed_and_otherwise_a_warning() {
+        fuelSpent = 501;
+        String expected = "Other.edit: needs more than half of the instruction budget of A1 (501 of 1,000)";
+        assertTrue(verify(VerifyOptions.QUICK).advice().toString().contains(expected));
+        VerifyReport reseeded = verify(VerifyOptions.QUICK.withSeeds(List.of(7L), 1));
+        assertFalse(reseeded.advice().toString().contains(expected));
+        assertTrue(reseeded.warnings().toString().contains(expected));
     }
 
     @Test

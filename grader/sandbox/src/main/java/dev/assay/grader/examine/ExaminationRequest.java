@@ -122,6 +122,7 @@ public record ExaminationRequest(
         Optional<JUnitSettings> junit = lab.manifest().junit();
         return new ExaminationOrder.Test(
                 test.id(),
+                test.part(),
                 test.title(),
                 test.method(),
                 test.visibility() == LabManifest.Visibility.HIDDEN,

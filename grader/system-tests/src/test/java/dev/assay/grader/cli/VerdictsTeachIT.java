@@ -50,7 +50,7 @@ class VerdictsTeachIT {
             delimiter = '|',
             value = {
                 "while (true) {} | SPENT | FUEL | Your code used up its instruction budget and was stopped at"
-                        + " raft/Trap.java:5. The budget is many times what the test needs. One call to your code"
+                        + " raft/Trap.java:5. One call to your code"
                         + " ran for a long time and was still running when the budget ended. The cause may be a slow"
                         + " algorithm or an infinite loop."
                         + " / Your most expensive line is raft/Trap.java:5, with about 100% of the budget's second half."

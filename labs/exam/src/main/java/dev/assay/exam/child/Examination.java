@@ -11,17 +11,18 @@ import dev.assay.exam.child.io.TestOutputs;
 import dev.assay.exam.child.junit.JUnitTests;
 import dev.assay.exam.child.junit.TestRun;
 import dev.assay.exam.child.junit.ThreadedTest;
-import dev.assay.exam.child.limits.FuelBudget;
 import dev.assay.exam.child.loading.SolutionLoader;
 import dev.assay.exam.child.loading.SolutionLoaders;
 import dev.assay.exam.child.loading.SubmissionClassLoader;
 import dev.assay.exam.child.trace.Tracer;
+import dev.assay.exam.child.verdict.BudgetReport;
 import dev.assay.exam.child.verdict.FaultAttribution;
 import dev.assay.exam.child.verdict.LabMismatch;
 import dev.assay.exam.child.verdict.ReachedStubs;
 import dev.assay.exam.child.verdict.TestResult;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Finished;
+import dev.assay.exam.protocol.FuelBudget;
 import dev.assay.exam.protocol.Observations;
 import dev.assay.exam.protocol.Reach;
 import dev.assay.exam.protocol.ReplayOrder;
@@ -226,7 +227,7 @@ final class Examination {
                 attribution);
         TestContext testContext = only.map(fresh::repeating).orElse(fresh);
         Submission.begin(testContext);
-        long budget = budgets.next();
+        long budget = budgets.next(test.part());
         Fuel.refill(budget);
         testContext.share(workloads, budget);
         setUp.accept(testContext);
@@ -242,10 +243,14 @@ final class Examination {
         // code has swallowed the error that told it to stop has not passed.
         Optional<Verdict> verdict = testContext.verdict()
                 .or(() -> Fuel.tripped() ? Optional.of(FaultAttribution.spent()) : around);
-        Reach reach = new Reach(CountedWork.steps() - workBefore, testContext.situations());
-        Finished finished = finished(test, testContext, verdict.map(one -> budgets.explain(one, budget)))
+        Reach reach = new Reach(CountedWork.steps() - workBefore, testContext.situations(), testContext.budgetUses());
+        Finished finished = finished(test, testContext, verdict.map(one -> BudgetReport.explain(one, budget, order.fuelPerTest())))
                 .observing(seen -> seen.exploring(reach));
-        budgets.spent(finished.fuelSpent());
+        // What a part's guarantee or a workload adds does not come from the reserve.
+        budgets.spent(Math.min(finished.fuelSpent(), budgets.next()));
+        if (finished.status() == Finished.Status.SPENT) {
+            budgets.exhausted(test.part());
+        }
         return new Execution(finished.printing(TestOutputs.of(testContext.output())), testContext);
     }
 

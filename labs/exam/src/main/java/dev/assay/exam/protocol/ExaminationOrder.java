@@ -210,6 +210,7 @@ public record ExaminationOrder(
      * A test to run.
      *
      * @param id the test's id
+     * @param part the id of its part
      * @param title what it shows: all that may be said of a hidden test's own assertions
      * @param method where it is: {@code fully.qualified.Type#method}
      * @param isHidden whether students do not have its source
@@ -220,12 +221,12 @@ public record ExaminationOrder(
      * @param threads present in a lab with simulated threads
      */
     public record Test(
-            String id, String title, String method, boolean isHidden, List<String> needs, long minFuel,
+            String id, String part, String title, String method, boolean isHidden, List<String> needs, long minFuel,
             boolean runsWithClass, int timeoutFactor,
             Optional<Threads> threads) {
-        /** A test that is not one of a JUnit lab. */
+        /** A test without a part that is not one of a JUnit lab. */
         public Test(String id, String title, String method, boolean isHidden, List<String> needs) {
-            this(id, title, method, isHidden, needs, 0, false, 0, Optional.empty());
+            this(id, "", title, method, isHidden, needs, 0, false, 0, Optional.empty());
         }
 
         /** Copies the list. */

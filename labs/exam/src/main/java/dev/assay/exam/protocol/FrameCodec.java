@@ -107,6 +107,7 @@ public final class FrameCodec {
                 .count(order.seedFactor())
                 .number(order.fuelPerTest())
                 .list(order.tests(), MOST_TESTS, "tests", (into, test) -> into.text(test.id(), MOST_NAME_CHARS)
+                        .text(test.part(), MOST_NAME_CHARS)
                         .text(test.title(), MOST_TITLE_CHARS)
                         .text(test.method(), MOST_NAME_CHARS)
                         .flag(test.isHidden())
@@ -161,6 +162,10 @@ public final class FrameCodec {
                 .text(one.workload(), MOST_NAME_CHARS)
                 .count(one.schedules())
                 .flag(one.isExhaustive()));
+        sink.list(reach.uses(), Reach.MAX_SITUATIONS, "budgets", (into, one) -> into
+                .text(one.workload(), MOST_NAME_CHARS)
+                .number(one.needed())
+                .flag(one.measuresCost()));
         sink.list(finished.observations().series(), Series.MAX_PER_TEST, "series", SeriesCodec::write);
     }
 
@@ -268,6 +273,7 @@ public final class FrameCodec {
                 source.number(),
                 source.list(MOST_TESTS, () -> new ExaminationOrder.Test(
                         source.text(MOST_NAME_CHARS),
+                        source.text(MOST_NAME_CHARS),
                         source.text(MOST_TITLE_CHARS),
                         source.text(MOST_NAME_CHARS),
                         source.flag(),
@@ -315,7 +321,9 @@ public final class FrameCodec {
                         output(source),
                         BitSet.valueOf(source.block(Bounds.MAX_PROBE_BYTES)),
                         new Reach(source.number(), source.list(Reach.MAX_SITUATIONS, () -> new Reach.Situation(
-                                source.text(MOST_NAME_CHARS), source.text(MOST_NAME_CHARS), source.count(), source.flag()))),
+                                source.text(MOST_NAME_CHARS), source.text(MOST_NAME_CHARS), source.count(), source.flag())),
+                                source.list(Reach.MAX_SITUATIONS, () ->
+                                        new Reach.BudgetUse(source.text(MOST_NAME_CHARS), source.number(), source.flag()))),
                         source.list(Series.MAX_PER_TEST, () -> SeriesCodec.read(source))));
     }
 

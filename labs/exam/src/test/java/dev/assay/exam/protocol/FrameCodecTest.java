@@ -88,7 +88,8 @@ class FrameCodecTest {
                             Optional.of(new Measurement(Measurement.Quantity.MEMORY, Measurement.Bound.LINEAR,
                                     List.of(new Measurement.Point(8, 3), new Measurement.Point(16, 1L << 40)), true)),
                             new TestOutput("the end\n", 1L << 33), BitSet.valueOf(new long[] {5, 1}),
-                            new Reach(1L << 35, List.of(new Reach.Situation("EXPIRY/SLOW", "X1", 3, true))),
+                            new Reach(1L << 35, List.of(new Reach.Situation("EXPIRY/SLOW", "X1", 3, true)),
+                            List.of(new Reach.BudgetUse("X1", 7, true))),
                             List.of(new Series(
                                     new Series.Chart(Series.Kind.CURVES, "Load", "ms", "ideal", List.of(new Series.Point(0, 1))),
                                     "ring", List.of(new Series.Point(-2.5, 1e12)), "", Optional.of(new Series.Statistic(2.5, "at most")))))),

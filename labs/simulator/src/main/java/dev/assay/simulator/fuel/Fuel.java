@@ -250,7 +250,7 @@ public final class Fuel {
 
     /** Repeats the last {@link #refill} with the same number of steps. */
     public static void renew() {
-        refill(budget);
+        refill(refilled);
     }
 
     /** A fresh memory budget alone: what student code held so far has been dropped (a new schedule begins). */

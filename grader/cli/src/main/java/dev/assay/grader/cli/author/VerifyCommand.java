@@ -136,7 +136,8 @@ public final class VerifyCommand extends LabCommand {
             names = "--strict",
             description = "Treat the advice that this command prints as a failure. It prints advice when a failure of a"
                     + " hidden test has no statement for students, when no public test covers a class,"
-                    + " when the graded tests reach a dangerous situation too rarely, and"
+                    + " when the graded tests reach a dangerous situation too rarely,"
+                    + " when an instruction budget of a built-in lab is too tight for an alternative solution, and"
                     + " when no buggy solution of a lab in a pack targets a test.")
     private boolean strict;
 

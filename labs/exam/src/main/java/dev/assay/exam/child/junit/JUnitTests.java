@@ -1,11 +1,12 @@
 package dev.assay.exam.child.junit;
 
 import dev.assay.exam.child.io.TestOutputs;
-import dev.assay.exam.child.limits.FuelBudget;
+import dev.assay.exam.child.verdict.BudgetReport;
 import dev.assay.exam.child.verdict.TestResult;
 import dev.assay.exam.efficiency.Measurements;
 import dev.assay.exam.protocol.ExaminationOrder;
 import dev.assay.exam.protocol.Finished;
+import dev.assay.exam.protocol.FuelBudget;
 import dev.assay.exam.timeouts.JupiterTimeouts;
 import dev.assay.exam.timeouts.TimeLimits;
 import dev.assay.simulator.fuel.Chance;
@@ -231,7 +232,7 @@ public final class JUnitTests {
         // A test with threads gets a part of its budget for each schedule, and a timeout can end a test earlier.
         boolean usedWholeBudget = test.threads().isEmpty() && listener.fuelSpent() >= fuel;
         return listener.verdict()
-                .map(one -> usedWholeBudget ? shared.explain(one, fuel) : one)
+                .map(one -> usedWholeBudget ? BudgetReport.explain(one, fuel, order.fuelPerTest()) : one)
                 .map(one -> TestResult.failed(test.id(), one, listener.fuelSpent()))
                 .orElseGet(() -> Finished.passed(test.id(), 1, listener.fuelSpent())
                         .observing(seen -> seen.passing(listener.passedCases()).covering(CoverageProbes.reached())))

@@ -49,6 +49,17 @@ public final class BudgetReport {
         return FaultAttribution.spent(Fuel.cause(), place).saying(message).stating(text.formatted(""), "");
     }
 
+    /** Adds the reason to the verdict on a test that used up a budget which earlier tests had reduced. */
+    public static Verdict explain(Verdict verdict, long budget, long fullBudget) {
+        boolean isReduced = verdict.kind() == Verdict.Kind.SPENT
+                && verdict.rule().equals(Exhausted.Kind.FUEL.name())
+                && budget < fullBudget;
+        return isReduced
+                ? verdict.saying(verdict.message() + "\nThis test had a smaller budget than usual, because earlier tests"
+                        + " used up most of the budget that all tests share.")
+                : verdict;
+    }
+
     private static String advice(String needlessCalls) {
         if (Statics.areInitializersTheMainCost()) {
             return "Most of it went into static initializers, which run again whenever a simulated process starts."

@@ -36,8 +36,7 @@ public final class FaultAttribution implements Judge {
 
     private static final int MOST_CAUSES = 16;
 
-    private static final String OUT_OF_FUEL =
-            "Your code used up its instruction budget%s. The budget is many times what the test needs.";
+    private static final String OUT_OF_FUEL = "Your code used up its instruction budget%s.";
     private static final String OUT_OF_MEMORY = "Your code used up its memory%s. The limit is " + (Fuel.DEFAULT_BYTES >> 20)
             + " MB for one run. Every allocation counts, even if it later becomes garbage. Look for a collection or"
             + " string that keeps growing, and for objects or strings that are created in a loop.";

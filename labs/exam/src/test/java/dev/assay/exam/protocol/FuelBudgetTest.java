@@ -1,9 +1,10 @@
-package dev.assay.exam.child.limits;
+package dev.assay.exam.protocol;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.exam.Verdict;
+import dev.assay.exam.child.verdict.BudgetReport;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -64,13 +65,24 @@ class FuelBudgetTest {
     }
 
     @Test
+    void aPartKeepsHalfOfTheBudgetUntilItExhaustsOne() {
+        shares.spent(100 * MOST);
+        shares.exhausted("A");
+        assertEquals(MOST / 7, shares.next("A"));
+        assertEquals(MOST / 2, shares.next("B"));
+        for (int part = 0; part < 7; part++) {
+            shares.exhausted("other " + part);
+        }
+        assertEquals(MOST / 7, shares.next("B"));
+    }
+
+    @Test
     void aReducedBudgetIsExplained() {
-        FuelBudget budgets = new FuelBudget(700);
         Verdict spent = Verdict.of(Verdict.Kind.SPENT, "FUEL", "Used up.");
-        assertEquals("Used up.", budgets.explain(spent, 700).message());
+        assertEquals("Used up.", BudgetReport.explain(spent, 700, 700).message());
         assertEquals(
                 "Used up.\nThis test had a smaller budget than usual, because earlier tests used up most of the budget"
                         + " that all tests share.",
-                budgets.explain(spent, 699).message());
+                BudgetReport.explain(spent, 699, 700).message());
     }
 }
