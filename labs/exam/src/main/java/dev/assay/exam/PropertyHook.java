@@ -150,6 +150,7 @@ final class PropertyHook implements AroundPropertyHook, AroundTryHook, ResolvePa
         Throwable thrown;
         int depth = Fuel.depth();
         PrintLog.beginRun();
+        Submission.testContext().beginCallLog();
         Statics.restart();
         ObjectMethods.restart();
         try {

@@ -58,6 +58,9 @@ public final class Schedules {
                         .ifPresentOrElse(filter -> filter.run(body, schedule), () -> body.run(schedule));
             } catch (Violation violation) {
                 throw testContext.failed(new FailedSchedule(exploration, body, schedule, index, violation), count());
+            } catch (RuntimeException thrown) {
+                testContext.threw(violation -> new FailedSchedule(exploration, body, schedule, index, violation));
+                throw thrown;
             }
         });
         progress.end();
@@ -70,6 +73,7 @@ public final class Schedules {
         index = at;
         progress.begin(at);
         testContext.beginSchedule();
+        testContext.beginCallLog();
         return true;
     }
 }

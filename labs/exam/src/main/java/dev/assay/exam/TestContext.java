@@ -9,7 +9,9 @@ import dev.assay.simulator.ProcessProxy;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.SituationLog;
 import dev.assay.simulator.Violation;
+import dev.assay.simulator.fuel.CallLog;
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.MethodCall;
 import dev.assay.simulator.text.PrintLog;
 import dev.assay.simulator.text.TextTail;
 import java.lang.reflect.Constructor;
@@ -18,8 +20,10 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The context of a test: where the solution comes from, what chance is derived from, and what has come of the
@@ -57,6 +61,9 @@ public final class TestContext {
     private Optional<Verdict> verdict = Optional.empty();
     private Optional<FailedSchedule> failed = Optional.empty();
     private Optional<TextTail.Snapshot> failureOutput = Optional.empty();
+    private Optional<Function<Violation, FailedSchedule>> throwing = Optional.empty();
+    private OptionalInt loggedSchedule = OptionalInt.empty();
+    private Optional<List<MethodCall>> failureCalls = Optional.empty();
     private OptionalLong firstSeed = OptionalLong.empty();
 
     private TestContext(
@@ -245,6 +252,56 @@ public final class TestContext {
         return failed;
     }
 
+    void threw(Function<Violation, FailedSchedule> schedule) {
+        throwing = Optional.of(schedule);
+    }
+
+    /**
+     * The schedule that an exception of the submission has ended, if there is one. Its body throws a violation in place
+     * of that exception, so that it can be shrunk. For the grader's child only.
+     */
+    public Optional<FailedSchedule> throwingSchedule() {
+        return throwing.flatMap(schedule -> verdict.map(TestContext::asViolation).map(schedule))
+                .map(first -> new FailedSchedule(first.exploration(), schedule -> {
+                    try {
+                        first.body().run(schedule);
+                    } catch (RuntimeException thrown) {
+                        throw asViolation(judge.orElseThrow().judge(thrown));
+                    }
+                }, first.schedule(), first.index(), first.violation()));
+    }
+
+    private static Violation asViolation(Verdict verdict) {
+        Violation violation = Violation.of(verdict.rule(), verdict.statement(), verdict.message());
+        violation.setStackTrace(new StackTraceElement[0]);
+        return violation;
+    }
+
+    /**
+     * Makes this the repetition of a failed test, which logs the calls of the submission. For the grader's child only.
+     *
+     * @param schedule the index of the schedule that failed, or -1 if the test failed outside of its schedules
+     */
+    public void logCallsIn(int schedule) {
+        loggedSchedule = OptionalInt.of(schedule);
+        results = null; // a repetition must leave nothing behind for later tests
+        beginCallLog();
+    }
+
+    void beginCallLog() {
+        loggedSchedule.ifPresent(index -> {
+            CallLog.stop();
+            if (index == progress.current()) {
+                CallLog.start(() -> null);
+            }
+        });
+    }
+
+    /** Ends that log, and returns the calls of the failing run. */
+    public List<MethodCall> loggedCalls() {
+        return failureCalls.orElse(CallLog.stop());
+    }
+
     /** How often something is done that a test wants done this often. */
     int times(int wanted) {
         return Math.multiplyExact(wanted, seedFactor);
@@ -290,6 +347,7 @@ public final class TestContext {
     /** Reports the output of the current run, which has failed, even if more runs follow. */
     void keepOutput() {
         failureOutput = Optional.of(PrintLog.current());
+        failureCalls = Optional.of(CallLog.stop());
     }
 
     /** What the failing run has printed, or the last run if none has failed. For the grader's child only. */

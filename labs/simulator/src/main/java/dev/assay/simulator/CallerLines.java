@@ -2,9 +2,11 @@ package dev.assay.simulator;
 
 import dev.assay.simulator.fuel.Caller;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Names the student's methods behind the calls of a trace, because the innermost line is often a shared utility. */
@@ -12,6 +14,7 @@ final class CallerLines {
     private static final int MAX_FRAMES = 4;
 
     private final Map<Integer, List<Caller>> previous = new HashMap<>();
+    private final Set<String> named = new HashSet<>();
 
     /**
      * The line for the next call of a request, without the outer frames that its previous call has shown.
@@ -30,7 +33,13 @@ final class CallerLines {
             return Optional.empty();
         }
         previous.put(request, callers);
+        callers.stream().limit(MAX_FRAMES).forEach(caller -> named.add(caller.method()));
         return Optional.of(text(callers.subList(0, callers.size() - shared)));
+    }
+
+    /** The methods in the lines so far. */
+    Set<String> named() {
+        return named;
     }
 
     /** Such as {@code in claim (Charges.java:48) < pay (Gateway.java:12)}. */

@@ -1,6 +1,7 @@
 package dev.assay.simulator;
 
 import dev.assay.simulator.fuel.Caller;
+import dev.assay.simulator.fuel.MethodCall;
 import dev.assay.simulator.text.DifferingText;
 import dev.assay.simulator.text.EventOutput;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Everything that happened in one run of a cluster, as plain data. No student code is called to print a
@@ -336,6 +338,8 @@ public final class Recording {
     final Map<Integer, Supplier<List<String>>> running = new LinkedHashMap<>();
 
     Optional<String> settings = Optional.empty();
+    boolean isSummarized;
+    List<MethodCall> methodCalls = List.of();
     Event current;
     boolean complete = true;
 
@@ -405,6 +409,12 @@ public final class Recording {
     /** The event that led to this one in the same request, or -1. */
     int before(Event event) {
         return event.message >= 0 ? messages.get(event.message).sentBy : event.continued;
+    }
+
+    /** The message that an event handles, such as {@code tx put orders o1}. */
+    String operation(Event event) {
+        Message call = messages.get(event.message);
+        return call.type + call.shown.stream().map(field -> " " + field.value()).collect(Collectors.joining());
     }
 
     /** All messages, in the order in which they were sent. */

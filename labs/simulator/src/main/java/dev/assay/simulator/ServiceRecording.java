@@ -239,6 +239,11 @@ public final class ServiceRecording {
         }
     }
 
+    /** Lets the trace of a failure be a summary. Runs are not compared by that. */
+    public void summarized() {
+        recorder.recording().isSummarized = true;
+    }
+
     /** Sets the settings that a trace shows. Runs are not compared by them. */
     public void configured(String settings) {
         recorder.recording().settings = Optional.of(settings);

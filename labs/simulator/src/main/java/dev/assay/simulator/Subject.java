@@ -28,6 +28,15 @@ record Subject(List<String> ids, Optional<String> wrongValue) {
         return occursIn(field.name()) || occursIn(field.value());
     }
 
+    /** Whether an event names the subject or happens at it. Without a subject, that is true of every event. */
+    boolean concerns(Recording recording, Recording.Event event) {
+        return ids.isEmpty()
+                || ids.contains(recording.name(event.node()))
+                || occursIn(event.message() < 0 ? event.what() : recording.operation(event))
+                || event.written.stream().anyMatch(this::occursIn)
+                || event.shown.stream().anyMatch(this::occursIn);
+    }
+
     private static boolean isBoundary(String text, int at) {
         return at == 0
                 || at == text.length()

@@ -4,8 +4,10 @@ import dev.assay.simulator.Recording.Event;
 import dev.assay.simulator.Recording.Field;
 import dev.assay.simulator.fuel.Caller;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,87 +15,112 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The history of the thing that a violation is {@linkplain Violation#about about}, short enough for one screen. A
- * transaction is one entry. Internal: not part of the supported API.
+ * The history of the thing that a violation is {@linkplain Violation#about about}, or else of the whole run, short enough
+ * for one screen. A transaction is one entry. Internal: not part of the supported API.
  */
 public final class SubjectHistory {
-    private static final int MAX_LINES = 52;
-    private static final int LINE_CHARS = 72;
-    private static final int MAX_VALUE_CHARS = 135;
-    private static final int MAX_CHANGES = 12;
-    private static final int MAX_FAULTS = 3;
+    /** With the lines that a replay prints around the message and the history, they fill 60. */
+    private static final int MAX_LINES = 53;
+
+    private static final int TERMINAL_CHARS = 100;
+    private static final int MAX_MISFITS = 12;
+    private static final Pattern LONG_ID = Pattern.compile("([\\w-]{10})[\\w-]{20,}([\\w-]{6})");
+
+    /** A run of services with no subject and at most this many events is shown call by call instead. */
+    private static final int MAX_EVENTS_OF_SHORT_RUN = 18;
 
     /** What a trace shows of an event. */
     public record Entry(List<String> journal, List<Field> changes) {}
 
     private final Recording recording;
+    private final Violation violation;
     private final Subject subject;
     private final int[] starts;
-    private final Map<Integer, Event> ends = new HashMap<>();
+    private final MethodNotes methods;
+    private final HistoryEntries text;
 
     /** All calls about the subject, by their last event. */
     private final SortedMap<Integer, ServiceCall> calls = new TreeMap<>();
 
-    private final Optional<ServiceCall> wrongWrite;
-    private final Set<Integer> picked = new TreeSet<>();
+    /** The first events of the requests about the subject. */
+    private final List<Event> requests;
 
-    private SubjectHistory(Recording recording, Violation violation) {
+    private final Optional<ServiceCall> wrongWrite;
+
+    /** The most important come first. */
+    private final Set<Integer> picked = new LinkedHashSet<>();
+
+    private int misfits;
+
+    private SubjectHistory(Recording recording, Violation violation, Subject subject) {
         this.recording = recording;
-        this.subject = violation.subject();
-        this.starts = recording.requestStarts();
+        this.violation = violation;
+        this.subject = subject;
+        starts = recording.requestStarts();
+        methods = new MethodNotes(recording);
         int end = recording.eventOf(violation).orElse(recording.eventCount());
+        Predicate<Event> isInTime = event -> event.id() <= end && violation.hadHappened(recording.events.get(starts[event.id()]));
         ServiceCall.in(recording).stream()
-                .filter(call -> call.last().id() <= end)
-                .filter(call -> call.statements().stream().anyMatch(this::isAbout))
+                .filter(call -> isInTime.test(call.last()))
+                .filter(call -> call.statements().stream().anyMatch(one -> subject.concerns(recording, one)))
                 .forEach(call -> calls.put(call.last().id(), call));
-        recording.events.stream()
-                .filter(event -> !recording.isOutside(event.node()))
-                .forEach(event -> ends.put(starts[event.id()], event));
-        this.wrongWrite = subject.wrongValue().flatMap(this::onlyWriteOf);
+        requests = recording.events.stream()
+                .filter(event -> event.kind() == Recording.Kind.REQUEST && isInTime.test(event))
+                .filter(event -> subject.concerns(recording, event)
+                        || methods.arguments(event.id()).stream().anyMatch(subject::occursIn))
+                .toList();
+        text = new HistoryEntries(recording, subject, calls, methods);
+        wrongWrite = subject.wrongValue().flatMap(this::onlyWriteOf);
+        wrongWrite.ifPresent(call -> text.remark(
+                call.last().id(), "WRONG VALUE: this wrote " + subject.wrongValue().orElseThrow()));
     }
 
-    /** Empty if the violation declares no subject, or no port call was about it. */
+    /** Empty if nothing in the run is about a declared subject, and the lab has not asked for a summary either. */
     public static Optional<SubjectHistory> of(Recording recording, Violation violation) {
-        Optional<SubjectHistory> history = Optional.of(violation.subject())
-                .filter(subject -> !subject.ids().isEmpty())
-                .map(_ -> new SubjectHistory(recording, violation))
-                .filter(one -> !one.calls.isEmpty());
-        history.ifPresent(one -> one.pick(violation));
+        boolean isShort = recording.eventCount() <= MAX_EVENTS_OF_SHORT_RUN
+                && IntStream.range(0, recording.size()).anyMatch(recording::isOutside);
+        boolean isSummarized = recording.isSummarized && !violation.rule().isEmpty() && !isShort;
+        Optional<SubjectHistory> history = Stream.of(violation.subject(), Subject.NONE)
+                .filter(subject -> !subject.ids().isEmpty() || isSummarized)
+                .map(subject -> new SubjectHistory(recording, violation, subject))
+                .filter(one -> !one.calls.isEmpty() || (recording.isSummarized && !one.requests.isEmpty()))
+                .findFirst();
+        history.ifPresent(SubjectHistory::pick);
         return history;
+    }
+
+    /** Leaves out the middle of very long ids, which a history would repeat in every line. Requests have them in full. */
+    public static String withShortIds(String text) {
+        return LONG_ID.matcher(text).replaceAll("$1...$2");
     }
 
     /** The events of the history. */
     public Trace trace() {
-        return Trace.of(recording, picked);
+        return Trace.of(recording, new TreeSet<>(picked));
+    }
+
+    /** The text of each event of the {@link #trace}, by its id. */
+    public Map<Integer, Entry> entries() {
+        return text.of(picked);
     }
 
     /** The student's methods that were running when the wrong value was written; empty if that write is not known. */
-    public List<String> writers() {
-        return wrongWrite.stream()
-                .flatMap(call -> callers(call).stream())
+    public static List<String> writers(Recording recording, Violation violation) {
+        if (violation.subject().wrongValue().isEmpty()) {
+            return List.of();
+        }
+        SubjectHistory history = new SubjectHistory(recording, violation, violation.subject());
+        return history.wrongWrite.stream()
+                .flatMap(call -> history.text.callers(call).stream())
                 .map(Caller::method)
                 .toList();
-    }
-
-    private boolean isAbout(Event statement) {
-        return isNamedBy(statement)
-                || statement.written.stream().anyMatch(subject::occursIn)
-                || statement.shown.stream().anyMatch(subject::occursIn);
-    }
-
-    private boolean isNamedBy(Event statement) {
-        return subject.occursIn(operation(statement));
-    }
-
-    private String operation(Event statement) {
-        Recording.Message call = recording.messages.get(statement.message());
-        return call.type()
-                + call.shown().stream().map(field -> " " + field.value()).collect(Collectors.joining());
     }
 
     /** If several calls have set a field of the subject to this value, choosing one would be a guess. */
@@ -108,195 +135,198 @@ public final class SubjectHistory {
         return writes.size() == 1 ? Optional.of(writes.getFirst()) : Optional.empty();
     }
 
-    /** The failure comes first, then faults and effects, and then reads and idle requests. Later ones are preferred. */
-    private void pick(Violation violation) {
-        recording.eventOf(violation).ifPresent(this::addWithRequest);
-        wrongWrite.ifPresent(call -> addWithRequest(call.last().id()));
-        addWithRequest(calls.lastKey());
-        Set<Integer> requests =
-                calls.values().stream().map(ServiceCall::request).collect(Collectors.toSet());
-        Stream<Event> faults = recording.events.reversed().stream()
-                .filter(event -> event.isUnanswered()
-                        ? requests.contains(starts[event.id()])
-                        : event.id() > calls.firstKey()
-                                && (event.kind() == Recording.Kind.CRASH || event.kind() == Recording.Kind.FAULT))
-                .limit(MAX_FAULTS);
-        // A request that polls shows only its latest round.
-        Set<List<?>> seen = new HashSet<>();
-        Stream<Event> reads = calls.reversed().values().stream()
-                .filter(call -> seen.add(List.of(operation(call.last()), call.last().shown, callers(call))))
-                .map(ServiceCall::last);
-        Stream<Event> idle = recording.events.reversed().stream()
-                .filter(event -> subject.occursIn(event.what()) && !requests.contains(event.id()))
-                .filter(event -> seen.add(List.of(event.what())));
-        for (Stream<Event> candidates : List.of(faults, effects(), idle, reads)) {
-            for (Event event : candidates.toList()) {
-                if (!addIfItFits(event)) {
-                    break;
-                }
-            }
-        }
+    /** The failure comes first, then the latest step of each kind, and then earlier ones. */
+    private void pick() {
+        recording.eventOf(violation).ifPresent(this::add);
+        wrongWrite.ifPresent(call -> add(call.last().id()));
+        int latest = latestRequest();
+        add(latest);
+        Predicate<ServiceCall> inLatest = call -> call.request() == latest;
+        List<ServiceCall> distinct = withoutRepetitions();
+        List<ServiceCall> effects =
+                calls.values().stream().filter(this::hasEffect).toList();
+        // Other failures would only list the loops that run in the background.
+        Map<Integer, String> waits = violation.rule().equals("answer") ? TraceNotes.waits(recording, violation) : Map.of();
+        waits.keySet().forEach(id -> text.remark(starts[id], waits.get(id)));
+        Stream.of(
+                        waits.keySet().stream().sorted().map(id -> starts[id]),
+                        latest(distinct.stream().filter(inLatest).toList(), 1)
+                                .limit(TraceNotes.isAboutCost(violation) ? 8 : 2),
+                        faults().limit(1),
+                        causes().limit(2),
+                        latest(effects, 1).limit(3),
+                        withNewMethods(),
+                        latest(effects, 1),
+                        faults().limit(3),
+                        latest(effects, 2),
+                        latestRequests(1),
+                        latest(effects, MAX_LINES),
+                        latestRequests(MAX_LINES),
+                        latest(distinct, 2).filter(id -> !recording.events.get(id).shown.isEmpty()),
+                        faults())
+                .flatMap(some -> some)
+                .filter(event -> !picked.contains(event))
+                .distinct()
+                .forEach(this::addIfItFits);
     }
 
-    /** The latest effect of each kind of call comes before the second latest of any. */
-    private Stream<Event> effects() {
-        Map<String, Integer> counts = new HashMap<>();
-        SortedMap<Integer, List<Event>> byAge = new TreeMap<>();
-        for (ServiceCall call : calls.reversed().values()) {
-            if (hasEffect(call)) {
-                Recording.Message message = recording.messages.get(call.last().message());
-                int age = counts.merge(message.to() + " " + message.type(), 1, Integer::sum);
-                byAge.computeIfAbsent(age, _ -> new ArrayList<>()).add(call.last());
-            }
-        }
-        return byAge.values().stream().flatMap(List::stream);
+    /** The request whose result the test has most likely just checked. Loops in the background never end. */
+    private int latestRequest() {
+        Set<Integer> candidates = relevantRequests();
+        return recording.eventOf(violation).stream()
+                .mapToObj(id -> starts[id])
+                .findFirst()
+                .or(() -> recording.events.reversed().stream()
+                        .map(event -> starts[event.id()])
+                        .distinct()
+                        .filter(candidates::contains)
+                        .filter(this::hasEnded)
+                        .findFirst())
+                .orElseGet(() -> candidates.stream().max(Integer::compare).orElseThrow());
+    }
+
+    private boolean hasEnded(int request) {
+        return recording.running.getOrDefault(request, List::of).get().isEmpty();
+    }
+
+    private Set<Integer> relevantRequests() {
+        return Stream.concat(requests.stream().map(Event::id), calls.values().stream().map(ServiceCall::request))
+                .collect(Collectors.toSet());
+    }
+
+    /** A request that polls shows only its latest round. */
+    private List<ServiceCall> withoutRepetitions() {
+        Map<List<?>, List<ServiceCall>> alike = calls.values().stream()
+                .collect(Collectors.groupingBy(
+                        call -> List.of(recording.operation(call.last()), call.last().shown, call.last().written, text.callers(call))));
+        alike.values().stream()
+                .filter(same -> same.size() > 2)
+                .forEach(same -> text.remark(same.getLast().last().id(), "repeated %d times".formatted(same.size())));
+        return alike.values().stream()
+                .map(List::getLast)
+                .sorted(Comparator.comparingInt(call -> call.last().id()))
+                .toList();
+    }
+
+    private Stream<Integer> latest(List<ServiceCall> some, int perKind) {
+        return Recency.byTurns(
+                        some,
+                        call -> List.of(recording.messages.get(call.last().message()).type(), text.callers(call)),
+                        perKind)
+                .map(call -> call.last().id());
+    }
+
+    /** Equal requests, such as ticks, count at most twice. */
+    private Stream<Integer> latestRequests(int perKind) {
+        Map<List<?>, Integer> counts = new HashMap<>();
+        return Recency.byTurns(requests, event -> methods.kind(event.id()), perKind)
+                .filter(event -> perKind == 1 || hasEnded(event.id()))
+                .filter(event -> counts.merge(List.of(event.what(), methods.arguments(event.id())), 1, Integer::sum) <= 2)
+                .map(Event::id);
+    }
+
+    /** Requests that ran a method which no request in the history has run. */
+    private Stream<Integer> withNewMethods() {
+        Set<String> seen = new HashSet<>();
+        Set<Integer> counted = new HashSet<>();
+        return relevantRequests().stream().sorted(Comparator.reverseOrder()).filter(id -> {
+            picked.stream().filter(counted::add).forEach(shown -> seen.addAll(methods.kind(shown)));
+            return seen.addAll(methods.kind(id));
+        });
+    }
+
+    private Stream<Integer> faults() {
+        Set<Integer> relevant = relevantRequests();
+        int first = relevant.stream().min(Integer::compare).orElseThrow();
+        return recording.events.reversed().stream()
+                .filter(event -> event.isUnanswered()
+                        ? relevant.contains(starts[event.id()])
+                        : event.id() > first && violation.hadHappened(event)
+                                && (event.kind() == Recording.Kind.CRASH || event.kind() == Recording.Kind.FAULT))
+                .map(Event::id);
+    }
+
+    /** Without a subject: the writes of the rows that the test has looked at. */
+    private Stream<Integer> causes() {
+        return subject.ids().isEmpty()
+                ? ServiceSlice.of(recording, violation, Set.of(), MAX_MISFITS).stream()
+                        .filter(id -> calls.containsKey(id) && calls.get(id).writes())
+                        .sorted(Comparator.reverseOrder())
+                : Stream.empty();
     }
 
     /** A call that reads no row, such as a push, may have an effect that the recording does not see. */
     private boolean hasEffect(ServiceCall call) {
-        return call.writes() || call.statements().stream().allMatch(event -> event.rowsRead.isEmpty());
+        return call.writes()
+                || call.statements().stream()
+                        .allMatch(event -> event.rowsRead.isEmpty()
+                                && !event.shown.isEmpty()
+                                && !event.shown.contains("answers []"));
     }
 
-    private void addWithRequest(int event) {
-        picked.add(event);
-        picked.add(starts[event]);
-    }
-
-    private boolean addIfItFits(Event event) {
-        Set<Integer> before = Set.copyOf(picked);
-        addWithRequest(event.id());
+    private void add(int id) {
+        picked.add(id);
+        picked.add(starts[id]);
+        Event event = recording.events.get(id);
         if (event.isUnanswered()) {
             // A diagram draws a lost message from the event that sent it.
             picked.add(event.continued());
         }
-        boolean fits = entries().entrySet().stream()
-                        .mapToInt(one -> lines(one.getKey(), one.getValue()))
-                        .sum()
-                <= MAX_LINES;
-        if (!fits) {
-            picked.retainAll(before);
-        }
-        return fits;
     }
 
-    /** An estimate of the lines that a terminal needs. */
-    private int lines(int id, Entry entry) {
-        Event event = recording.events.get(id);
-        String changes = entry.changes().stream()
-                .map(one -> one.name() + "=" + one.value())
-                .collect(Collectors.joining(" "));
-        return Stream.concat(
-                        Stream.of(event.message() < 0 ? event.what() + " " : operation(event), changes),
-                        entry.journal().stream())
-                .mapToInt(text -> Math.ceilDiv(text.length(), LINE_CHARS))
-                .sum();
-    }
-
-    /** The text of each event of the {@link #trace}, by its id. */
-    public Map<Integer, Entry> entries() {
-        Map<Integer, Entry> entries = new TreeMap<>();
-        CallerLines callers = new CallerLines();
-        for (int id : picked) {
-            Event event = recording.events.get(id);
-            ServiceCall call = calls.get(id);
-            List<String> journal = new ArrayList<>(call == null ? journal(event) : journal(call));
-            if (call != null && wrongWrite.filter(call::equals).isPresent()) {
-                journal.add("WRONG VALUE: this wrote " + subject.wrongValue().orElseThrow());
+    private void addIfItFits(int event) {
+        if (misfits < MAX_MISFITS) {
+            Set<Integer> before = Set.copyOf(picked);
+            add(event);
+            if (lines() > MAX_LINES) {
+                picked.retainAll(before);
+                misfits++;
             }
-            callers.next(
-                            starts[id],
-                            call != null
-                                    ? callers(call)
-                                    : sender(event).map(one -> one.callers).orElse(List.of()))
-                    .ifPresent(journal::add);
-            if (entries.isEmpty()) {
-                recording.settings.ifPresent(settings -> journal.add("settings: " + settings));
-                long omitted = calls.keySet().stream()
-                        .filter(other -> !picked.contains(other))
-                        .count();
-                if (omitted > 0) {
-                    journal.add(cut("not shown: %d of %d calls about %s"
-                            .formatted(omitted, calls.size(), subject.ids().getFirst())));
+        }
+    }
+
+    /** An estimate of the lines that a terminal needs. It puts as many parts of an entry in a line as fit. */
+    private int lines() {
+        int names = IntStream.range(0, recording.size())
+                .map(lane -> Math.min(12, recording.name(lane).length()))
+                .reduce(0, Math::max);
+        int width = TERMINAL_CHARS - names - (recording.events.getLast().timeNanos() < 3_600e9 ? 17 : 23);
+        int lines = violation.sentence().lines().mapToInt(line -> 1 + line.length() / TERMINAL_CHARS).sum();
+        long previousNanos = Long.MAX_VALUE;
+        for (Map.Entry<Integer, Entry> entry : entries().entrySet()) {
+            Event event = recording.events.get(entry.getKey());
+            lines += event.timeNanos() - previousNanos < 60e9 ? 0 : 1;
+            previousNanos = event.timeNanos();
+            int column = width;
+            for (String part : parts(event, entry.getValue())) {
+                column = column + 3 + part.length() <= width ? column + 2 : width;
+                for (String word : part.split(" ", -1)) {
+                    if (column + 1 + word.length() > width) {
+                        lines += Math.max(1, Math.ceilDiv(word.length(), width));
+                        column = (word.length() - 1) % width + 1;
+                    } else {
+                        column += 1 + word.length();
+                    }
                 }
             }
-            entries.put(id, new Entry(journal, changes(event)));
         }
-        return entries;
+        return lines;
     }
 
-    /** The previous event of the same request at its instance, which made the call that led to this one. */
-    private Optional<Event> sender(Event event) {
-        int id = recording.before(event);
-        while (id >= 0 && recording.isOutside(recording.events.get(id).node())) {
-            id = recording.before(recording.events.get(id));
-        }
-        return id < 0 ? Optional.empty() : Optional.of(recording.events.get(id));
-    }
-
-    /** A request has its result, and a timeout the call that got no answer. */
-    private List<String> journal(Event event) {
+    private List<String> parts(Event event, Entry entry) {
+        List<String> parts = new ArrayList<>(entry.journal());
+        parts.addFirst(
+                event.message() < 0
+                        ? "request (a.1) " + event.what()
+                        : "(a.1) from " + recording.name(recording.messages.get(event.message()).from()) + ": "
+                                + withShortIds(recording.operation(event)));
         if (event.isUnanswered()) {
-            return sender(event).stream()
-                    .flatMap(this::linesOf)
-                    .filter(line -> line.startsWith("calls #"))
-                    .map(line -> "for" + line.substring(line.indexOf(' ', "calls #".length())))
-                    .toList();
+            parts.add("message to the service was lost, as the sender's entry says");
         }
-        Event end = ends.getOrDefault(event.id(), event);
-        Stream<String> result = end.equals(event)
-                ? Stream.empty()
-                : linesOf(end)
-                        .filter(line -> line.startsWith("ends: ") || line.startsWith("fails: "))
-                        .map(line -> "later " + line);
-        return Stream.concat(linesOf(event).filter(line -> end.equals(event) || !line.startsWith("calls #")), result)
-                .toList();
-    }
-
-    private List<String> journal(ServiceCall call) {
-        List<String> journal = new ArrayList<>();
-        if (call.statements().size() > 1) {
-            journal.add("last of %d statements".formatted(call.statements().size()));
-        }
-        if (changes(call.last()).isEmpty()) {
-            call.statements().subList(0, call.statements().size() - 1).reversed().stream()
-                    .filter(this::isAbout)
-                    .findFirst()
-                    .ifPresent(earlier -> journal.add(
-                            cut("after " + operation(earlier) + ", which " + String.join(" ", earlier.shown))));
-        }
-        linesOf(call.last())
-                .filter(line -> !line.equals("answers OK, no value") || !call.writes())
-                .forEach(journal::add);
-        return journal;
-    }
-
-    /** A transaction's commit is usually in a utility, so its last statement that names the subject stands for it. */
-    private List<Caller> callers(ServiceCall call) {
-        Event statement = call.statements().reversed().stream()
-                .filter(this::isNamedBy)
-                .findFirst()
-                .orElse(call.last());
-        return recording.events.get(recording.before(statement)).callers;
-    }
-
-    private List<Field> changes(Event event) {
-        return event.written.stream()
-                .filter(subject::occursIn)
-                .limit(MAX_CHANGES)
-                .map(field -> new Field(field.name(), cut(event, field.value())))
-                .toList();
-    }
-
-    private Stream<String> linesOf(Event event) {
-        return event.shown.stream().map(line -> cut(event, line));
-    }
-
-    /** The last call usually has the values that the test saw, so they stay complete. */
-    private String cut(Event event, String text) {
-        return event.id() == calls.lastKey() ? text : cut(text);
-    }
-
-    private static String cut(String text) {
-        return text.length() <= MAX_VALUE_CHARS ? text : text.substring(0, MAX_VALUE_CHARS) + "...";
+        entry.changes().stream()
+                .map(one -> one.name() + "=" + one.value())
+                .reduce((one, other) -> one + " " + other)
+                .ifPresent(changes -> parts.add("=> " + changes));
+        return parts;
     }
 }

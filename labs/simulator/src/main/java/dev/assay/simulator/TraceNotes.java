@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -32,7 +33,7 @@ public record TraceNotes(Map<Integer, String> lines, Map<Integer, String> labels
 
     /** The notes for a trace. The violation of a run that passed has an empty rule. */
     public static TraceNotes of(Recording recording, Trace trace, Violation violation) {
-        String busiest = COST_RULES.contains(violation.rule()) ? findBusiestLine(recording) : "";
+        String busiest = isAboutCost(violation) ? findBusiestLine(recording) : "";
         if (recording.running.isEmpty()) {
             return new TraceNotes(Map.of(), Map.of(), busiest);
         }
@@ -44,12 +45,16 @@ public record TraceNotes(Map<Integer, String> lines, Map<Integer, String> labels
             }
         }
         lines.putAll(waits(recording, violation));
-        addCallers(recording, trace, lines);
+        addCallers(recording, trace, violation, lines);
         return new TraceNotes(lines, labelRequests(recording, trace), busiest + findStuckRequest(recording, violation));
     }
 
+    static boolean isAboutCost(Violation violation) {
+        return COST_RULES.contains(violation.rule());
+    }
+
     /** The journal has a call's innermost line, so a note is needed only where other methods have led to it. */
-    private static void addCallers(Recording recording, Trace trace, Map<Integer, String> lines) {
+    private static void addCallers(Recording recording, Trace trace, Violation violation, Map<Integer, String> lines) {
         int[] starts = recording.requestStarts();
         Set<List<String>> named = new HashSet<>();
         CallerLines callers = new CallerLines();
@@ -59,6 +64,14 @@ public record TraceNotes(Map<Integer, String> lines, Map<Integer, String> labels
                 callers.next(starts[event.id()], event.callers)
                         .ifPresent(line -> lines.merge(event.id(), line, (note, _) -> line + "; " + note));
             }
+        }
+        if (recording.isSummarized && !violation.rule().isEmpty() && !trace.events().isEmpty()) {
+            BiConsumer<Integer, String> add = (id, line) -> lines.merge(id, line, (note, _) -> note + "\n" + line);
+            recording.settings.ifPresent(
+                    settings -> add.accept(trace.events().getFirst().id(), "settings: " + settings));
+            new MethodNotes(recording)
+                    .of(trace.events().reversed().stream().map(Recording.Event::id).toList(), callers.named())
+                    .forEach((id, notes) -> notes.forEach(line -> add.accept(id, line)));
         }
     }
 

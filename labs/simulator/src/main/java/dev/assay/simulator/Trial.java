@@ -1,6 +1,8 @@
 package dev.assay.simulator;
 
+import dev.assay.simulator.fuel.CallLog;
 import dev.assay.simulator.fuel.CountedWork;
+import dev.assay.simulator.fuel.MethodCall;
 import dev.assay.simulator.play.Controls;
 import dev.assay.simulator.text.PrintLog;
 import java.util.ArrayList;
@@ -175,6 +177,20 @@ public final class Trial {
         return others;
     }
 
+    /** Starts to log the calls of the submission's methods. For the grader only. */
+    public void startCallLog() {
+        CallLog.start(Trial::currentEvent);
+    }
+
+    /** Ends that log, adds it to the recording if there is one, and returns it. For the grader only. */
+    public List<MethodCall> stopCallLog() {
+        List<MethodCall> calls = CallLog.stop();
+        if (recording != null) {
+            recording.methodCalls = calls;
+        }
+        return calls;
+    }
+
     /** Whether everything that happens is written down. */
     public boolean isRecorded() {
         return records;
@@ -203,6 +219,7 @@ public final class Trial {
 
     /** A new cluster begins: its recording, or null if nobody wants one. */
     Recording newRecording(int size) {
+        CallLog.stop(); // the trace of a cluster already has each handler's input and output
         return begin(records ? new Recording(size) : null);
     }
 

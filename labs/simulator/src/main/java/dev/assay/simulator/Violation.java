@@ -23,6 +23,7 @@ public final class Violation extends AssertionError {
     private final List<ClientOperation> history;
     private transient Violation bare;
     private String part = "";
+    private long atMillis = Long.MAX_VALUE;
     private transient Subject subject = Subject.NONE;
     private transient Recording.Event event = Trial.currentEvent();
 
@@ -146,6 +147,22 @@ public final class Violation extends AssertionError {
         return same;
     }
 
+    /**
+     * The same failure, which a test has found only later, as when it compares the times of retries. A summary of the run
+     * then leaves out the requests that began after this moment.
+     *
+     * @param millis when the rule was violated, in virtual milliseconds since the start of the run
+     */
+    public Violation at(long millis) {
+        Violation same = copy(statement, sentence, hint, history);
+        same.atMillis = millis;
+        return same;
+    }
+
+    boolean hadHappened(Recording.Event other) {
+        return other.timeNanos() / 1_000_000 <= atMillis;
+    }
+
     Subject subject() {
         return subject;
     }
@@ -160,6 +177,7 @@ public final class Violation extends AssertionError {
         same.setStackTrace(getStackTrace());
         same.bare = bare;
         same.part = part;
+        same.atMillis = atMillis;
         same.subject = subject;
         same.event = event;
         return same;

@@ -36,6 +36,7 @@ import dev.assay.grader.weave.metering.FreeInitializers;
 import dev.assay.grader.weave.metering.Handlers;
 import dev.assay.grader.weave.metering.IdentityNumbers;
 import dev.assay.grader.weave.metering.LabCalls;
+import dev.assay.grader.weave.metering.LoggedCalls;
 import dev.assay.grader.weave.metering.MethodEntryExit;
 import dev.assay.grader.weave.metering.MonitorCalls;
 import dev.assay.grader.weave.metering.PricedCalls;
@@ -131,6 +132,7 @@ record Pipeline(CodeOwner role, boolean hasThreads, boolean isMeasured) {
         boolean submission = !library && !test;
         List<Function<MethodPlan, MethodHook>> hooks = new ArrayList<>();
 
+        add(hooks, role == CodeOwner.STUDENT, LoggedCalls::of);
         // These see every instruction, including those that later hooks replace.
         hooks.add(BlockCharges::new);
         add(hooks, submission && isMeasured, MeasuredMethods::new);

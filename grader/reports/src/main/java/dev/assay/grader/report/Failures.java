@@ -1,5 +1,6 @@
 package dev.assay.grader.report;
 
+import dev.assay.exam.protocol.Finished;
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
@@ -89,7 +90,7 @@ public final class Failures {
         return test.file()
                 .map(file -> new Place(file, test.line().orElse(0)))
                 .or(() -> SOURCE_LINE
-                        .matcher(test.message().orElse(""))
+                        .matcher(Finished.withoutCalls(test.message().orElse("")))
                         .results()
                         .map(found -> new Place(found.group(1), Integer.parseInt(found.group(2))))
                         .filter(place -> card.submission().files().stream()
@@ -121,8 +122,8 @@ public final class Failures {
         }
         boolean ignoresValues = place.isPresent() && !card.steps().isEmpty();
         Function<TestScore, Optional<String>> text = ignoresValues
-                ? one -> one.statement().or(() -> one.message().map(Failures::throwingFrameOrMessage))
-                : one -> one.message().map(all -> hasSpecificMessages ? withoutNumbers(all) : all);
+                ? one -> one.statement().or(() -> one.message().map(Finished::withoutCalls).map(Failures::throwingFrameOrMessage))
+                : one -> one.message().map(Finished::withoutCalls).map(all -> hasSpecificMessages ? withoutNumbers(all) : all);
         return of(card).stream()
                 .takeWhile(earlier -> !earlier.id().equals(test.id()))
                 .filter(earlier -> earlier.rule().equals(test.rule())

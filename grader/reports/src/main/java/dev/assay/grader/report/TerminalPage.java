@@ -82,6 +82,6 @@ final class TerminalPage {
     }
 
     static String safeLines(String content) {
-        return PrintableText.lines(content, MAX_CHARS);
+        return PrintableText.lines(content, 2 * MAX_CHARS);
     }
 }

@@ -33,13 +33,16 @@ import dev.assay.exam.protocol.Traced;
 import dev.assay.exam.protocol.Tracing;
 import dev.assay.exam.protocol.Working;
 import dev.assay.kit.Entry;
+import dev.assay.simulator.CallHistory;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.SituationLog;
 import dev.assay.simulator.Trial;
 import dev.assay.simulator.Violation;
+import dev.assay.simulator.fuel.CallLog;
 import dev.assay.simulator.fuel.CallPath;
 import dev.assay.simulator.fuel.CountedWork;
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.MethodCall;
 import dev.assay.simulator.fuel.StubLog;
 import dev.assay.simulator.text.PrintLog;
 import java.io.IOException;
@@ -57,6 +60,10 @@ import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Runs the tests of an order in their order, each with fresh static fields and fresh fuel. */
 final class Examination {
+    private static final int MAX_CALL_LINES = 30;
+    /** A grade reports many failures at once. */
+    private static final int MAX_GRADED_CALL_LINES = 12;
+
     private final ExaminationOrder order;
     private final Channel channel;
     private final SolutionLoaders loaders;
@@ -171,8 +178,30 @@ final class Examination {
             Submission.begin(failed.context());
         });
         // The explanation of a cost has the counts of the whole workload.
-        TestResult result = traced(failed.finished(), failed.context(), order.traces().shrinksWorkloads() && cost.isEmpty());
-        return new TestResult(result.finished().saying(result.finished().message() + cost), result.traced());
+        Tracer tracer = new Tracer(ofTraces.next(), order.traces().shrinksWorkloads() && cost.isEmpty());
+        TestResult result = traced(failed.finished(), failed.context(), tracer);
+        String message = result.finished().message() + cost;
+        if (result.traced().isEmpty() && cost.isEmpty() && !hasStoppedAtStub(failed.context())) {
+            List<MethodCall> calls = tracer.shrunk().isPresent() ? tracer.calls() : repeatedCalls(test, parent, failed);
+            List<String> lines = CallHistory.of(calls, tracer.shrunk().or(failed.context()::violation),
+                    order.traces().shrinksWorkloads() ? MAX_CALL_LINES : MAX_GRADED_CALL_LINES);
+            message += lines.isEmpty() ? "" : Finished.CALLS_HEADING + "\n" + String.join("\n", lines);
+        }
+        return new TestResult(result.finished().saying(message), result.traced());
+    }
+
+    private static boolean hasStoppedAtStub(TestContext testContext) {
+        return !StubLog.isEmpty() && testContext.violation().isEmpty();
+    }
+
+    /** Runs a failed test again to log its calls. There are none if it ends in another way then. */
+    private List<MethodCall> repeatedCalls(ExaminationOrder.Test test, SubmissionClassLoader parent, Execution failed) {
+        announceTracing();
+        Execution again = execute(
+                test, parent, Optional.empty(), ofTraces, context -> context.logCallsIn(failed.finished().schedule()));
+        List<MethodCall> calls = again.context().loggedCalls();
+        Submission.begin(failed.context());
+        return again.finished().message().equals(failed.finished().message()) ? calls : List.of();
     }
 
     private void announceTracing() {
@@ -203,7 +232,9 @@ final class Examination {
             ExaminationOrder.Test test, SubmissionClassLoader parent, ReplayOrder replay, FuelBudget budgets) {
         Trial trial = Trial.recorded(new LinkedHashSet<>(replay.acts()), replay.edits());
         Schedule schedule = Schedule.of(replay.seed(), trial);
-        return repeated(execute(test, parent, Optional.of(schedule), budgets), trial, replay);
+        Execution execution = execute(test, parent, Optional.of(schedule), budgets, _ -> trial.startCallLog());
+        trial.stopCallLog();
+        return repeated(execution, trial, replay);
     }
 
     /** @param only the run that takes the place of the test's own schedules */
@@ -216,6 +247,7 @@ final class Examination {
             ExaminationOrder.Test test, SubmissionClassLoader parent, Optional<Schedule> only, FuelBudget budgets,
             Consumer<TestContext> setUp) {
         PrintLog.beginTest();
+        CallLog.stop();
         FaultAttribution attribution = new FaultAttribution(test);
         SolutionLoader submission = loaders.submission(order, test, parent);
         Optional<SolutionLoader> reference = order.reference().isEmpty()
@@ -273,22 +305,23 @@ final class Examination {
     }
 
     /** A failure with its small form. Whoever reads the sentence sees the small run, so the sentence is that run's. */
-    private TestResult traced(Finished finished, TestContext testContext, boolean shrinksWorkload) throws IOException {
+    private TestResult traced(Finished finished, TestContext testContext, Tracer tracer) throws IOException {
         Optional<FailedSchedule> traceable = testContext.failedSchedule()
+                .or(() -> testContext.throwingSchedule()
+                        .filter(_ -> order.traces().shrinksWorkloads() && !hasStoppedAtStub(testContext)))
                 .filter(failed -> finished.rule().equals(failed.violation().rule()));
         if (traceable.isPresent()) {
             channel.send(Working.TRACING);
         }
-        return traceable.flatMap(failed -> trace(finished, failed, testContext, shrinksWorkload))
+        return traceable.flatMap(failed -> trace(finished, failed, testContext, tracer))
                 .orElse(new TestResult(finished, Optional.empty()));
     }
 
-    private Optional<TestResult> trace(Finished finished, FailedSchedule failed, TestContext testContext, boolean shrinksWorkload) {
+    private Optional<TestResult> trace(Finished finished, FailedSchedule failed, TestContext testContext, Tracer tracer) {
         long before = Fuel.spentInAll();
-        Tracer tracer = new Tracer(ofTraces.next(), shrinksWorkload);
         Optional<Traced> traced = tracer.trace(finished.testId(), failed, testContext.workloadActs());
         // The extra effort for one failure must not cost a later one its trace.
-        ofTraces.spent(shrinksWorkload ? 0 : Fuel.spentInAll() - before);
+        ofTraces.spent(order.traces().shrinksWorkloads() ? 0 : Fuel.spentInAll() - before);
         Optional<String> message = traced.map(Traced::message)
                 .or(() -> tracer.shrunk().map(Violation::sentence).filter(small -> !small.equals(failed.violation().sentence())));
         return message.map(one -> new TestResult(

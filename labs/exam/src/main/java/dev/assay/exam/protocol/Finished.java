@@ -82,6 +82,14 @@ public record Finished(
         return new Finished(testId, Status.FAILED, "EXIT", text.formatted(place), file, line, -1, 1, 0, text.formatted(""), "");
     }
 
+    /** Precedes the list of calls at the end of the message of a failure that has no trace. */
+    public static final String CALLS_HEADING = "\nCalls to your code, oldest first:";
+
+    /** A message without that list. */
+    public static String withoutCalls(String message) {
+        return message.split(CALLS_HEADING, 2)[0];
+    }
+
     /** The same verdict with changed observations. */
     public Finished observing(UnaryOperator<Observations> change) {
         return new Finished(

@@ -260,6 +260,12 @@ final class Chronicle {
         }
     }
 
+    void summarizes() {
+        if (!isOff()) {
+            recording.summarized();
+        }
+    }
+
     void configures(Object settings) {
         if (!isOff()) {
             recording.configured(ValueText.shown(settings));

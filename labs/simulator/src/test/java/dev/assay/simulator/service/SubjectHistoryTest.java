@@ -100,8 +100,22 @@ class SubjectHistoryTest {
 
         List<SubjectHistory.Entry> entries = entries(violation.about("o1").found("S1"));
 
-        assertTrue(entries.size() < 40 && entries.toString().contains(MARK), entries.toString());
+        assertTrue(entries.size() < 54 && entries.toString().contains(MARK), entries.toString());
         assertTrue(entries.getLast().toString().contains("S59"));
+    }
+
+    @Test
+    void aSummaryWithoutASubjectEndsWhenTheRuleWasViolated() {
+        world.summarizeFailures();
+        setAll("EARLY");
+        long violated = world.nowMillis();
+        world.runFor(10);
+        setAll("LATE");
+
+        String text = entries(violation.at(violated)).toString();
+
+        assertTrue(text.contains("EARLY") && !text.contains("LATE"), text);
+        assertTrue(entries(violation).toString().contains("LATE"));
     }
 
     @Test

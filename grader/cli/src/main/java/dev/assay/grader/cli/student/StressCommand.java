@@ -1,5 +1,6 @@
 package dev.assay.grader.cli.student;
 
+import dev.assay.exam.protocol.Finished;
 import dev.assay.exam.protocol.Tracing;
 import dev.assay.grader.StressSearch;
 import dev.assay.grader.SubmissionBuild;
@@ -161,7 +162,7 @@ public final class StressCommand extends LabCommand {
                                         "%s failed: %s\nSearching the earlier steps, whose code may be the cause."
                                                 .formatted(
                                                         bug.testId(),
-                                                        PrintableText.lines(bug.message(), MAX_MESSAGE_CHARS))));
+                                                        PrintableText.lines(Finished.withoutCalls(bug.message()), MAX_MESSAGE_CHARS))));
                 line.clear();
                 return stop.isEmpty()
                         ? reportNothing(limit.allowed(runs), selected, named.path(), page)

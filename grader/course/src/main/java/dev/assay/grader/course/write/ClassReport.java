@@ -1,6 +1,7 @@
 package dev.assay.grader.course.write;
 
 import com.samskivert.mustache.Mustache;
+import dev.assay.exam.protocol.Finished;
 import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.model.Attempt;
@@ -224,7 +225,7 @@ public final class ClassReport {
                             .flatMap(test -> Optional.ofNullable(attempt.grade().chains().get(test.id())).stream())
                             .min(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
                             .orElse(""),
-                    tests.stream().flatMap(test -> test.message().stream()).findFirst().orElse(""));
+                    tests.stream().flatMap(test -> test.message().map(Finished::withoutCalls).stream()).findFirst().orElse(""));
         }
     }
 
@@ -351,7 +352,7 @@ public final class ClassReport {
                         "message",
                                 group.getValue().getFirst().score().tests().stream()
                                         .filter(StoredScore.Test::showsBug)
-                                        .flatMap(test -> test.message().stream())
+                                        .flatMap(test -> test.message().map(Finished::withoutCalls).stream())
                                         .findFirst()
                                         .map(message -> PrintableText.line(Wording.firstLine(message), MOST_CHARS))
                                         .orElse(""),

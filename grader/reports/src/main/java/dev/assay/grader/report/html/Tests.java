@@ -9,6 +9,7 @@ import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.PartScore;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
+import dev.assay.grader.trace.TraceRules;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -59,7 +60,7 @@ final class Tests {
         test.message().ifPresentOrElse(
                 message -> fact(body, "Why", test.isGoal()
                         ? Element.of("bdi", "said").lines(message, GoalSections.MAX_MESSAGE_CHARS)
-                        : Element.of("bdi", "said").lines(message)),
+                        : Element.of("bdi", "said").lines(message, TraceRules.MOST_MESSAGE_CHARS)),
                 () -> fact(body, "Why",
                         Element.of("span", "quiet").text(
                                 "This hidden test failed. Its title and hint describe what it checks.")));

@@ -309,7 +309,8 @@ final class Browsers {
                 throw Violation.of(
                         "logged",
                         "The log has an entry that is not the click of a valid request.",
-                        "The log has " + entry.value() + ", which is not the click of a valid request.");
+                        "The log has " + entry.value() + ", which is not the click of a valid request.")
+                        .about(entry.value() instanceof Click wrong ? wrong.impressionId() : "");
             }
             Require.matches(
                     "logged",

@@ -68,6 +68,7 @@ public final class Entrance {
     public Entrance(AdClickSolution solution, World world, int machines, SimulatedLog log, Topic<LogEvent> topic,
             ToIntFunction<Click> partitioner) {
         this.world = world;
+        world.summarizeFailures();
         this.log = log;
         this.topic = topic;
         this.cache = new SimulatedCache(world, "cache");

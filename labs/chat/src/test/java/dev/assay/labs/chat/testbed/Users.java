@@ -253,7 +253,7 @@ public final class Users {
         times.add(messenger.world().nowMillis());
         long last = phone.openedMillis();
         for (long time : times) {
-            Require.that(
+            Require.about(phone.name()).that(
                     "heartbeat",
                     time <= sinceMillis || time - Math.max(last, sinceMillis - interval / 2) <= interval + 1_000,
                     "An online device did not send a heartbeat every beatMillis.",

@@ -155,7 +155,8 @@ public record TraceExcerpt(Recording recording, Trace trace, TraceNotes notes, M
                 message.from(),
                 message.to(),
                 message.type() + label(event).map(name -> " " + name).orElse(""),
-                isTold ? List.of() : values(message.shown()),
+                isTold ? List.of() : values(entries.isEmpty() ? message.shown() : message.shown().stream()
+                        .map(field -> new Recording.Field(field.name(), SubjectHistory.withShortIds(field.value()))).toList()),
                 message.sentBy(),
                 message.sentNanos(),
                 switch (message.fate()) {
@@ -178,7 +179,7 @@ public record TraceExcerpt(Recording recording, Trace trace, TraceNotes notes, M
         }
         List<String> journal = lines(event.actions().stream().map(one -> one.locate(cut(one.text(), MAX_ACTION_CHARS))).toList(), MOST_LINES);
         label(event.id()).filter(_ -> event.kind() == Recording.Kind.TIMER).ifPresent(journal::addFirst);
-        Optional.ofNullable(notes.lines().get(event.id())).ifPresent(note -> journal.add(cut(note, MOST_CHARS)));
+        notes.lines().getOrDefault(event.id(), "").lines().limit(MOST_LINES).forEach(note -> journal.add(cut(note, MOST_CHARS)));
         return journal;
     }
 

@@ -14,6 +14,8 @@ import dev.assay.simulator.SubjectHistory;
 import dev.assay.simulator.Trace;
 import dev.assay.simulator.TraceNotes;
 import dev.assay.simulator.Violation;
+import dev.assay.simulator.fuel.CallLog;
+import dev.assay.simulator.fuel.MethodCall;
 import dev.assay.simulator.text.PrintLog;
 import java.util.HashMap;
 import java.util.List;
@@ -44,6 +46,7 @@ public final class Tracer {
     private final long fuel;
     private final Optional<Shrinker.Limits> workload;
     private final Map<Violation, TestOutput> outputs = new HashMap<>();
+    private final Map<Violation, List<MethodCall>> calls = new HashMap<>();
     private Optional<Violation> shrunk = Optional.empty();
     private TestOutput output = TestOutput.NONE;
     private List<String> writers = List.of();
@@ -74,8 +77,7 @@ public final class Tracer {
         found.ifPresent(one -> output = outputs.get(one.violation()));
         shrunk = found.map(Shrinker.Failure::violation);
         Optional<Shrinker.Failure> smallest = found.filter(one -> one.recording() != null);
-        writers = smallest.flatMap(one -> SubjectHistory.of(one.recording(), one.violation()))
-                .map(SubjectHistory::writers).orElse(List.of());
+        writers = smallest.map(one -> SubjectHistory.writers(one.recording(), one.violation())).orElse(List.of());
         return smallest
                 .flatMap(one -> frame(
                         testId,
@@ -88,6 +90,11 @@ public final class Tracer {
     /** How the run of the last {@link #trace} failed, even if it has no trace. */
     public Optional<Violation> shrunk() {
         return shrunk;
+    }
+
+    /** The test's calls of the submission in the run of the last {@link #trace}. */
+    public List<MethodCall> calls() {
+        return shrunk.map(calls::get).orElse(List.of());
     }
 
     /** The {@linkplain SubjectHistory#writers methods that wrote the wrong value} in the run of the last {@link #trace}. */
@@ -103,13 +110,19 @@ public final class Tracer {
     private Schedules.ScheduleBody keepingOutput(Schedules.ScheduleBody body) {
         return schedule -> {
             PrintLog.beginRun();
+            if (schedule.trial().isRecorded()) {
+                schedule.trial().startCallLog();
+            }
             try {
                 body.run(schedule);
             } catch (Violation violation) {
                 if (schedule.trial().isRecorded()) {
                     outputs.put(violation, TestOutputs.current());
+                    calls.put(violation, schedule.trial().stopCallLog());
                 }
                 throw violation;
+            } finally {
+                CallLog.stop();
             }
         };
     }

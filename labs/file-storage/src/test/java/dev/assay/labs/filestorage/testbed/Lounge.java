@@ -30,6 +30,7 @@ public final class Lounge {
     /** The agent starts when time first passes. */
     public Lounge(FileStorageSolution solution, Schedule schedule) {
         world = new World(Office.setup(solution, schedule));
+        world.summarizeFailures();
         notifier = new SimulatedNotifier(world, schedule, SimulatedNotifier.Quality.PERFECT);
         NotificationChannel channel = notifier.channel("device", Set.of(Cloud.NS));
         Instance device = world.instance("device");

@@ -49,6 +49,7 @@ public final class ShardBench {
         this.solution = solution;
         this.isHashed = isHashed;
         this.world = new World(setup);
+        world.summarizeFailures();
         for (int i = 0; i < bounds.size(); i++) {
             this.shards.add(new SimulatedSortedSets(world, "shard " + i));
         }

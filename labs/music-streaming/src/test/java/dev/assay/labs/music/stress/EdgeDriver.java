@@ -60,6 +60,7 @@ final class EdgeDriver implements Origin, SegmentCache {
     EdgeDriver(MusicSolution solution, Schedule schedule) {
         RandomStream random = schedule.stream("config");
         world = new World(World.Setup.quiet(schedule, solution.getClass().getPackageName()));
+        world.summarizeFailures();
         neighbour = world.instance("another edge");
         config = new EdgeConfig(Draw.scaled(random, 1, 100_000), Draw.scaled(random, 0, 200_000));
         edge = new EdgeSite(solution, world, "edge", this, this, config);

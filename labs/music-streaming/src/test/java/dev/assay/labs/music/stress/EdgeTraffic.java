@@ -67,6 +67,7 @@ final class EdgeTraffic implements Origin, SegmentCache {
     EdgeTraffic(MusicSolution solution, Schedule schedule) {
         this.schedule = schedule;
         world = new World(World.Setup.quiet(schedule, solution.getClass().getPackageName()));
+        world.summarizeFailures();
         neighbour = world.instance("another edge");
         edge = new EdgeSite(solution, world, "edge", this, this, config);
     }

@@ -43,6 +43,7 @@ public final class PlaylistSite {
     public PlaylistSite(MusicSolution solution, World world, int replicaCount, LongSupplier lagMillis) {
         this.id = "p";
         this.world = world;
+        world.summarizeFailures();
         this.primary = new SimulatedStore(world, "primary");
         primary.onCommit(changes -> changes.forEach(this::witness));
         for (int i = 0; i < replicaCount; i++) {

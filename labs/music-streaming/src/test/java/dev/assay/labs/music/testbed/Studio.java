@@ -83,6 +83,7 @@ public final class Studio {
         this.solution = solution;
         this.writer = writer;
         this.world = world;
+        world.summarizeFailures();
         this.blobs = new SimulatedBlobs(world, "blobs");
         this.catalog = new SimulatedStore(world, "catalog");
         this.queue = new SimulatedQueue<>(world, "queue");

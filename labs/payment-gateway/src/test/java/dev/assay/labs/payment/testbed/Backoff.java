@@ -1,8 +1,8 @@
 package dev.assay.labs.payment.testbed;
 
-import dev.assay.exam.Require;
 import dev.assay.labs.payment.PaymentConfig;
 import dev.assay.simulator.FixedText;
+import dev.assay.simulator.Violation;
 import java.util.List;
 
 /** The waits between the tries of an order or a payout. */
@@ -35,16 +35,16 @@ public final class Backoff {
             long most = maxWaitMillis(config, n) + lastsMillis;
             String details =
                     "Attempt " + (n + 1) + " started " + wait + " ms after attempt " + n + ", which " + outcome;
-            Require.that(
-                    "backoff",
-                    wait >= least - CALLS_MILLIS,
+            if (wait < least - CALLS_MILLIS) {
+                throw Violation.of("backoff",
                     FixedText.of("After an attempt that ", outcome, ", the next came earlier than the backoff allows."),
-                    details + ". The backoff requires at least " + least + " ms.");
-            Require.that(
-                    "backoff",
-                    wait <= most,
+                    details + ". The backoff requires at least " + least + " ms.").at(times.get(n));
+            }
+            if (wait > most) {
+                throw Violation.of("backoff",
                     FixedText.of("After an attempt that ", outcome, ", the next came later than the backoff allows."),
-                    details + ". The backoff allows at most " + most + " ms.");
+                    details + ". The backoff allows at most " + most + " ms.").at(times.get(n));
+            }
         }
     }
 }

@@ -44,6 +44,7 @@ public final class Fleet {
     Fleet(RateLimiterSolution solution, RuleMatcher rules, World world, int machines, IntToLongFunction skewMillis,
             UnaryOperator<Counters> wrapper) {
         this.world = world;
+        world.summarizeFailures();
         this.store = new SimulatedCounters(world);
         Counters port = wrapper.apply(store);
         RuleMatcher names = NumberedCounters.unlessWritten(rules);

@@ -1,0 +1,119 @@
+package dev.assay.simulator.fuel;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Records the calls of the submission's methods while a failure is repeated for its explanation. Recording costs no fuel,
+ * and is off in every run that decides a verdict. Internal: not part of the supported API.
+ */
+public final class CallLog {
+    /** The first calls usually create the objects, and the last ones show the failure. */
+    private static final int MAX_FIRST_CALLS = 100;
+
+    private static final int MAX_LAST_CALLS = 5_000;
+
+    /** The log is given up after this many calls and copied values, which bounds its time and memory. */
+    private static final int MAX_WORK = 1_500_000;
+
+    /** Public for rewritten code, which reports its calls only while this is set. */
+    public static boolean isOn;
+
+    private static CallLog log = new CallLog(() -> null);
+
+    private final Supplier<?> event;
+    private final ValueCopier values = new ValueCopier();
+    private final List<MethodCall> first = new ArrayList<>();
+    private final Deque<MethodCall> last = new ArrayDeque<>();
+
+    /** By thread, because each simulated request has one. The outermost call comes first. */
+    private final Map<Long, Deque<MethodCall>> stacks = new HashMap<>();
+
+    private int outermostCalls;
+    private int allCalls;
+
+    private CallLog(Supplier<?> event) {
+        this.event = event;
+    }
+
+    /** Starts an empty log. {@code event} gives the simulated event that is in progress, or null. */
+    public static void start(Supplier<?> event) {
+        log = new CallLog(event);
+        isOn = true;
+    }
+
+    /** Ends the log, and returns the calls that the test made, oldest first; none if the log is off. */
+    public static List<MethodCall> stop() {
+        if (!isOn) {
+            return List.of();
+        }
+        isOn = false;
+        CallLog ended = log;
+        log = new CallLog(() -> null);
+        return Stream.concat(ended.first.stream(), ended.last.stream()).toList();
+    }
+
+    /** Called by rewritten code when a method begins. The receiver is null in a static method or a constructor. */
+    public static void enter(Class<?> owner, String name, Object receiver, Object[] arguments) {
+        log.values.requireIdle();
+        if (++log.allCalls + log.values.count() > MAX_WORK) {
+            stop();
+        } else if (isSubmitted(owner)) {
+            log.push(owner, name, receiver, arguments);
+        }
+    }
+
+    /** Called by rewritten code when a method returns a value. */
+    public static void returned(Object result, Class<?> owner) {
+        pop(owner, MethodCall.Ending.RETURNED, result);
+    }
+
+    /** Called by rewritten code when a method without a result ends. */
+    public static void ended(Class<?> owner) {
+        pop(owner, MethodCall.Ending.ENDED, null);
+    }
+
+    /** Called by rewritten code when a method throws. */
+    public static void threw(Object thrown, Class<?> owner) {
+        // An error is the simulator's own way to stop the code.
+        pop(owner, thrown instanceof Exception ? MethodCall.Ending.THREW : MethodCall.Ending.RUNNING, thrown);
+    }
+
+    /** The reference solution is rewritten too, but students must not see its methods. */
+    private static boolean isSubmitted(Class<?> owner) {
+        return "submission".equals(owner.getClassLoader().getName());
+    }
+
+    private void push(Class<?> owner, String name, Object receiver, Object[] arguments) {
+        Deque<MethodCall> stack = stacks.computeIfAbsent(Thread.currentThread().threadId(), _ -> new ArrayDeque<>());
+        List<LoggedValue> copies = new ArrayList<>(arguments.length);
+        for (Object argument : arguments) {
+            copies.add(values.copy(argument, stack.isEmpty()));
+        }
+        MethodCall call =
+                new MethodCall(outermostCalls, new LoggedValue.Instance(owner, receiver), name, copies, event.get());
+        if (stack.isEmpty()) {
+            (outermostCalls++ < MAX_FIRST_CALLS ? first : last).add(call);
+            if (last.size() > MAX_LAST_CALLS) {
+                last.removeFirst();
+            }
+        } else {
+            stack.getFirst().add(call);
+        }
+        stack.addLast(call);
+    }
+
+    private static void pop(Class<?> owner, MethodCall.Ending ending, Object result) {
+        Deque<MethodCall> stack = log.stacks.get(Thread.currentThread().threadId());
+        if (isSubmitted(owner) && stack != null && !stack.isEmpty()) {
+            MethodCall call = stack.removeLast();
+            call.end(ending, log.values.copy(result, stack.isEmpty()));
+        }
+    }
+}

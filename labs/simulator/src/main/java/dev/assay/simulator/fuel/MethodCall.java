@@ -1,0 +1,106 @@
+package dev.assay.simulator.fuel;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** One entry of the {@link CallLog}. Internal: not part of the supported API. */
+public final class MethodCall {
+    private static final int MAX_INNER_CALLS = 2_000;
+
+    /** How a call has ended. */
+    public enum Ending {
+        RUNNING,
+        /** It returned, and has no result. */
+        ENDED,
+        RETURNED,
+        THREW
+    }
+
+    private record Site(Class<?> owner, String name) {}
+
+    private final int number;
+    private final LoggedValue.Instance receiver;
+    private final String name;
+    private final List<LoggedValue> arguments;
+    private final Object event;
+    private final List<MethodCall> inEarlierEvents = new ArrayList<>();
+    private final Map<Site, MethodCall> inLatestEvent = new LinkedHashMap<>();
+    private Object latestEvent;
+    private String method;
+    private Ending ending = Ending.RUNNING;
+    private LoggedValue result = LoggedValue.OMITTED;
+
+    MethodCall(int number, LoggedValue.Instance receiver, String name, List<LoggedValue> arguments, Object event) {
+        this.number = number;
+        this.receiver = receiver;
+        this.name = name;
+        this.arguments = arguments;
+        this.event = event;
+    }
+
+    void add(MethodCall call) {
+        if (!Objects.equals(call.event, latestEvent)) {
+            if (inEarlierEvents.size() > MAX_INNER_CALLS) {
+                inEarlierEvents.subList(MAX_INNER_CALLS / 4, MAX_INNER_CALLS / 2).clear();
+            }
+            inEarlierEvents.addAll(inLatestEvent.values());
+            inLatestEvent.clear();
+            latestEvent = call.event;
+        }
+        inLatestEvent.put(new Site(call.receiver.type(), call.name), call);
+    }
+
+    void end(Ending how, LoggedValue value) {
+        ending = how;
+        result = value;
+    }
+
+    /** How many calls the test had made before. */
+    public int number() {
+        return number;
+    }
+
+    public LoggedValue.Instance receiver() {
+        return receiver;
+    }
+
+    /** The method's name, or {@code new} for a constructor. */
+    public String name() {
+        return name;
+    }
+
+    /** The class and the name, such as {@code Charges.claim}. */
+    public String method() {
+        if (method == null) {
+            method = receiver.typeName() + "." + name;
+        }
+        return method;
+    }
+
+    public List<LoggedValue> arguments() {
+        return arguments;
+    }
+
+    /** The simulated event in which the call began, or null. */
+    public Object event() {
+        return event;
+    }
+
+    /** For a call that the test made, the last call of each method that ran inside it, in each event. */
+    public List<MethodCall> inner() {
+        return Stream.concat(inEarlierEvents.stream(), inLatestEvent.values().stream()).toList();
+    }
+
+    public Ending ending() {
+        return ending;
+    }
+
+    /** What was returned or thrown. */
+    public LoggedValue result() {
+        return result;
+    }
+}
