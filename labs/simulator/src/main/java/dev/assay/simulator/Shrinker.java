@@ -196,11 +196,12 @@ public final class Shrinker {
         if (start.isEmpty()) {
             return Optional.empty();
         }
+        WorkloadShrinker draws = new WorkloadShrinker(this::failsEdited, () -> isAffordable.getAsBoolean());
         List<UnaryOperator<FailingRun>> passes = List.of(
                 this::withFewerActs,
-                run -> new WorkloadShrinker(run, this::failsEdited).withFewerRounds(),
-                run -> new WorkloadShrinker(run, this::failsEdited).withLowerSettings(),
-                run -> new WorkloadShrinker(run, this::failsEdited).withSimplerRounds());
+                run -> draws.from(run).withLowerSettings(),
+                run -> draws.from(run).withFewerRounds(),
+                run -> draws.from(run).withSimplerRounds());
         FailingRun kept = start.get();
         for (int pass = 0, fruitless = 0; fruitless < passes.size() && used() < 1; pass++) {
             double until = Math.min(1, used() + PASS_SHARE);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +27,9 @@ final class WorkloadShrinker {
     private static final int MAX_SKIPPING_MISSES = 12;
 
     private final BiFunction<FailingRun, List<Long>, Optional<FailingRun>> rerun;
+    private final BooleanSupplier isAffordable;
+    private final Map<List<Long>, Result> rejected = new HashMap<>();
+    private boolean wasInterrupted;
     private FailingRun best;
     private Map<Long, List<Drawn>> sites;
 
@@ -35,11 +39,24 @@ final class WorkloadShrinker {
         NO_FAILURE
     }
 
-    /** Starts from a run with logged draws. {@code rerun} gives a run with other edits, if it fails in the same way. */
-    WorkloadShrinker(FailingRun start, BiFunction<FailingRun, List<Long>, Optional<FailingRun>> rerun) {
+    /** Searches with {@code rerun}, which gives a run with other edits if that still fails in the same way. */
+    WorkloadShrinker(BiFunction<FailingRun, List<Long>, Optional<FailingRun>> rerun, BooleanSupplier isAffordable) {
         this.rerun = rerun;
-        best = start;
-        sites = start.draws().bySite();
+        this.isAffordable = isAffordable;
+    }
+
+    /** Begins a pass from a run whose draws were logged. After an interrupted pass, it tries only new edits. */
+    WorkloadShrinker from(FailingRun start) {
+        if (!wasInterrupted) {
+            rejected.clear();
+        }
+        keep(start);
+        return this;
+    }
+
+    private void keep(FailingRun run) {
+        best = run;
+        sites = run.draws().bySite();
     }
 
     /** Lowers the draws that are alone at their site, which are mostly sizes and settings, by bisection. */
@@ -133,16 +150,20 @@ final class WorkloadShrinker {
     }
 
     private Result attempt(List<Long> more) {
-        List<Long> edits = Stream.concat(best.trial().appliedEdits().stream(), more.stream()).toList();
-        Optional<FailingRun> run = edits.size() > MAX_EDITS ? Optional.empty() : rerun.apply(best, edits);
-        if (run.isEmpty()) {
-            return Result.NO_FAILURE;
+        if (rejected.containsKey(more)) {
+            return rejected.get(more);
         }
-        if (!run.get().isSmallerThan(best)) {
+        if (!isAffordable.getAsBoolean()) {
+            wasInterrupted = true;
             return Result.NOT_SMALLER;
         }
-        best = run.get();
-        sites = best.draws().bySite();
+        List<Long> edits = Stream.concat(best.trial().appliedEdits().stream(), more.stream()).toList();
+        Optional<FailingRun> run = edits.size() > MAX_EDITS ? Optional.empty() : rerun.apply(best, edits);
+        if (run.isEmpty() || !run.get().isSmallerThan(best)) {
+            rejected.put(more, run.isEmpty() ? Result.NO_FAILURE : Result.NOT_SMALLER);
+            return rejected.get(more);
+        }
+        keep(run.get());
         return Result.SMALLER;
     }
 }

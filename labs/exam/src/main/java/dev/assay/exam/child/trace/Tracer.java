@@ -38,7 +38,7 @@ public final class Tracer {
 
     /** The further runs, events and instructions for shrinking the workload. */
     private static final int MAX_WORKLOAD_RUNS = 500;
-    private static final long MAX_WORKLOAD_EVENTS = 600_000;
+    private static final long MAX_WORKLOAD_EVENTS = 1_000_000;
     private static final long MAX_WORKLOAD_FUEL = 1_000_000_000;
 
     private static final int MOST_EVENTS = 40;
