@@ -22,6 +22,7 @@ final class WorkloadShrinker {
     /** Draws from a wider range may be ids, so they are lowered only if no other draw has the same range. */
     private static final int MAX_SHARED_RANGE = 1_000;
 
+    private static final int MAX_SETTING_DRAWS = 3;
     private static final int MAX_EDITS = 500;
     private static final int MAX_LOWERING_MISSES = 3;
     private static final int MAX_SKIPPING_MISSES = 12;
@@ -59,24 +60,30 @@ final class WorkloadShrinker {
         sites = run.draws().bySite();
     }
 
-    /** Lowers the draws that are alone at their site, which are mostly sizes and settings, by bisection. */
+    /** Lowers the draws of rarely visited sites, which are mostly sizes and settings, one by one. */
     FailingRun withLowerSettings() {
         for (long site : List.copyOf(sites.keySet())) {
-            long low = 0;
-            for (int misses = 0; misses < MAX_LOWERING_MISSES && at(site).size() == 1 && !lowerable(site).isEmpty(); ) {
-                Drawn draw = at(site).getFirst();
-                long value = low == 0 ? 0 : low + (draw.value() - low) / 2;
-                Result result = low < draw.value() ? attempt(List.of(draw.loweredTo(value))) : Result.NOT_SMALLER;
-                if (result == Result.NOT_SMALLER) {
-                    break;
-                }
-                if (result == Result.NO_FAILURE) {
+            if (at(site).size() <= MAX_SETTING_DRAWS) {
+                lowerable(site).forEach(this::bisect);
+            }
+        }
+        return best;
+    }
+
+    private void bisect(Drawn draw) {
+        long low = 0;
+        long high = draw.value();
+        for (int misses = 0; misses < MAX_LOWERING_MISSES && low < high; ) {
+            long value = low == 0 ? 0 : low + (high - low) / 2;
+            switch (attempt(List.of(draw.loweredTo(value)))) {
+                case SMALLER -> high = value;
+                case NOT_SMALLER -> low = high;
+                case NO_FAILURE -> {
                     low = value + 1;
                     misses++;
                 }
             }
         }
-        return best;
     }
 
     /** Skips rounds of loops in halving chunks. A round is what a stream draws between two visits of a site. */
