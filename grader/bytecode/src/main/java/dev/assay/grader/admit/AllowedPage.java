@@ -13,6 +13,15 @@ public final class AllowedPage {
             needs. Calls may nest 25,000 deep. If your code exceeds a budget, the test fails and reports the line.
             """;
 
+    private static final String LIBRARY = """
+            - **Library results are reproducible.** Identity hash codes, thread ids, unspecified orders, exception messages and the
+              last bit of `Math` functions may differ. `printStackTrace` prints only the exception and its causes. Date patterns
+              may have 200 characters, and number formats pad to at most 340 digits.
+            """;
+    private static final String NO_THREADS = """
+            - **`Thread.interrupt` has no effect**, and `wait` and `notify` may not check that you hold the monitor.
+            """;
+
     private AllowedPage() {}
 
     /** The page, in Markdown, as the two tables of this package state it. */
@@ -36,6 +45,7 @@ public final class AllowedPage {
                   the test fails and reports the line.
                 - **Simulated time does not advance while your code runs**, except while it waits for something that your lab provides.
                 - **Class names with a dollar sign** are reserved for the compiler.
+                """ + LIBRARY + NO_THREADS + """
 
                 ## Allowed
                 | Topic | What you may use |
@@ -84,12 +94,13 @@ public final class AllowedPage {
             case STANDARD -> "";
         };
         String limits = switch (runtime) {
-            case DETERMINISTIC -> BUDGETS;
+            case DETERMINISTIC -> BUDGETS + "\n" + LIBRARY + NO_THREADS;
             case THREADS -> BUDGETS + """
 
                     Your threads are simulated: Assay runs one at a time, and repeats each test under many schedules. A deadlock
                     fails the test. So does a data race, unless your lab says otherwise.
-                    """;
+
+                    """ + LIBRARY;
             case STANDARD -> """
                     Your code runs on an ordinary JVM with real time and randomness. Each test gets about 10 seconds of CPU time,
                     512 MB of memory and a folder of 256 MB.

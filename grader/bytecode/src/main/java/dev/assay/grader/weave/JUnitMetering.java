@@ -48,7 +48,6 @@ public final class JUnitMetering implements JUnitRewriting {
                         .map(name -> ClassFile.of().parse(runtime.bytes(name)))
                         .toList())
                 .with(parse(runtime, "VirtualClock"))
-                .with(parse(runtime, "TestDigests"))
                 .with(parse(runtime, "TestLoggers"));
         forSubmissions = common.with(parse(runtime, "StudentSystem")).with(parse(runtime, "StudentNumberFormats"));
         forTests = common.with(parse(runtime, "TestReflection"));

@@ -45,6 +45,7 @@ import dev.assay.grader.weave.metering.UnsynchronizedMethods;
 import dev.assay.grader.weave.relocation.ClassOwnership;
 import dev.assay.grader.weave.relocation.Relocation;
 import dev.assay.grader.weave.relocation.Substitutes;
+import dev.assay.grader.weave.threads.PrintStreamCalls;
 import dev.assay.grader.weave.threads.ShadowFields;
 import dev.assay.grader.weave.threads.ThreadClasses;
 import dev.assay.grader.weave.threads.ThreadHooks;
@@ -144,13 +145,14 @@ record Pipeline(CodeOwner role, boolean hasThreads, boolean isMeasured) {
         add(hooks, !library, DebugInfo::new);
         add(hooks, library, FreeInitializers::new);
         hooks.add(MethodEntryExit::new);
-        hooks.add(plan -> new MonitorCalls(plan, hasThreads ? ThreadHooks.locks(plan) : !library));
+        hooks.add(plan -> new MonitorCalls(plan, hasThreads ? ThreadHooks.locks(plan) : MonitorCalls.areKept(plan)));
         hooks.add(Handlers::new);
         hooks.add(Allocations::new);
         hooks.add(_ -> new Remainders());
         add(hooks, library, _ -> new LibraryThrows());
 
         // Calls. A substitute is preferred to a metered copy, and a metered copy to a price.
+        add(hooks, hasThreads, PrintStreamCalls::new);
         hooks.add(Clones::new);
         add(hooks, library, _ -> new MachineCalls());
         add(hooks, junit, _ -> new ImplicitArguments());

@@ -1,5 +1,6 @@
 package dev.assay.grader.admit;
 
+import dev.assay.grader.lab.JUnitRuntime;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Executable;
@@ -25,9 +26,9 @@ public final class AdmittedJdk {
         this.allowed = allowed;
     }
 
-    /** For JUnit labs in the default runtime. */
-    public static AdmittedJdk forJUnitLabs() {
-        return new AdmittedJdk(AllowList.forJUnitLabs());
+    /** For JUnit labs in one runtime, with {@code System.exit}. */
+    public static AdmittedJdk of(JUnitRuntime runtime) {
+        return new AdmittedJdk(AllowList.of(runtime).and("allow-list-exit.txt"));
     }
 
     /** The classes that the allow-list names, sorted by name. */

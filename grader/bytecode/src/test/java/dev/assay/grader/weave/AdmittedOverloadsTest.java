@@ -17,27 +17,44 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.logging.Logger;
 import java.util.stream.BaseStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every admitted overload of unmetered JDK code has a stand-in, or a price for each operand that can be large. */
+@ParameterizedClass
+@EnumSource(MeteredRuntime.class)
 class AdmittedOverloadsTest {
     private static final List<Class<?>> SIZED =
             List.of(CharSequence.class, ByteBuffer.class, Collection.class, Map.class, BaseStream.class);
 
-    private final AdmittedJdk jdk = new AdmittedJdk();
+    private final MeteredRuntime runtime;
+    private final AdmittedJdk jdk;
     private final JdkCalls calls;
 
-    AdmittedOverloadsTest() throws IOException {
-        calls = new JdkCalls();
+    AdmittedOverloadsTest(MeteredRuntime runtime) throws IOException {
+        this.runtime = runtime;
+        jdk = runtime.jdk();
+        calls = runtime.calls();
     }
 
     @Test
     void everyOperandThatCanBeLargeIsChargedFor() throws Exception {
+        Set<String> unpriced = unpriced();
+        if (runtime != MeteredRuntime.CONTRACT) {
+            unpriced.removeAll(new AdmittedOverloadsTest(MeteredRuntime.CONTRACT).unpriced());
+        }
+        ReviewedList.assertExplains(
+                runtime == MeteredRuntime.CONTRACT ? "flat-priced-calls.txt" : "flat-priced-junit-calls.txt", unpriced);
+    }
+
+    private Set<String> unpriced() throws ClassNotFoundException {
         Set<String> unpriced = new TreeSet<>();
         int overloads = 0;
-        for (Class<?> type : calls.unmeteredClasses()) {
+        for (Class<?> type : calls.unmeteredClasses(jdk)) {
             for (Executable member : jdk.members(type)) {
                 overloads++;
                 if (!calls.hasStandIn(type, member) && !isFullyPriced(type, member)) {
@@ -46,18 +63,35 @@ class AdmittedOverloadsTest {
             }
         }
         assertTrue(overloads > 3_000, overloads + " overloads");
-        ReviewedList.assertExplains("flat-priced-calls.txt", unpriced);
+        return unpriced;
+    }
+
+    @Test
+    void everySubstituteIsComparedWithTheJdk() throws Exception {
+        Set<String> substitutes = new TreeSet<>();
+        for (Class<?> type : jdk.classes()) {
+            jdk.members(type).stream()
+                    .filter(member -> Modifier.isPublic(member.getModifiers()))
+                    .forEach(member -> calls.substitute(type, member).ifPresent(substitutes::add));
+        }
+        assertTrue(substitutes.size() > 250, substitutes.size() + " substitutes");
+        for (SubstitutesTest.Member member : new SubstitutesTest().compared(runtime)) {
+            calls.substitute(member.type(), member.executable()).ifPresent(substitutes::remove);
+        }
+        assertEquals(Set.of(), substitutes, "add values of their receivers to substitute-values.txt");
     }
 
     @Test
     void aCallWithTwoTextsHasADeclaredCostOrAStandIn() throws Exception {
         Set<String> pairs = new TreeSet<>();
-        for (Class<?> type : calls.unmeteredClasses()) {
+        for (Class<?> type : calls.unmeteredClasses(jdk)) {
             for (Executable member : jdk.members(type)) {
                 long texts = Stream.concat(receiver(type, member), Arrays.stream(member.getParameterTypes()))
                         .filter(CharSequence.class::isAssignableFrom)
                         .count();
+                // A logger only stores the names of the source class and method.
                 if (texts > 1
+                        && type != Logger.class
                         && !calls.hasStandIn(type, member)
                         && !calls.price(type, member).orElseThrow().isDeclared()) {
                     pairs.add(JdkCalls.label(type, member));
@@ -71,7 +105,7 @@ class AdmittedOverloadsTest {
     void noSupertypeBypassesAPriceOrAStandIn() throws Exception {
         Set<String> bypasses = new TreeSet<>();
         List<Class<?>> admitted = jdk.classes();
-        for (Class<?> type : calls.unmeteredClasses()) {
+        for (Class<?> type : calls.unmeteredClasses(jdk)) {
             for (Class<?> supertype : admitted) {
                 if (supertype == type || !supertype.isAssignableFrom(type)) {
                     continue;

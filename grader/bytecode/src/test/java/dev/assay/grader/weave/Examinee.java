@@ -2,6 +2,11 @@ package dev.assay.grader.weave;
 
 import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.junit.RunningTest;
+import dev.assay.simulator.threads.Choices;
+import dev.assay.simulator.threads.Pace;
+import dev.assay.simulator.threads.RacePolicy;
+import dev.assay.simulator.threads.Scheduler;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -12,6 +17,8 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Runs static methods of a class in a folder, each with a loader and a budget of its own. Prints what the method
@@ -55,6 +62,14 @@ final class Examinee {
             int bracket = call.indexOf('(');
             Class<?> testContext = loader.loadClass(type);
             Fuel.refill(steps);
+            String runtime = System.getProperty("examinee.runtime", "");
+            if (runtime.equals("junit") || runtime.equals("threads")) {
+                Fuel.refill(steps, 1L << 34);
+                RunningTest.begin(loader, Set.of());
+            }
+            if (runtime.equals("threads")) {
+                Scheduler.begin(Choices.replaying(List.of()), new Pace(0), RacePolicy.FAIL, Optional.empty());
+            }
             if (bracket >= 0) {
                 int rounds = Integer.parseInt(call.substring(bracket + 1, call.length() - 1));
                 Object result = testContext.getMethod(call.substring(0, bracket), int.class).invoke(null, rounds);

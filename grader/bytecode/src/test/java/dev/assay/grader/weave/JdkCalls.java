@@ -8,7 +8,7 @@ import dev.assay.grader.weave.costs.CallPrices;
 import dev.assay.grader.weave.costs.CallPrices.Price;
 import dev.assay.grader.weave.relocation.ClassOwnership;
 import dev.assay.grader.weave.relocation.ReceiverKind;
-import dev.assay.grader.weave.relocation.Relocation;
+import dev.assay.grader.weave.relocation.Substitutes.Substitute;
 import java.io.IOException;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.Executable;
@@ -35,15 +35,18 @@ final class JdkCalls {
 
     /** Whether a class of Assay's takes the place of the whole class. */
     boolean isReplaced(Class<?> type) {
-        return ownership.relocation().map(internalName(type)).contains(Relocation.JOINING);
+        return ownership.relocation().map(internalName(type)).contains("dev/assay/simulator/");
     }
 
     /** The admitted classes whose own, unmetered code runs. Behind an interface is one of them, or metered code. */
     List<Class<?>> unmeteredClasses() throws ClassNotFoundException {
-        return new AdmittedJdk()
-                .classes().stream()
-                        .filter(type -> !type.isInterface() && ownership.isPlainJdk(internalName(type)))
-                        .toList();
+        return unmeteredClasses(new AdmittedJdk());
+    }
+
+    List<Class<?>> unmeteredClasses(AdmittedJdk jdk) throws ClassNotFoundException {
+        return jdk.classes().stream()
+                .filter(type -> !type.isInterface() && ownership.isPlainJdk(internalName(type)))
+                .toList();
     }
 
     boolean hasStandIn(Class<?> owner, Executable member) {
@@ -51,6 +54,17 @@ final class JdkCalls {
     }
 
     boolean hasStandIn(Class<?> owner, Executable member, ReceiverKind receivers) {
+        return standIn(owner, member, receivers) != null;
+    }
+
+    /** Identifies the code of Assay's that runs in place of a member. Empty if the JDK's code or its copy runs. */
+    Optional<String> substitute(Class<?> owner, Executable member) {
+        return isReplaced(owner)
+                ? Optional.of(label(owner, member))
+                : Optional.ofNullable(standIn(owner, member, ReceiverKind.KNOWN)).map(Substitute::toString);
+    }
+
+    private Substitute standIn(Class<?> owner, Executable member, ReceiverKind receivers) {
         return ownership
                         .substitutes()
                         .find(
@@ -59,8 +73,7 @@ final class JdkCalls {
                                 AdmittedJdk.name(member),
                                 AdmittedJdk.descriptor(member).descriptorString(),
                                 Modifier.isStatic(member.getModifiers()),
-                                receivers)
-                != null;
+                                receivers);
     }
 
     /** What a call is charged besides its flat price. Empty for a method of an interface. */

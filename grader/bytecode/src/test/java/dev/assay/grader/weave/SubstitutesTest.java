@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.admit.AdmittedJdk;
-import dev.assay.grader.compile.TinyLab;
-import dev.assay.grader.weave.classes.ClassPath;
 import dev.assay.grader.weave.relocation.ReceiverKind;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +12,8 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,41 +34,55 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class SubstitutesTest {
     /** On a plain JVM, these would wait or disturb later calls. */
-    private static final Set<String> NOT_RUN = Set.of("wait", "sleep", "interrupt", "gc");
+    private static final Set<String> NOT_RUN = Set.of("wait", "sleep", "interrupt", "gc", "exit");
 
     private final Map<String, String> generators = new TreeMap<>();
     private final Set<String> differences = new TreeSet<>();
     private final Set<String> missingValues = new TreeSet<>();
 
-    @Test
-    void substitutesBehaveLikeTheJdk(@TempDir Path folder) throws Exception {
-        JUnitMetering metering = new JUnitMetering(ClassPath.of(List.of(TinyLab.runtime())), _ -> null, false, false);
+    SubstitutesTest() throws IOException {
         resource("substitute-values.txt")
                 .lines()
                 .filter(line -> !line.startsWith("#"))
                 .map(line -> line.split(" = ", 2))
                 .forEach(line -> Stream.of(line[0].split(" ", -1)).forEach(type -> generators.put(type, line[1])));
-        Map<String, String> everywhere = trials(new AdmittedJdk(), new JdkCalls());
-        Map<String, String> onlyJUnit = trials(AdmittedJdk.forJUnitLabs(), new JdkCalls(metering.ownership(Map.of())));
-        onlyJUnit.keySet().removeAll(everywhere.keySet());
+    }
+
+    @Test
+    void substitutesBehaveLikeTheJdk(@TempDir Path folder) throws Exception {
+        Map<MeteredRuntime, Map<String, String>> added = new EnumMap<>(MeteredRuntime.class);
+        Set<String> labels = new HashSet<>();
+        for (MeteredRuntime runtime : MeteredRuntime.values()) {
+            Map<String, String> trials = new TreeMap<>();
+            for (Member member : compared(runtime)) {
+                String label = JdkCalls.label(member.type(), member.executable());
+                if (NOT_RUN.contains(member.executable().getName())) {
+                    differences.add("not run " + label);
+                } else if (labels.add(label)) {
+                    trials.put(label, statements(member.type(), member.executable()));
+                }
+            }
+            assertTrue(trials.size() > 80, runtime + " adds only " + trials.size());
+            added.put(runtime, trials);
+        }
         assertEquals(Set.of(), missingValues, "add these types to substitute-values.txt");
-        assertTrue(everywhere.size() > 300 && onlyJUnit.size() > 100, everywhere.size() + " and " + onlyJUnit.size());
 
-        Workshop workshop = new Workshop(folder);
-        Path plain = workshop.compileText("plain", "Trials.java", source(everywhere, onlyJUnit));
-        Path junit = Workshop.write(
-                folder.resolve("junit"), metering.weaveSubmission(Workshop.read(plain), Map.of(), Set.of()));
-        Map<String, String> expected = run(workshop, plain, "all");
-        compare("junit", expected, run(workshop, junit, "all"));
-        expected.keySet().removeIf(trial -> trial.contains("#localized"));
-        compare("contract", expected, run(workshop, workshop.weave(plain, List.of()), "everywhere"));
-
+        Path plain = new Workshop(folder).compileText("plain", "Trials.java", source(added));
+        Map<String, String> expected = outcomes(MeteredRuntime.runPlain(plain, "Trials"));
+        for (MeteredRuntime runtime : MeteredRuntime.values()) {
+            compare(runtime.toString(), expected, outcomes(runtime.run(plain, "Trials")));
+        }
         ReviewedList.assertExplains("substitute-differences.txt", differences);
     }
 
-    /** The Java statements that try each member, by its label. */
-    private Map<String, String> trials(AdmittedJdk jdk, JdkCalls calls) throws ClassNotFoundException {
-        Map<String, String> trials = new TreeMap<>();
+    /** A member, and the type that its call names. */
+    record Member(Class<?> type, Executable executable) {}
+
+    /** The members of a runtime that this test calls, or lists as not run. */
+    List<Member> compared(MeteredRuntime runtime) throws ClassNotFoundException, IOException {
+        AdmittedJdk jdk = runtime.jdk();
+        JdkCalls calls = runtime.calls();
+        List<Member> members = new ArrayList<>();
         for (Class<?> type : jdk.classes()) {
             for (Executable member : jdk.members(type)) {
                 // A subtype without values of its own shares the substitute of a supertype, which is tried.
@@ -80,16 +94,11 @@ class SubstitutesTest {
                 if (Modifier.isPublic(member.getModifiers())
                         && (calls.isReplaced(type)
                                 || (!isRepeated && calls.hasStandIn(type, member, ReceiverKind.KNOWN)))) {
-                    String label = JdkCalls.label(type, member);
-                    if (NOT_RUN.contains(member.getName())) {
-                        differences.add("not run " + label);
-                    } else {
-                        trials.put(label, statements(type, member));
-                    }
+                    members.add(new Member(type, member));
                 }
             }
         }
-        return trials;
+        return members;
     }
 
     private String statements(Class<?> type, Executable member) {
@@ -120,13 +129,13 @@ class SubstitutesTest {
         return "Any_" + type.replace("[]", "Array") + (Character.isLowerCase(type.charAt(0)) ? "_" : "");
     }
 
-    private String source(Map<String, String> everywhere, Map<String, String> onlyJUnit) throws IOException {
+    private String source(Map<MeteredRuntime, Map<String, String>> added) throws IOException {
         StringBuilder source = new StringBuilder(resource("Trials.java.txt"));
         generators.forEach((type, code) ->
                 source.append("class %s extends Trials { static %s get() throws Exception { return %s; } }\n"
                         .formatted(generatorName(type), type, code)));
-        Map.of("Everywhere", everywhere, "OnlyJUnit", onlyJUnit).forEach((name, trials) -> {
-            source.append("class %s extends Trials { static void run() {\n".formatted(name));
+        added.forEach((name, trials) -> {
+            source.append("@SuppressWarnings(\"removal\") class Added_%s extends Trials { static void run() {\n".formatted(name));
             trials.forEach((label, code) -> source.append(
                     "repeat(\"%s\", %dL, () -> { %s });\n".formatted(label, Long.getLong("assay.fuzz.seed", 1), code)));
             source.append("} }\n");
@@ -134,9 +143,7 @@ class SubstitutesTest {
         return source.toString();
     }
 
-    private static Map<String, String> run(Workshop workshop, Path classes, String method) throws Exception {
-        String output = workshop.run(List.of(), List.of(), classes.toString(), "Trials", "10000000000", method);
-        assertTrue(output.endsWith("\nend"), output);
+    private static Map<String, String> outcomes(String output) {
         return output.lines()
                 .map(line -> line.split("\t", 2))
                 .filter(line -> line.length == 2)
@@ -146,7 +153,8 @@ class SubstitutesTest {
     /** Keeps one example for each member and each combination of returning and throwing. */
     private void compare(String kindOfLab, Map<String, String> expected, Map<String, String> actual) {
         Set<String> members = new HashSet<>();
-        expected.forEach((trial, outcome) -> {
+        actual.keySet().forEach(trial -> {
+            String outcome = expected.getOrDefault(trial, "no such trial");
             String member = trial.substring(0, trial.indexOf('#'));
             String kind = outcome.startsWith("throws") + " "
                     + String.valueOf(actual.get(trial)).startsWith("throws");
@@ -157,7 +165,7 @@ class SubstitutesTest {
         });
     }
 
-    private static String resource(String name) throws IOException {
+    static String resource(String name) throws IOException {
         try (InputStream in = SubstitutesTest.class.getResourceAsStream(name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }

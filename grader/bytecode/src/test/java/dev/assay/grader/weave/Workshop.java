@@ -25,8 +25,12 @@ final class Workshop {
 
     /** @param folder an empty folder that the workshop may fill */
     Workshop(Path folder) throws IOException {
+        this(folder, false);
+    }
+
+    Workshop(Path folder, boolean hasThreads) throws IOException {
         this.folder = folder;
-        library = Library.in(Path.of(System.getProperty("java.io.tmpdir"), "assay-test-library-" + System.getProperty("user.name")), runtime, text -> {});
+        library = Library.in(Path.of(System.getProperty("java.io.tmpdir"), "assay-test-library-" + System.getProperty("user.name")), runtime, hasThreads, text -> {});
     }
 
     Library library() {

@@ -71,6 +71,7 @@ class VerdictsIT {
 
     @ParameterizedTest
     @CsvSource({
+        "concurrent-collections, key-value-server, 100",
         "enum-registers, key-value-server, 100",
         "static-table, key-value-server, 100",
         "switch-on-forbidden-enum, key-value-server, 100",

@@ -35,6 +35,8 @@ public final class Monitors {
     }
 
     private static final long NANOS_PER_MILLI = 1_000_000;
+    /** A timeout of more than a year stands for none. */
+    private static final long MAX_WAIT_MILLIS = 365 * 86_400_000L;
 
     private static Locks locks;
     /** How long a single thread has waited for what nobody could do meanwhile. */
@@ -55,16 +57,19 @@ public final class Monitors {
         }
     }
 
-    /** In place of {@code object.wait(millis)}. Where there is a single thread, nobody can end the wait. */
+    /** In place of {@code object.wait(millis)}. Where there is a single thread, only the timeout can end the wait. */
     public static void await(Object object, long millis) {
         Objects.requireNonNull(object);
         if (millis < 0) {
             throw new IllegalArgumentException("timeout value is negative");
         }
-        if (locks == null) {
+        if (locks != null) {
+            locks.await(object, millis);
+        } else if (millis > 0 && millis <= MAX_WAIT_MILLIS) {
+            waitedNanos += millis * NANOS_PER_MILLI;
+        } else {
             throw Fuel.deadlock();
         }
-        locks.await(object, millis);
     }
 
     /**

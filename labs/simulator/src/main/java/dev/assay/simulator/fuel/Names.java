@@ -11,10 +11,10 @@ public final class Names {
     private static final String LAMBDA = "$$Lambda";
     /** Classes that stand for others. */
     private static final Map<String, String> STAND_INS = Map.of(
-            "junit.InputStreamReader", "java.io.InputStreamReader",
-            "junit.OutputStreamWriter", "java.io.OutputStreamWriter",
+            "InputStreamReader", "java.io.InputStreamReader",
+            "OutputStreamWriter", "java.io.OutputStreamWriter",
             "junit.SecureRandom", "java.security.SecureRandom",
-            "junit.ConcurrentHashMap", "java.util.concurrent.ConcurrentHashMap",
+            "SplittableRandom", "java.util.SplittableRandom",
             "MeteredViews$ListView", "java.util.ImmutableCollections$ListN",
             "MeteredViews$SetView", "java.util.ImmutableCollections$SetN",
             "MeteredViews$MapView", "java.util.ImmutableCollections$MapN",
@@ -75,7 +75,9 @@ public final class Names {
 
     /** A text in which no copy is called a copy, and no lambda has an address, which differs between runs. */
     public static String plain(String text) {
-        String named = text == null ? null : withoutAddresses(text).replace("dev.assay.simulator.threads.Simulated", "java.lang.");
+        String named = text == null ? null : withoutAddresses(text)
+                .replace("dev.assay.simulator.threads.SimulatedThreadLocal$Inheritable", "java.lang.InheritableThreadLocal")
+                .replace("dev.assay.simulator.threads.Simulated", "java.lang.");
         if (named == null || !named.contains(COPIES)) {
             return named;
         }

@@ -221,6 +221,7 @@ public class SimulatedThread extends SimulatedObject implements Runnable {
     }
 
     public final boolean join(Duration duration) throws InterruptedException {
+        Objects.requireNonNull(duration);
         if (scheduled == null) {
             throw new IllegalThreadStateException("Thread not started");
         }

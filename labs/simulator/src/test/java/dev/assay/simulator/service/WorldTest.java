@@ -12,6 +12,7 @@ import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.fiber.Fibers;
 import dev.assay.simulator.fuel.Monitors;
+import dev.assay.simulator.fuel.library.ConcurrentHashMap;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -254,6 +255,24 @@ final class WorldTest {
         instance.begin("other then one", () -> both(counters, other, one));
         Violation violation = assertThrows(Violation.class, world::runToRest);
         assertEquals("deadlock", violation.rule());
+    }
+
+    @Test
+    void aConcurrentMapUpdatesAKeyAtomicallyWhileItsFunctionWaits() {
+        World world = new World(QUIET.withLatency(Latency.millis(1, 1)));
+        SimulatedCounters counters = new SimulatedCounters(world);
+        Instance instance = world.instance("a");
+        var map = new ConcurrentHashMap<String, String>();
+        for (String name : List.of("x", "y", "z")) {
+            instance.begin(name, () -> map.compute("k", (_, old) -> {
+                counters.increment("k", 1);
+                return old == null ? name : old + name;
+            }));
+        }
+        instance.begin("same key", () -> map.putIfAbsent("k", "late"));
+        instance.begin("other key", () -> map.put("l", "size " + map.size()));
+        world.runToRest();
+        assertEquals("{k=xyz, l=size 0}", map.toString());
     }
 
     private static Object both(SimulatedCounters counters, Object one, Object other) {

@@ -11,6 +11,7 @@ import java.lang.classfile.instruction.MonitorInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
+import java.util.stream.Stream;
 
 /**
  * Replaces monitors with the simulator's locks.
@@ -21,6 +22,13 @@ public record MonitorCalls(MethodPlan plan, boolean locks) implements MethodHook
     private static final ClassDesc MONITORS = ClassDesc.of("dev.assay.simulator.fuel.Monitors");
     private static final MethodTypeDesc OF_OBJECT =
             MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object);
+
+    /** Without threads, a request can still wait inside the callback of a synchronized collection, or while it locks one. */
+    public static boolean areKept(MethodPlan plan) {
+        return plan.ownership().isStudent()
+                || Stream.of("java/util/Collections$Synchronized", "java/util/Hashtable", "java/util/Vector", "java/util/Stack")
+                        .anyMatch(plan.type().name()::startsWith);
+    }
 
     @Override
     public void write(CodeBuilder code, CodeElement element, Next next) {

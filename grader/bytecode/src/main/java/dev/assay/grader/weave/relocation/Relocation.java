@@ -28,9 +28,6 @@ public final class Relocation {
     /** Those of them that only JUnit labs use. */
     public static final String JOINING_JUNIT = JOINING + "junit/";
 
-    private static final Set<String> REPLACED_IN_JUNIT_LABS = Set.of("java/io/InputStreamReader", "java/io/OutputStreamWriter",
-            "java/security/SecureRandom", "java/util/concurrent/ConcurrentHashMap");
-
     private static final Set<String> PACKAGES = Set.of("java/util", "java/util/stream", "java/util/regex", "java/math",
             "jdk/internal/util/regex", "sun/awt/geom");
     /** Classes of packages that otherwise stay, and what they share with their neighbours. */
@@ -88,7 +85,7 @@ public final class Relocation {
 
     /** The name of the class that replaces this one only in JUnit labs, or null. */
     public static String inJUnitLabs(String name) {
-        return REPLACED_IN_JUNIT_LABS.contains(name) ? PREFIX + JOINING_JUNIT + name.substring(name.lastIndexOf('/') + 1) : null;
+        return name.equals("java/security/SecureRandom") ? PREFIX + JOINING_JUNIT + "SecureRandom" : null;
     }
 
     /** Classes that are copied one by one. */

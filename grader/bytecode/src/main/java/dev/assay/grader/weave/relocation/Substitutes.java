@@ -1,6 +1,7 @@
 package dev.assay.grader.weave.relocation;
 
 import dev.assay.grader.weave.classes.Hierarchy;
+import dev.assay.grader.weave.classes.Type;
 import java.lang.classfile.AnnotationValue;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
@@ -25,6 +26,9 @@ public final class Substitutes {
     private static final Set<String> INEXACT = Set.of(
             "sin", "cos", "tan", "asin", "acos", "atan", "atan2", "sinh", "cosh", "tanh", "exp", "expm1", "log",
             "log10", "log1p", "pow", "cbrt", "hypot");
+
+    /** Their substitutes never call the replaced method, so an override can call them through {@code super}. */
+    private static final Set<String> SELF_CONTAINED = Set.of("printStackTrace", "ints", "longs", "doubles");
 
     /** A static method, by the names that it was compiled with. */
     public record Substitute(String owner, String name, String descriptor) {}
@@ -145,7 +149,12 @@ public final class Substitutes {
     }
 
     /** In place of a call to a method of the JDK's own class by a class that overrides it; null for none. */
-    public static Substitute ofSuper(Hierarchy hierarchy, String owner, String name, String descriptor) {
+    public Substitute ofSuper(Hierarchy hierarchy, String owner, String name, String descriptor) {
+        if (SELF_CONTAINED.contains(name)) {
+            Type.Method inherited = hierarchy.inClass(owner, name + descriptor);
+            return inherited != null && Hierarchy.isJdk(inherited.owner())
+                    ? find(hierarchy, owner, name, descriptor, false, ReceiverKind.KNOWN) : null;
+        }
         return switch (name + descriptor) {
             case "hashCode()I" -> owner.equals("java/lang/Object")
                     ? new Substitute(IDENTITY, "identityHash", "(Ljava/lang/Object;)I") : null;

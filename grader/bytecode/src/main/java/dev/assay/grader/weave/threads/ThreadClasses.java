@@ -42,7 +42,7 @@ public final class ThreadClasses {
                     + "(TimeUnit|Callable|Concurrent(Navigable)?Map|\\w+Exception|atomic/\\w+FieldUpdater|Structured\\w+|Joiners|ThreadLocalRandom)(\\$.*)?");
 
     private static final Pattern SINGLE_THREADED = Pattern.compile(
-            Relocation.JOINING + "(junit/)?(Threads|Parking|Pools|Sequential|ConcurrentHashMap)(\\$.*)?");
+            Relocation.JOINING + "(junit/)?(Threads|Parking|Pools|Sequential|ConcurrentHashMap|MapTable)(\\$.*)?");
 
     private ThreadClasses() {}
 

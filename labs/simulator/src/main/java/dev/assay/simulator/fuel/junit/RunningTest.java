@@ -4,6 +4,7 @@ import dev.assay.simulator.fuel.Appends;
 import dev.assay.simulator.fuel.DefaultLocale;
 import dev.assay.simulator.fuel.Exhausted;
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.KeyOrder;
 import dev.assay.simulator.fuel.LocaleCosts;
 import java.util.Optional;
 import java.util.Set;
@@ -44,6 +45,7 @@ public final class RunningTest {
         loader = classes;
         submitted = submittedClasses;
         obstacle = null;
+        KeyOrder.addLast(true);
         VirtualClock.restart();
         CoverageProbes.restart();
         TestLoggers.restart();
@@ -56,6 +58,7 @@ public final class RunningTest {
     /** Drops the reference to the test's classes. */
     public static void end() {
         loader = null;
+        KeyOrder.addLast(false);
         TestLoggers.restart();
         Appends.restart();
         DefaultLocale.restart();

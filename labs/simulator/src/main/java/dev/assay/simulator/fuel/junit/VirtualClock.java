@@ -83,8 +83,9 @@ public final class VirtualClock {
     }
 
     public static void sleep(long millis, int nanos) {
-        if (millis < 0 || nanos < 0) {
-            throw new IllegalArgumentException("timeout value is negative");
+        if (millis < 0 || nanos < 0 || nanos > 999_999) {
+            throw new IllegalArgumentException(
+                    millis < 0 ? "timeout value is negative" : "nanosecond timeout value out of range");
         }
         skip(nanos);
         sleep(TimeUnit.MILLISECONDS, millis);

@@ -1,7 +1,8 @@
 package dev.assay.simulator.fuel.library;
 
-import java.util.HashMap;
+import java.util.AbstractMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -20,21 +21,16 @@ import java.util.function.ToLongFunction;
  * The operations of a {@code ConcurrentHashMap} that threads could share. There are none to share them with, however many
  * entries there are, so the first parameter of each means nothing.
  */
-abstract class BulkOperations<K, V> extends HashMap<K, V> {
-    private static final long serialVersionUID = 1;
-
-    BulkOperations() {}
-
-    BulkOperations(int capacity) {
-        super(capacity);
-    }
-
-    BulkOperations(int capacity, float load) {
-        super(capacity, load);
+abstract class BulkOperations<K, V> extends AbstractMap<K, V> {
+    /** The JDK rejects a missing function even if the map is empty. */
+    private static void require(Object transformer, Object next) {
+        Objects.requireNonNull(transformer);
+        Objects.requireNonNull(next);
     }
 
     private static <T, U> void each(Iterable<T> all, Function<? super T, ? extends U> transformer,
             Consumer<? super U> action) {
+        require(transformer, action);
         for (T one : all) {
             U made = transformer.apply(one);
             if (made != null) {
@@ -44,6 +40,7 @@ abstract class BulkOperations<K, V> extends HashMap<K, V> {
     }
 
     private static <T, U> U found(Iterable<T> all, Function<? super T, ? extends U> search) {
+        Objects.requireNonNull(search);
         for (T one : all) {
             U result = search.apply(one);
             if (result != null) {
@@ -55,6 +52,7 @@ abstract class BulkOperations<K, V> extends HashMap<K, V> {
 
     private static <T, U> U folded(Iterable<T> all, Function<? super T, ? extends U> transformer,
             BiFunction<? super U, ? super U, ? extends U> reducer) {
+        require(transformer, reducer);
         U result = null;
         for (T one : all) {
             U made = transformer.apply(one);
@@ -67,6 +65,7 @@ abstract class BulkOperations<K, V> extends HashMap<K, V> {
 
     private static <T> double foldedToDouble(Iterable<T> all, ToDoubleFunction<? super T> transformer, double basis,
             DoubleBinaryOperator reducer) {
+        require(transformer, reducer);
         double result = basis;
         for (T each : all) {
             result = reducer.applyAsDouble(result, transformer.applyAsDouble(each));
@@ -76,6 +75,7 @@ abstract class BulkOperations<K, V> extends HashMap<K, V> {
 
     private static <T> long foldedToLong(Iterable<T> all, ToLongFunction<? super T> transformer, long basis,
             LongBinaryOperator reducer) {
+        require(transformer, reducer);
         long result = basis;
         for (T each : all) {
             result = reducer.applyAsLong(result, transformer.applyAsLong(each));
@@ -85,6 +85,7 @@ abstract class BulkOperations<K, V> extends HashMap<K, V> {
 
     private static <T> int foldedToInt(Iterable<T> all, ToIntFunction<? super T> transformer, int basis,
             IntBinaryOperator reducer) {
+        require(transformer, reducer);
         int result = basis;
         for (T each : all) {
             result = reducer.applyAsInt(result, transformer.applyAsInt(each));
@@ -100,30 +101,36 @@ abstract class BulkOperations<K, V> extends HashMap<K, V> {
 
     public <U> void forEach(long threshold, BiFunction<? super K, ? super V, ? extends U> transformer,
             Consumer<? super U> action) {
+        Objects.requireNonNull(transformer);
         each(entrySet(), entry -> transformer.apply(entry.getKey(), entry.getValue()), action);
     }
 
     public <U> U search(long threshold, BiFunction<? super K, ? super V, ? extends U> search) {
+        Objects.requireNonNull(search);
         return found(entrySet(), entry -> search.apply(entry.getKey(), entry.getValue()));
     }
 
     public <U> U reduce(long threshold, BiFunction<? super K, ? super V, ? extends U> transformer,
             BiFunction<? super U, ? super U, ? extends U> reducer) {
+        Objects.requireNonNull(transformer);
         return folded(entrySet(), entry -> transformer.apply(entry.getKey(), entry.getValue()), reducer);
     }
 
     public double reduceToDouble(long threshold, ToDoubleBiFunction<? super K, ? super V> transformer, double basis,
             DoubleBinaryOperator reducer) {
+        Objects.requireNonNull(transformer);
         return foldedToDouble(entrySet(), entry -> transformer.applyAsDouble(entry.getKey(), entry.getValue()), basis, reducer);
     }
 
     public long reduceToLong(long threshold, ToLongBiFunction<? super K, ? super V> transformer, long basis,
             LongBinaryOperator reducer) {
+        Objects.requireNonNull(transformer);
         return foldedToLong(entrySet(), entry -> transformer.applyAsLong(entry.getKey(), entry.getValue()), basis, reducer);
     }
 
     public int reduceToInt(long threshold, ToIntBiFunction<? super K, ? super V> transformer, int basis,
             IntBinaryOperator reducer) {
+        Objects.requireNonNull(transformer);
         return foldedToInt(entrySet(), entry -> transformer.applyAsInt(entry.getKey(), entry.getValue()), basis, reducer);
     }
 

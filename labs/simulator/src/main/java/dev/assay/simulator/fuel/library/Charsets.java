@@ -3,9 +3,7 @@ package dev.assay.simulator.fuel.library;
 import dev.assay.simulator.fuel.StringCosts;
 import java.io.UnsupportedEncodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.IllegalCharsetNameException;
 import java.nio.charset.StandardCharsets;
-import java.nio.charset.UnsupportedCharsetException;
 import java.util.List;
 import java.util.Objects;
 
@@ -23,18 +21,12 @@ public final class Charsets {
     }
 
     public static Charset forName(String name) {
-        if (name.isEmpty()) {
-            throw new IllegalCharsetNameException(name);
-        }
         Charset charset = forName(name, null);
-        if (charset == null) {
-            throw new UnsupportedCharsetException(name);
-        }
-        return charset;
+        return charset == null ? Charset.forName(name) : charset; // the JDK chooses the exception
     }
 
     public static Charset encoding(String name) throws UnsupportedEncodingException {
-        Charset charset = forName(name, null);
+        Charset charset = forName(Objects.requireNonNull(name), null);
         if (charset == null) {
             throw new UnsupportedEncodingException(name);
         }
@@ -42,7 +34,9 @@ public final class Charsets {
     }
 
     public static Charset forName(String name, Charset fallback) {
-        Objects.requireNonNull(name);
+        if (name == null) {
+            throw new IllegalArgumentException("Null charset name");
+        }
         for (Charset charset : KNOWN) {
             if (charset.name().equalsIgnoreCase(name) || charset.aliases().contains(name)) {
                 return charset;

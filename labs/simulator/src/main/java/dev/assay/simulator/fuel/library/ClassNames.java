@@ -11,6 +11,14 @@ public final class ClassNames {
         return Names.of(type);
     }
 
+    public static String getPackageName(Class<?> type) {
+        if (type.isArray()) {
+            return getPackageName(type.getComponentType());
+        }
+        String name = Names.of(type);
+        return type.isPrimitive() ? "java.lang" : name.substring(0, Math.max(0, name.lastIndexOf('.')));
+    }
+
     public static String getTypeName(Class<?> type) {
         return Names.typeName(type);
     }

@@ -1,8 +1,9 @@
 package dev.assay.simulator.fuel.library;
 
+import java.io.Serializable;
 import java.util.AbstractCollection;
+import java.util.AbstractMap;
 import java.util.AbstractSet;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Enumeration;
@@ -10,142 +11,191 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.Spliterator;
+import java.util.Spliterators;
 import java.util.concurrent.ConcurrentMap;
-import java.util.function.Consumer;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
- * {@code java.util.concurrent.ConcurrentHashMap} for a single thread. The original's cost depends on the number of
- * processors. As there, null is refused and an iterator walks over what the map held when it was asked for.
+ * {@code java.util.concurrent.ConcurrentHashMap} for labs without threads. It iterates in the order of a {@code HashMap},
+ * on which released traces depend.
  */
-public class ConcurrentHashMap<K, V> extends BulkOperations<K, V> implements ConcurrentMap<K, V> {
+public class ConcurrentHashMap<K, V> extends BulkOperations<K, V> implements ConcurrentMap<K, V>, Serializable {
     private static final long serialVersionUID = 1;
+    private static final int CHARACTERISTICS = Spliterator.CONCURRENT | Spliterator.NONNULL;
 
-    public ConcurrentHashMap() {}
+    private final transient MapTable<K, V> table;
+    private transient KeySetView<K, V> keyView;
+    private transient Values valueView;
+
+    public ConcurrentHashMap() {
+        this(16);
+    }
 
     public ConcurrentHashMap(int capacity) {
-        super(capacity);
+        this(capacity, 0.75f);
     }
 
     public ConcurrentHashMap(int capacity, float load) {
-        super(capacity, load);
+        table = new MapTable<>(capacity, load);
     }
 
     public ConcurrentHashMap(int capacity, float load, int concurrency) {
-        super(capacity, load);
+        this(concurrency > 0 ? capacity : -1, load);
     }
 
     @SuppressWarnings("this-escape")
     public ConcurrentHashMap(Map<? extends K, ? extends V> other) {
+        this();
         putAll(other);
     }
 
-    /** A set with the same manners. */
     public static <T> KeySetView<T, Boolean> newKeySet() {
         return new KeySetView<>(new ConcurrentHashMap<>(), Boolean.TRUE);
     }
 
-    /** The same with a capacity, which means nothing here. */
     public static <T> KeySetView<T, Boolean> newKeySet(int capacity) {
-        return newKeySet();
+        return new KeySetView<>(new ConcurrentHashMap<>(capacity < 0 ? capacity : 16), Boolean.TRUE);
     }
 
-    /** The keys, to which keys can be added if there is a value for them. */
+    @Override
+    public int size() {
+        return table.size();
+    }
+
+    public long mappingCount() {
+        return table.size();
+    }
+
+    @Override
+    public V get(Object key) {
+        return table.get(key);
+    }
+
+    @Override
+    public V getOrDefault(Object key, V other) {
+        V value = get(key);
+        return value == null ? other : value;
+    }
+
+    @Override
+    public boolean containsKey(Object key) {
+        return get(key) != null;
+    }
+
+    @Override
+    public boolean containsValue(Object value) {
+        return super.containsValue(Objects.requireNonNull(value));
+    }
+
+    public boolean contains(Object value) {
+        return containsValue(value);
+    }
+
+    @Override
+    public V put(K key, V value) {
+        return table.put(key, value, true);
+    }
+
+    @Override
+    public V putIfAbsent(K key, V value) {
+        return table.put(key, value, false);
+    }
+
+    @Override
+    public void putAll(Map<? extends K, ? extends V> other) {
+        other.entrySet().forEach(entry -> table.put(entry.getKey(), entry.getValue(), true));
+    }
+
+    @Override
+    public V remove(Object key) {
+        return table.remove(key);
+    }
+
+    @Override
+    public boolean remove(Object key, Object value) {
+        return Objects.equals(value, table.settled(key)) && table.remove(key) != null;
+    }
+
+    @Override
+    public void clear() {
+        table.clear();
+    }
+
+    @Override
+    public V replace(K key, V value) {
+        Objects.requireNonNull(value);
+        return table.settled(key) == null ? null : table.put(key, value, true);
+    }
+
+    @Override
+    public boolean replace(K key, V old, V value) {
+        Objects.requireNonNull(value);
+        return Objects.equals(table.settled(key), Objects.requireNonNull(old)) && table.put(key, value, true) != null;
+    }
+
+    @Override
+    public void replaceAll(BiFunction<? super K, ? super V, ? extends V> function) {
+        ConcurrentMap.super.replaceAll(function);
+    }
+
+    @Override
+    public V compute(K key, BiFunction<? super K, ? super V, ? extends V> function) {
+        table.getAndGrow(key);
+        return table.compute(key, function);
+    }
+
+    @Override
+    public V computeIfAbsent(K key, Function<? super K, ? extends V> function) {
+        Objects.requireNonNull(function);
+        V value = table.getAndGrow(key);
+        return value != null ? value : table.compute(key, (_, old) -> old != null ? old : function.apply(key));
+    }
+
+    @Override
+    public V computeIfPresent(K key, BiFunction<? super K, ? super V, ? extends V> function) {
+        Objects.requireNonNull(function);
+        return table.settled(key) == null ? null : table.compute(key, function);
+    }
+
+    @Override
+    public V merge(K key, V value, BiFunction<? super V, ? super V, ? extends V> function) {
+        Objects.requireNonNull(value);
+        Objects.requireNonNull(function);
+        table.getAndGrow(key);
+        return table.compute(key, (_, old) -> old == null ? value : function.apply(old, value));
+    }
+
+    public Enumeration<K> keys() {
+        return Collections.enumeration(keySet());
+    }
+
+    public Enumeration<V> elements() {
+        return Collections.enumeration(values());
+    }
+
+    @Override
+    public KeySetView<K, V> keySet() {
+        return keyView != null ? keyView : (keyView = new KeySetView<>(this, null));
+    }
+
     public KeySetView<K, V> keySet(V value) {
         return new KeySetView<>(this, Objects.requireNonNull(value));
     }
 
     @Override
-    public V get(Object key) {
-        return super.get(Objects.requireNonNull(key));
-    }
-
-    @Override
-    public boolean containsKey(Object key) {
-        return super.containsKey(Objects.requireNonNull(key));
-    }
-
-    public boolean contains(Object value) {
-        return containsValue(Objects.requireNonNull(value));
-    }
-
-    @Override
-    public V getOrDefault(Object key, V other) {
-        return super.getOrDefault(Objects.requireNonNull(key), other);
-    }
-
-    @Override
-    public V put(K key, V value) {
-        return super.put(Objects.requireNonNull(key), Objects.requireNonNull(value));
-    }
-
-    @Override
-    public V putIfAbsent(K key, V value) {
-        return super.putIfAbsent(Objects.requireNonNull(key), Objects.requireNonNull(value));
-    }
-
-    @Override
-    public void putAll(Map<? extends K, ? extends V> other) {
-        for (Map.Entry<? extends K, ? extends V> entry : other.entrySet()) {
-            put(entry.getKey(), entry.getValue());
-        }
-    }
-
-    @Override
-    public V remove(Object key) {
-        return super.remove(Objects.requireNonNull(key));
-    }
-
-    @Override
-    public V computeIfAbsent(K key, Function<? super K, ? extends V> make) {
-        return super.computeIfAbsent(Objects.requireNonNull(key), make);
-    }
-
-    public Enumeration<K> keys() {
-        return Collections.enumeration(new ArrayList<>(plainKeys()));
-    }
-
-    public Enumeration<V> elements() {
-        return Collections.enumeration(new ArrayList<>(super.values()));
-    }
-
-    /** How many keys there are. */
-    public long mappingCount() {
-        return size();
+    public Collection<V> values() {
+        return valueView != null ? valueView : (valueView = new Values());
     }
 
     @Override
     public Set<Map.Entry<K, V>> entrySet() {
-        Set<Map.Entry<K, V>> own = super.entrySet();
-        return new AbstractSet<>() {
-            @Override
-            public int size() {
-                return own.size();
-            }
-
-            @Override
-            public boolean contains(Object entry) {
-                return own.contains(entry);
-            }
-
-            @Override
-            public boolean remove(Object entry) {
-                return own.remove(entry);
-            }
-
-            @Override
-            public Iterator<Map.Entry<K, V>> iterator() {
-                return new Snapshot<>(own, own::remove);
-            }
-        };
+        return new Entries();
     }
 
-    @Override
-    public KeySetView<K, V> keySet() {
-        return new KeySetView<>(this, null);
-    }
-
-    /** The keys of a map, as a set. */
+    /** The keys of a map, to which keys can be added if there is a value for them. */
     public static final class KeySetView<K, V> extends AbstractSet<K> {
         private final ConcurrentHashMap<K, V> map;
         private final V value;
@@ -155,12 +205,22 @@ public class ConcurrentHashMap<K, V> extends BulkOperations<K, V> implements Con
             this.value = value;
         }
 
-        @Override
-        public boolean add(K key) {
+        private void requireValue() {
             if (value == null) {
                 throw new UnsupportedOperationException();
             }
+        }
+
+        @Override
+        public boolean add(K key) {
+            requireValue();
             return map.putIfAbsent(key, value) == null;
+        }
+
+        @Override
+        public boolean addAll(Collection<? extends K> keys) {
+            requireValue();
+            return super.addAll(keys);
         }
 
         @Override
@@ -185,54 +245,98 @@ public class ConcurrentHashMap<K, V> extends BulkOperations<K, V> implements Con
 
         @Override
         public Iterator<K> iterator() {
-            return new Snapshot<>(map.plainKeys(), map::remove);
+            return map.table.iterator((key, _) -> key);
+        }
+
+        @Override
+        public Spliterator<K> spliterator() {
+            return Spliterators.spliterator(this, CHARACTERISTICS | Spliterator.DISTINCT);
         }
     }
 
-    private Set<K> plainKeys() {
-        return super.keySet();
+    private final class Values extends AbstractCollection<V> {
+        @Override
+        public int size() {
+            return table.size();
+        }
+
+        @Override
+        public boolean contains(Object value) {
+            return containsValue(value);
+        }
+
+        @Override
+        public boolean removeIf(Predicate<? super V> filter) {
+            Objects.requireNonNull(filter);
+            return entrySet().removeIf(entry -> filter.test(entry.getValue()));
+        }
+
+        @Override
+        public Iterator<V> iterator() {
+            return table.iterator((_, value) -> value);
+        }
+
+        @Override
+        public Spliterator<V> spliterator() {
+            return Spliterators.spliterator(this, CHARACTERISTICS);
+        }
     }
 
-    @Override
-    public Collection<V> values() {
-        Collection<V> own = super.values();
-        return new AbstractCollection<>() {
-            @Override
-            public int size() {
-                return own.size();
+    private final class Entries extends AbstractSet<Map.Entry<K, V>> {
+        @Override
+        public int size() {
+            return table.size();
+        }
+
+        @Override
+        public boolean add(Map.Entry<K, V> entry) {
+            return table.put(entry.getKey(), entry.getValue(), true) == null;
+        }
+
+        @Override
+        public boolean contains(Object other) {
+            return other instanceof Map.Entry<?, ?> entry && entry.getKey() != null && entry.getValue() != null
+                    && Objects.equals(entry.getValue(), get(entry.getKey()));
+        }
+
+        @Override
+        public boolean remove(Object other) {
+            return other instanceof Map.Entry<?, ?> entry && entry.getKey() != null
+                    && ConcurrentHashMap.this.remove(entry.getKey(), entry.getValue());
+        }
+
+        @Override
+        public boolean removeIf(Predicate<? super Map.Entry<K, V>> filter) {
+            Objects.requireNonNull(filter);
+            boolean hasRemoved = false;
+            for (Map.Entry<K, V> entry : this) {
+                hasRemoved |= filter.test(entry) && remove(entry); // an entry that has changed since stays
             }
+            return hasRemoved;
+        }
 
-            @Override
-            public Iterator<V> iterator() {
-                return new Snapshot<>(own, own::remove);
-            }
-        };
+        @Override
+        public Iterator<Map.Entry<K, V>> iterator() {
+            return table.iterator((key, value) -> new WritingEntry(key, value));
+        }
+
+        @Override
+        public Spliterator<Map.Entry<K, V>> spliterator() {
+            return Spliterators.spliterator(this, CHARACTERISTICS | Spliterator.DISTINCT);
+        }
     }
 
-    private static final class Snapshot<E> implements Iterator<E> {
-        private final Consumer<Object> remover;
-        private final Iterator<E> then;
-        private E last;
+    private final class WritingEntry extends AbstractMap.SimpleEntry<K, V> {
+        private static final long serialVersionUID = 1;
 
-        Snapshot(Collection<E> source, Consumer<Object> remover) {
-            this.remover = remover;
-            then = new ArrayList<>(source).iterator();
+        WritingEntry(K key, V value) {
+            super(key, value);
         }
 
         @Override
-        public boolean hasNext() {
-            return then.hasNext();
-        }
-
-        @Override
-        public E next() {
-            last = then.next();
-            return last;
-        }
-
-        @Override
-        public void remove() {
-            remover.accept(last);
+        public V setValue(V value) {
+            put(getKey(), value);
+            return super.setValue(value);
         }
     }
 }

@@ -1,46 +1,58 @@
 package dev.assay.simulator.fuel.library;
 
+import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.JdkCodecs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
-import java.io.StringReader;
 import java.io.UnsupportedEncodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 
-/** {@code java.io.InputStreamReader} for streams that end: it decodes all bytes when the first character is asked for. */
+/** Charges for the work of a real {@code java.io.InputStreamReader}. */
 public class InputStreamReader extends Reader {
-    private final InputStream in;
-    private final Charset charset;
-    private StringReader text;
+    private static final int CALL_STEPS = 20;
+
+    private final JdkCodecs.Decoder original;
 
     public InputStreamReader(InputStream in) {
         this(in, StandardCharsets.UTF_8);
     }
 
-    public InputStreamReader(InputStream in, Charset charset) {
-        this.in = in;
-        this.charset = charset;
-    }
-
     public InputStreamReader(InputStream in, String charset) throws UnsupportedEncodingException {
-        this(in, Charsets.encoding(charset));
+        this(Objects.requireNonNull(in), Charsets.encoding(charset));
     }
 
-    private StringReader text() throws IOException {
-        if (text == null) {
-            text = new StringReader(new String(in.readAllBytes(), charset));
-        }
-        return text;
+    public InputStreamReader(InputStream in, Charset charset) {
+        super(in);
+        original = new JdkCodecs.Decoder(in, charset);
+    }
+
+    public String getEncoding() {
+        return original.getEncoding();
+    }
+
+    @Override
+    public int read() throws IOException {
+        Fuel.charge(CALL_STEPS);
+        return original.read();
     }
 
     @Override
     public int read(char[] into, int offset, int length) throws IOException {
-        return text().read(into, offset, length);
+        int count = original.read(into, offset, length);
+        Fuel.charge(CALL_STEPS + count);
+        return count;
+    }
+
+    @Override
+    public boolean ready() throws IOException {
+        return original.ready();
     }
 
     @Override
     public void close() throws IOException {
-        in.close();
+        original.close();
     }
 }

@@ -11,15 +11,17 @@ import java.util.Set;
 /** Digests that every Java has; each byte is paid for, and so is each block that is closed. */
 @InPlaceOf("java/security/MessageDigest")
 public final class MessageDigests {
-    private static final Set<String> KNOWN = Set.of("MD5", "SHA-1", "SHA-224", "SHA-256", "SHA-384", "SHA-512");
+    /** For any other name, the JDK would load all security providers. */
+    private static final Set<String> KNOWN = Set.of("MD5", "SHA", "SHA1", "SHA-1", "SHA224", "SHA-224", "SHA256", "SHA-256",
+            "SHA384", "SHA-384", "SHA512", "SHA-512", "SHA512/224", "SHA-512/224", "SHA512/256", "SHA-512/256",
+            "SHA3-224", "SHA3-256", "SHA3-384", "SHA3-512");
     private static final int STEPS_TO_CLOSE = 600;
     private static final int BYTES_OF_STATE = 500;
 
     private MessageDigests() {}
 
     public static MessageDigest getInstance(String algorithm) throws NoSuchAlgorithmException {
-        String name = algorithm.toUpperCase(Locale.ROOT);
-        if (!KNOWN.contains(name) && !name.equals("SHA")) {
+        if (!KNOWN.contains(algorithm.toUpperCase(Locale.ROOT))) {
             throw new NoSuchAlgorithmException(algorithm + " MessageDigest not available");
         }
         Fuel.charge(STEPS_TO_CLOSE, BYTES_OF_STATE);

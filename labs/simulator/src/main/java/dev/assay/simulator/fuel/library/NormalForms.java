@@ -10,10 +10,16 @@ public final class NormalForms {
 
     private NormalForms() {}
 
+    /** Copies the text first, because a student's own kind of text could change after it has been charged for. */
     public static String normalize(CharSequence text, Normalizer.Form form) {
-        for (int at = 0; at < text.length(); at += MARKS_MOVED_AT_ONCE) {
-            Bulk.of(text.length());
+        String copy = text.toString();
+        for (int at = 0; at < copy.length(); at += MARKS_MOVED_AT_ONCE) {
+            Bulk.of(copy.length());
         }
-        return Normalizer.normalize(text, form);
+        return Normalizer.normalize(copy, form);
+    }
+
+    public static boolean isNormalized(CharSequence text, Normalizer.Form form) {
+        return normalize(text, form).contentEquals(text);
     }
 }

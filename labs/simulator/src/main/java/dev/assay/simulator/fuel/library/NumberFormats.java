@@ -34,7 +34,7 @@ public final class NumberFormats {
                 Fuel.allocate(BYTES_A_DIGIT * (number.precision() + Math.abs((long) number.scale())));
                 yield format.format(JdkNumbers.decimal(number.toString()));
             }
-            default -> format.format(value);
+            case null, default -> format.format(value);
         };
     }
 }

@@ -1,50 +1,75 @@
 package dev.assay.simulator.fuel.library;
 
+import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.JdkCodecs;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UnsupportedEncodingException;
 import java.io.Writer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 
-/** {@code java.io.OutputStreamWriter} without the JDK's encoders, which nobody counts. */
+/** Charges for the work of a real {@code java.io.OutputStreamWriter}, which keeps its output until it is flushed. */
 public class OutputStreamWriter extends Writer {
-    private final OutputStream out;
-    private final Charset charset;
-    /** The first half of a character that takes two. */
-    private String half = "";
+    private static final int CALL_STEPS = 20;
+
+    private final JdkCodecs.Encoder original;
 
     public OutputStreamWriter(OutputStream out) {
         this(out, StandardCharsets.UTF_8);
     }
 
-    public OutputStreamWriter(OutputStream out, Charset charset) {
-        this.out = out;
-        this.charset = charset;
+    public OutputStreamWriter(OutputStream out, String charset) throws UnsupportedEncodingException {
+        this(Objects.requireNonNull(out), Charsets.encoding(charset));
     }
 
-    public OutputStreamWriter(OutputStream out, String charset) throws UnsupportedEncodingException {
-        this(out, Charsets.encoding(charset));
+    public OutputStreamWriter(OutputStream out, Charset charset) {
+        super(out);
+        original = new JdkCodecs.Encoder(out, charset);
+    }
+
+    public String getEncoding() {
+        return original.getEncoding();
+    }
+
+    @Override
+    public void write(int character) throws IOException {
+        encode(new char[] {(char) character}, 0, 1);
     }
 
     @Override
     public void write(char[] characters, int offset, int length) throws IOException {
-        String text = half + new String(characters, offset, length);
-        int whole = !text.isEmpty() && Character.isHighSurrogate(text.charAt(text.length() - 1))
-                ? text.length() - 1 : text.length();
-        half = text.substring(whole);
-        out.write(text.substring(0, whole).getBytes(charset));
+        encode(characters, offset, length);
+    }
+
+    @Override
+    public void write(String text, int offset, int length) throws IOException {
+        if (length < 0) {
+            throw new IndexOutOfBoundsException();
+        }
+        encode(text.substring(offset, offset + length).toCharArray(), 0, length);
+    }
+
+    private void encode(char[] characters, int offset, int length) throws IOException {
+        Fuel.charge(CALL_STEPS + Math.clamp(length, 0, characters == null ? 0 : characters.length));
+        synchronized (lock) {
+            original.write(characters, offset, length);
+        }
     }
 
     @Override
     public void flush() throws IOException {
-        out.flush();
+        Fuel.charge(5 * CALL_STEPS);
+        synchronized (lock) {
+            original.flush();
+        }
     }
 
     @Override
     public void close() throws IOException {
-        out.write(half.getBytes(charset));
-        half = "";
-        out.close();
+        synchronized (lock) {
+            original.close();
+        }
     }
 }

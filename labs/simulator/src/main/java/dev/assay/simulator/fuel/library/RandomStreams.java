@@ -53,7 +53,7 @@ public final class RandomStreams {
     }
 
     public static DoubleStream doubles(Random random, double origin, double bound) {
-        requireRange(origin < bound);
+        requireRange(origin < bound && Double.isFinite(origin) && Double.isFinite(bound));
         return DoubleStream.generate(() -> random.nextDouble(origin, bound));
     }
 

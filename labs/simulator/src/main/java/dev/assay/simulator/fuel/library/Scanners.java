@@ -1,6 +1,5 @@
 package dev.assay.simulator.fuel.library;
 
-import java.util.InputMismatchException;
 import java.util.Locale;
 import java.util.Scanner;
 import java.util.regex.Pattern;
@@ -40,14 +39,9 @@ public final class Scanners {
     }
 
     public static double nextDouble(Scanner scanner) {
-        if (!hasDecimalPoint(scanner)) {
-            return scanner.nextDouble();
-        }
-        try {
-            return Double.parseDouble(scanner.next(PLAIN));
-        } catch (InputMismatchException notPlain) {
-            return scanner.nextDouble();
-        }
+        return hasDecimalPoint(scanner) && scanner.hasNext(PLAIN)
+                ? Double.parseDouble(scanner.next(PLAIN))
+                : scanner.nextDouble();
     }
 
     private static boolean hasDecimalPoint(Scanner scanner) {

@@ -8,10 +8,12 @@ import java.util.Comparator;
 import java.util.Formatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Spliterator;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /** Methods of texts that lead into the library, or make more than goes in. */
 @InPlaceOf({"java/lang/String", "java/lang/CharSequence", "java/lang/StringBuilder", "java/lang/StringBuffer"})
@@ -24,6 +26,11 @@ public final class Texts {
     }
 
     public static IntStream chars(CharSequence text) {
+        if (text instanceof StringBuilder || text instanceof StringBuffer) {
+            // A builder may still change until the stream's terminal operation.
+            return StreamSupport.intStream(() -> IntStream.range(0, text.length()).spliterator(),
+                    Spliterator.ORDERED | Spliterator.SIZED | Spliterator.SUBSIZED, false).map(text::charAt);
+        }
         return isPlain(text) ? IntStream.range(0, text.length()).map(text::charAt) : text.chars();
     }
 

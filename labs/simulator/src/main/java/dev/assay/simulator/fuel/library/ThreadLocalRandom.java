@@ -7,8 +7,19 @@ import java.util.Random;
 public final class ThreadLocalRandom extends Random {
     private static final long serialVersionUID = 1;
 
+    private final boolean isSeeded;
+
     private ThreadLocalRandom() {
         super(Chance.next());
+        isSeeded = true;
+    }
+
+    @Override
+    public synchronized void setSeed(long seed) {
+        if (isSeeded) {
+            throw new UnsupportedOperationException();
+        }
+        super.setSeed(seed);
     }
 
     public static ThreadLocalRandom current() {

@@ -21,7 +21,7 @@ public final class Waits {
         if (nanos < 0 || nanos >= NANOS_PER_MILLI) {
             throw new IllegalArgumentException("nanosecond timeout value out of range");
         }
-        Monitors.await(object, nanos > 0 ? millis + 1 : millis);
+        Monitors.await(object, nanos > 0 && millis >= 0 && millis < Long.MAX_VALUE ? millis + 1 : millis);
     }
 
     public static void notify(Object object) {

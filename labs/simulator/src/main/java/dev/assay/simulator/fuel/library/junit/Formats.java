@@ -6,15 +6,13 @@ import dev.assay.simulator.fuel.library.InPlaceOf;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
-import java.text.Format;
 import java.text.MessageFormat;
-import java.text.Normalizer;
 import java.text.NumberFormat;
 import java.time.temporal.TemporalAccessor;
 import java.util.Date;
 
 /** The methods of {@code java.text} whose work depends on their arguments, or that take classes with metered copies. */
-@InPlaceOf({"java/text/Format", "java/text/NumberFormat", "java/text/MessageFormat", "java/text/Normalizer"})
+@InPlaceOf({"java/text/NumberFormat", "java/text/MessageFormat"})
 public final class Formats {
     private static final int STEPS = 5_000;
 
@@ -26,11 +24,6 @@ public final class Formats {
 
     public static void setRoundingMode(NumberFormat format, RoundingMode mode) {
         JdkNumbers.setRoundingMode(format, mode.name());
-    }
-
-    public static String format(Format format, Object value) {
-        // The substitute of all labs cannot take null, which the JDK rejects like any other unsuitable object.
-        return format.format(value == null ? new Object() : value);
     }
 
     /** Charges each placeholder for the pattern, which a choice parses again, and for the longest argument. */
@@ -54,14 +47,5 @@ public final class Formats {
             }
         }
         return MessageFormat.format(pattern, plain);
-    }
-
-    /** Copies the text first, because a student's own kind of text could change after it has been charged for. */
-    public static String normalize(CharSequence text, Normalizer.Form form) {
-        return Normalizer.normalize(text.toString(), form);
-    }
-
-    public static boolean isNormalized(CharSequence text, Normalizer.Form form) {
-        return normalize(text, form).contentEquals(text);
     }
 }

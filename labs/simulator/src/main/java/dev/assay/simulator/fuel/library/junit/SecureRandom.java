@@ -1,6 +1,8 @@
 package dev.assay.simulator.fuel.library.junit;
 
 import dev.assay.simulator.fuel.Chance;
+import dev.assay.simulator.fuel.JdkSha1Random;
+import java.nio.ByteBuffer;
 import java.security.NoSuchAlgorithmException;
 import java.util.Locale;
 import java.util.Objects;
@@ -12,6 +14,11 @@ public class SecureRandom extends Random {
     private static final long serialVersionUID = 1;
     private static final Set<String> ALGORITHMS =
             Set.of("DRBG", "SHA1PRNG", "NATIVEPRNG", "NATIVEPRNGBLOCKING", "NATIVEPRNGNONBLOCKING");
+
+    /** Null unless this is a SHA1PRNG that has drawn nothing without a seed. Its values then depend only on its seeds. */
+    private transient JdkSha1Random sha1;
+
+    private boolean isSeeded;
 
     public SecureRandom() {}
 
@@ -27,17 +34,48 @@ public class SecureRandom extends Random {
         if (!ALGORITHMS.contains(algorithm.toUpperCase(Locale.ROOT))) {
             throw new NoSuchAlgorithmException(algorithm.concat(" SecureRandom not available"));
         }
-        return new SecureRandom();
+        SecureRandom random = new SecureRandom();
+        random.sha1 = algorithm.equalsIgnoreCase("SHA1PRNG") ? new JdkSha1Random() : null;
+        return random;
     }
 
-    /** As in the JDK, a seed only adds to the randomness, so equal seeds do not give equal values. */
+    /** Except for a new SHA1PRNG, a seed only adds to the randomness, so equal seeds do not give equal values. */
     @Override
     public synchronized void setSeed(long seed) {
-        super.setSeed(seed ^ Chance.next());
+        if (sha1 == null) {
+            super.setSeed(seed ^ Chance.next());
+        } else if (seed != 0) {
+            setSeed(ByteBuffer.allocate(Long.BYTES).putLong(Long.reverseBytes(seed)).array());
+        }
     }
 
     public void setSeed(byte[] seed) {
-        setSeed(seed.length);
+        if (sha1 == null) {
+            setSeed(seed.length);
+        } else {
+            sha1.setSeed(seed);
+            isSeeded = true;
+        }
+    }
+
+    @Override
+    public void nextBytes(byte[] bytes) {
+        if (isSeeded) {
+            sha1.nextBytes(bytes);
+        } else {
+            super.nextBytes(bytes);
+        }
+    }
+
+    @Override
+    protected final int next(int bits) {
+        if (!isSeeded) {
+            sha1 = null;
+            return super.next(bits);
+        }
+        byte[] bytes = new byte[Math.ceilDiv(bits, Byte.SIZE)];
+        nextBytes(bytes);
+        return ByteBuffer.allocate(Integer.BYTES).put(bytes).getInt(0) >>> (Integer.SIZE - bits);
     }
 
     public byte[] generateSeed(int sizeBytes) {
@@ -45,7 +83,7 @@ public class SecureRandom extends Random {
             throw new IllegalArgumentException("numBytes cannot be negative");
         }
         byte[] seed = new byte[sizeBytes];
-        nextBytes(seed);
+        (sha1 == null ? this : new Random()).nextBytes(seed);
         return seed;
     }
 }

@@ -1,6 +1,5 @@
 /**
- * Metered substitutes that only JUnit labs use. They take precedence over those of the parent package, whose instruction
- * counts the budgets of labs with a contract depend on.
+ * Metered substitutes for the members that only JUnit labs allow.
  *
  * <p>Internal: not part of the supported API.
  */
