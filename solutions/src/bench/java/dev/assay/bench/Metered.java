@@ -1,5 +1,6 @@
 package dev.assay.bench;
 
+import dev.assay.grader.weave.JUnitMetering;
 import dev.assay.grader.weave.Library;
 import dev.assay.grader.weave.Metering;
 import dev.assay.grader.weave.classes.ClassPath;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -50,11 +52,15 @@ final class Metered {
      * Loads classes beside the workloads, all of them metered.
      *
      * @param more as compiled, by internal name
+     * @param junit those of them that are rewritten as in a JUnit lab
      */
-    static ClassLoader with(Map<String, byte[]> more) throws IOException {
+    static ClassLoader with(Map<String, byte[]> more, Map<String, byte[]> junit) throws IOException {
         Map<String, byte[]> all = new TreeMap<>(more);
         all.putAll(compiled());
-        return new Loader(new Metering(ClassPath.of(classPath())).weave(all));
+        all.keySet().removeAll(junit.keySet());
+        all.putAll(new Metering(ClassPath.of(classPath())).weave(all));
+        all.putAll(new JUnitMetering(ClassPath.of(List.of(runtime())), _ -> null, false, false).weaveSubmission(junit, Map.of(), Set.of()));
+        return new Loader(all);
     }
 
     /** The same as compiled, against the JDK's own library. */

@@ -4,21 +4,26 @@ import dev.assay.bench.Arguments.Known;
 import dev.assay.bench.Probe.Cost;
 import dev.assay.grader.admit.AdmittedMembers;
 import dev.assay.simulator.fuel.Fuel;
+import dev.assay.simulator.fuel.junit.RunningTest;
 import java.io.File;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.lang.constant.ClassDesc;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.lang.reflect.Executable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
@@ -55,43 +60,15 @@ public final class PriceTable {
             ".*\\.ConcurrentHashMap[.$].*",
             "Its replacement creates an iterator even if the map is empty.");
 
-    /** Operations that are known to be charged too little for some arguments. They fail above their own limit. */
-    private static final List<Undercharged> UNDERCHARGED = List.of(
-            new Undercharged(
-                    "java\\.io\\.\\w*(Flushable|Output)\\w*\\.(flush|write\\w*)\\(.*|Appendable\\.append.*",
-                    600, "Through a supertype, a call to a PrintStream pays less than printing does."),
-            new Undercharged(
-                    "String\\.to(Lower|Upper)Case.*|.*(Charset\\.forName|MessageDigest\\.getInstance|Stream(Reader|Writer)\\.new).*",
-                    250, "Changing the case of non-Latin text is slow, also in a name that is looked up."),
-            new Undercharged(
-                    "(Throwable|Object)\\.toString.*|(String\\w*|IO|.*PrintStream)\\.(valueOf|append|print\\w*)\\(Object\\)",
-                    250, "The text of an exception or a large number is built without metering."),
-            new Undercharged(
-                    ".*\\.(new\\(Throwable\\)|printStackTrace.*|get(Localized)?Message\\(\\))|.*Future\\.get.*",
-                    100, "These build the text of an exception too."),
-            new Undercharged(
-                    "String\\.(getBytes|new)\\(.*Charset\\)|Optional\\.hashCode.*|\\w+\\.describeConstable.*|\\w+SummaryStatistics\\.(new|toString).*"
-                            + "|.*ByteBuffer\\.toString.*",
-                    200, "A fixed overhead of at most microseconds exceeds the flat price."),
-            new Undercharged(
-                    "String\\w*\\.(append|valueOf)\\((int|long)\\)|Long\\.toString.*|(Byte|Short|Integer|Long)\\.(new|decode|parse\\w+|valueOf)\\(String.*",
-                    100, "The price is for numbers of ordinary length."),
-            new Undercharged(
-                    "String\\w*\\.(\\w+\\(char\\[].*|(toCharArray|replace|repeat|(lastI|i)ndexOf|contains"
-                            + "|contentEquals|compareTo|isBlank|indent|stripIndent)\\(.*)|Comparable\\.compareTo.*",
-                    100, "Bulk prices assume vector instructions, which C1 does not use here."),
-            new Undercharged(
-                    "the instruction drem|\\w*Math\\.IEEEremainder.*|.*(ZoneId\\.of|Duration\\.between|\\.adjustInto|\\.codePointOf|\\.getEnumConstants).*",
-                    70, "Subnormal operands, time zones and lookups by name take a slow path."));
-
     /** On a plain JVM, these would really wait. */
     private static final Pattern WAITS = Pattern.compile(
-            "Object\\.wait.*|.*\\.await.*|(?!.*TimeUnit\\.).*, TimeUnit\\)|.*\\(.*long, TimeUnit.*|Thread\\.interrupt\\(\\)");
+            ".*\\.sleep.*|System\\.gc.*|Object\\.wait.*|.*\\.await.*|(?!.*TimeUnit\\.).*, TimeUnit\\)|.*\\(.*long, TimeUnit.*|Thread\\.interrupt\\(\\)");
 
     private static final List<String> FLAGS = List.of(
             "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx1g", "-Xmn16m", "-Xss64m", "-XX:MaxJavaStackTraceDepth=32",
             // All code is compiled when it is first called: nothing has to be warmed up.
-            "-Xcomp", "-XX:ReservedCodeCacheSize=512m", "-XX:-OmitStackTraceInFastThrow", "--enable-native-access=ALL-UNNAMED");
+            "-Xcomp", "-XX:ReservedCodeCacheSize=512m", "-XX:-OmitStackTraceInFastThrow", "--enable-native-access=ALL-UNNAMED",
+            "-Djava.awt.headless=true");
 
     private static final List<String> ORDINARY = List.of(
             "RingLookup", "SkipList", "TokenBucket", "RaftHandler", "StringBuilding", "HashMapHeavy", "Sorting",
@@ -118,12 +95,6 @@ public final class PriceTable {
 
     private record Row(Operation operation, Cost cost) {}
 
-    /**
-     * @param names a regular expression for the operations' whole names
-     * @param maxTimes how many times the ordinary time their steps may take
-     */
-    private record Undercharged(String names, double maxTimes, String reason) {}
-
     /** Prints the table. Takes a regular expression that operations' names contain; all are measured without it. */
     public static void main(String[] words) throws Exception {
         String wanted = words.length == 0 ? "" : words[0];
@@ -141,25 +112,31 @@ public final class PriceTable {
 
     private PriceTable(Pattern wanted) throws Exception {
         List<Operation> operations = new ArrayList<>(Operation.instructions());
-        new AdmittedMembers().all().forEach(member -> operations.add(Operation.of(member)));
+        Set<Executable> members = new LinkedHashSet<>(new AdmittedMembers(false).all());
+        int firstOfJUnit = operations.size() + members.size();
+        members.addAll(new AdmittedMembers(true).all());
+        members.forEach(member -> operations.add(Operation.of(member)));
+        Map<String, byte[]> junit = new HashMap<>();
         Map<String, byte[]> classes = new HashMap<>();
         for (int i = 0; i < operations.size(); i++) {
             ClassDesc name = ClassDesc.of("dev.assay.bench.workload.Probe" + i);
-            classes.put("dev/assay/bench/workload/Probe" + i, operations.get(i).probe(name));
+            (i < firstOfJUnit ? classes : junit).put("dev/assay/bench/workload/Probe" + i, operations.get(i).probe(name));
         }
-        loader = Metered.with(classes);
+        classes.putAll(junit);
+        loader = Metered.with(classes, junit);
         ClassLoader plain = Metered.plainWith(classes);
         for (int i = 0; i < operations.size(); i++) {
             probes.add(new Probe(operations.get(i), loader.loadClass("dev.assay.bench.workload.Probe" + i)));
             unmetered.put(probes.getLast(), new Probe(operations.get(i), plain.loadClass("dev.assay.bench.workload.Probe" + i)));
         }
         Fuel.refill(Long.MAX_VALUE / 4, Long.MAX_VALUE / 4);
-        System.setOut(new PrintStream(OutputStream.nullOutputStream()));
-        System.setErr(System.out);
+        System.setIn(InputStream.nullInputStream());
+        restart();
         arguments = new Arguments(values(loader, "SlowValues"), values(plain, "SlowValues"), Arguments.SLOW_NUMBERS);
         ordinaryArguments = new Arguments(
                 values(loader, "OrdinaryValues"), values(plain, "OrdinaryValues"), Arguments.ORDINARY_NUMBERS);
         Thread.setDefaultUncaughtExceptionHandler((_, thrown) -> thrown.printStackTrace(out));
+        since = System.nanoTime();
         Thread.ofPlatform().daemon().start(this::watch);
         learn(arguments, probes);
         learn(ordinaryArguments, probes.stream().filter(probe -> !waits(probe)).toList());
@@ -196,7 +173,17 @@ public final class PriceTable {
         Runtime.getRuntime().halt(1);
     }
 
+    /** An operation may have closed the console, set the locale or added log handlers. */
+    private void restart() {
+        if (System.out == out || System.out.append(' ').checkError()) {
+            System.setOut(new PrintStream(OutputStream.nullOutputStream()));
+            System.setErr(System.out);
+        }
+        RunningTest.begin(loader, Set.of());
+    }
+
     private void begin(Probe probe, List<Known> drawn) {
+        restart();
         now = probe.operation().name() + " of " + drawn.stream().map(Known::name).toList();
         since = System.nanoTime();
     }
@@ -284,12 +271,14 @@ public final class PriceTable {
     /** Prints the operations with the most time a step, and returns how many take too long. */
     private long printUndercharged() throws Exception {
         probes.removeIf(probe -> isCopied(probe.operation()));
-        double ordinary = ordinary();
+        List<Double> baselines = new ArrayList<>(List.of(ordinary(), ordinary(), ordinary()));
         Map<Probe, Cost> costs = new LinkedHashMap<>();
         probes.forEach(probe -> costs.put(probe, dearest(probe)));
         for (int retry = 0; retry < RETRIES; retry++) {
-            retryFailures(costs, ordinary);
+            baselines.add(ordinary());
+            retryFailures(costs, median(baselines));
         }
+        double ordinary = median(baselines);
         List<Row> rows = new ArrayList<>();
         int untried = 0;
         for (Probe probe : probes) {
@@ -310,36 +299,25 @@ public final class PriceTable {
         long above = rows.stream().filter(row -> row.cost().nanosPerStep() > MOST_TIMES * ordinary).count();
         rows.stream().limit(above + ROWS).forEach(row -> out.printf("| %s | %.1f | %.0f | %.0f | %s | %s |%n", row.operation().name(),
                 row.cost().nanosPerStep() / ordinary, row.cost().nanosPerCall(), row.cost().stepsPerCall(),
-                row.cost().arguments(), exception(row.operation()).map(Undercharged::reason).orElse("")));
+                row.cost().arguments(), Undercharged.of(row.operation()).map(Undercharged::reason).orElse("")));
         long wrong = rows.stream().filter(row -> row.cost().nanosPerStep() > maxTimes(row.operation()) * ordinary).count();
         out.printf("%n%d take more than %.0f times the ordinary, %d of them beyond the listed exceptions%n", above, MOST_TIMES, wrong);
         return wrong;
     }
 
-    /**
-     * Measures the operations that exceed their limit again. A machine's speed changes during a run, so their times are
-     * scaled to the speed at which {@code ordinary} was measured.
-     */
-    private void retryFailures(Map<Probe, Cost> costs, double ordinary) throws Exception {
-        double slowdown = ordinary() / ordinary;
+    /** Measures the operations that exceed their limit again, because other work on the machine adds to a time. */
+    private void retryFailures(Map<Probe, Cost> costs, double ordinary) {
         costs.replaceAll((probe, cost) -> {
             if (cost.nanosPerStep() <= maxTimes(probe.operation()) * ordinary) {
                 return cost;
             }
             Cost again = dearest(probe);
-            return again == Cost.NOTHING
-                    ? cost
-                    : new Cost(again.nanosPerStep() / slowdown, again.nanosPerCall() / slowdown, again.stepsPerCall(),
-                            again.arguments());
+            return again == Cost.NOTHING ? cost : again;
         });
     }
 
-    private static Optional<Undercharged> exception(Operation operation) {
-        return UNDERCHARGED.stream().filter(known -> operation.name().matches(known.names())).findFirst();
-    }
-
     private static double maxTimes(Operation operation) {
-        return exception(operation).map(Undercharged::maxTimes).orElse(MOST_TIMES);
+        return Undercharged.of(operation).map(Undercharged::maxTimes).orElse(MOST_TIMES);
     }
 
     private Cost dearest(Probe probe) {
@@ -382,7 +360,11 @@ public final class PriceTable {
             }
             all[i] = (threads.getCurrentThreadCpuTime() - start) / (double) (Fuel.spent() - spent);
         }
-        Arrays.sort(all);
-        return (all[all.length / 2 - 1] + all[all.length / 2]) / 2;
+        return median(Arrays.stream(all).boxed().toList());
+    }
+
+    private static double median(List<Double> values) {
+        List<Double> sorted = values.stream().sorted().toList();
+        return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
     }
 }

@@ -14,7 +14,12 @@ import java.util.stream.Stream;
 
 /** What student code may call of the JDK, member by member. In this package because the list is closed to others. */
 public final class AdmittedMembers {
-    private final AllowList allowed = AllowList.forContractLabs();
+    private final AllowList allowed;
+
+    /** For JUnit labs, or for labs with a contract. */
+    public AdmittedMembers(boolean isJUnit) {
+        allowed = isJUnit ? AllowList.forJUnitLabs() : AllowList.forContractLabs();
+    }
 
     /** All public methods and constructors of the classes that are listed by name, in the order of their names. */
     public List<Executable> all() throws ClassNotFoundException {
