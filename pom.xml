@@ -98,6 +98,7 @@
     <commons-pool2.version>2.12.1</commons-pool2.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <fastexcel.version>0.20.2</fastexcel.version>
+    <maven-model.version>3.9.11</maven-model.version>
     <tomlj.version>2.2.0</tomlj.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <commons-compress.version>1.28.0</commons-compress.version>
@@ -217,6 +218,22 @@
         <groupId>org.dhatim</groupId>
         <artifactId>fastexcel-reader</artifactId>
         <version>${fastexcel.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.maven</groupId>
+        <artifactId>maven-model-builder</artifactId>
+        <version>${maven-model.version}</version>
+        <!-- The builder comes from its factory, so it needs no dependency injection. -->
+        <exclusions>
+          <exclusion>
+            <groupId>org.eclipse.sisu</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.ow2.asm</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.tomlj</groupId>

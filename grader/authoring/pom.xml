@@ -19,6 +19,11 @@
       <groupId>dev.assay</groupId>
       <artifactId>assay-grader-reports</artifactId>
     </dependency>
+    <!-- Computes the effective poms of imported projects. -->
+    <dependency>
+      <groupId>org.apache.maven</groupId>
+      <artifactId>maven-model-builder</artifactId>
+    </dependency>
     <!-- Reads Gradle's version catalogs. -->
     <dependency>
       <groupId>org.tomlj</groupId>

@@ -69,13 +69,15 @@ public final class ProjectImport {
     private final Examiner examiner;
     private final ProjectDescription description;
     private final Consumer<String> progress;
-    private final List<String> notes = new ArrayList<>();
+    private final Notes notes = new Notes();
 
-    /** Notes that may also explain why an import fails. */
-    private final List<String> causes = new ArrayList<>();
+    /** The project's own sources in their roles, the selection of its tests, and its cases. */
+    private record Found(JUnitSources sources, Surefire surefire, Optional<CaseTests> cases) {}
 
-    /** Known limits of Assay that the project meets. They explain a failure better than the compiler does. */
-    private final List<String> limits = new ArrayList<>();
+    private record Built(JUnitSources sources, JUnitBuild build) {}
+
+    /** The selected tests with their files, their run in plain JUnit, and the methods that are left out. */
+    private record Observed(JUnitSources sources, Optional<PlainResults> plain, List<String> leftOut) {}
 
     /**
      * What has been imported.
@@ -124,122 +126,148 @@ public final class ProjectImport {
         try {
             return into(pack, start, scratch);
         } catch (InvalidLab e) {
-            throw new InvalidLab(Stream.of(
-                            limits.stream().map(limit -> limit + "\n"),
-                            e.problems().stream(),
-                            causes.stream().map("\n"::concat))
-                    .flatMap(lines -> lines)
-                    .toList());
+            throw new InvalidLab(notes.ofFailure(e.problems()));
         } finally {
             Folders.delete(scratch);
         }
     }
 
     private Result into(Path pack, LabManifest start, Path scratch) throws IOException {
-        KnownLimits.unread(description).ifPresent(causes::add);
+        KnownLimits.unread(description).ifPresent(notes::addCause);
         ProjectFiles project = new ProjectFiles(description);
+        EarlierImport earlier = EarlierImport.in(pack, start);
+        Found found = find(project, start, earlier);
+        Built built = compile(found, project, start, scratch);
+        Observed observed = observe(found, built, project, earlier);
+        RuntimeChoice.Tried tried = tryRuntimes(found.cases(), built.build(), observed, start, scratch);
+        LabManifest manifest = manifest(tried, found.cases(), start);
+        Candidate lab = tried.candidate();
+        List<String> written = new LabWriter(pack, notes).write(manifest, lab.sources, lab.tests, project);
+        String handout = "handouts/%s.md".formatted(manifest.id());
+        new ImportReview(tried, notes).write(Map.of(handout, JUnitSources.text(pack.resolve(handout), handout)));
+        return new Result(written, notes.ofSuccess());
+    }
+
+    private Found find(ProjectFiles project, LabManifest start, EarlierImport earlier) throws IOException {
         Optional<CaseFiles> caseFiles = caseFiles(project, start);
-        int release = description
-                .one(Field.RELEASE)
-                .filter(stated -> stated < JUnitSetup.MAX_RELEASE)
-                .map(stated -> Math.max(stated, JUnitSetup.MIN_RELEASE))
-                .orElse(0);
         Surefire declared = description.one(Field.SELECTION).orElse(Surefire.ALL);
         Surefire surefire = description.all(Field.TESTS).isEmpty() ? declared : declared.inAllClasses();
-        EarlierImport earlier = EarlierImport.in(pack, start);
         JUnitSources found;
-        int earlierNotes = notes.size();
         try {
             found = new SourceRoles(description, project, surefire, earlier, notes).sources();
         } catch (SourceRoles.NoneSelected e) {
             // Such a course runs its tests in another way, such as from an IDE.
-            notes.subList(earlierNotes, notes.size()).clear();
             notes.add("The project description selects none of the tests, so its selection was not applied.");
             surefire = Surefire.ALL;
             found = new SourceRoles(description, project, surefire, earlier, notes).sources();
-        }
-        Optional<CaseTests> cases = Optional.empty();
-        if (caseFiles.isPresent()) {
-            cases = Optional.of(new CaseTests(caseFiles.get(), description, earlier, found.reference()));
-            found = cases.get().addTo(found);
-            notes.addAll(0, cases.get().notes());
         }
         if (description.is(Field.CHECKSTYLE) && start.checkstyle().isEmpty()) {
             notes.add(
                     "The build runs Checkstyle, but this lab does not. To add it, copy the configuration to labs/%s and add a code rule of the kind \"checkstyle\" to lab.json (docs/reference/checkstyle.md)."
                             .formatted(start.id()));
         }
+        if (caseFiles.isEmpty()) {
+            return new Found(found, surefire, Optional.empty());
+        }
+        CaseTests cases = new CaseTests(caseFiles.get(), description, earlier, found.reference());
+        cases.report(notes);
+        // A project that was published as a lab contains the tests of an earlier import.
+        return new Found(cases.removeFrom(found), surefire, Optional.of(cases));
+    }
+
+    private Built compile(Found found, ProjectFiles project, LabManifest start, Path scratch) throws IOException {
+        int release = description
+                .one(Field.RELEASE)
+                .filter(stated -> stated < JUnitSetup.MAX_RELEASE)
+                .map(stated -> Math.max(stated, JUnitSetup.MIN_RELEASE))
+                .orElse(0);
         ProjectLibraries libraries = new ProjectLibraries(program, description);
         progress.accept("resolving the project's libraries");
-        JUnitSources all = libraries.addTo(found, scratch, causes);
+        JUnitSources all = libraries.addTo(found.sources(), scratch, notes);
+        boolean skipsFailing = description.is(Field.SKIP_FAILING);
         List<String> ofCompiler = KnownLimits.ofCompiler(description, project);
-        limits.addAll(KnownLimits.annotationProcessors(found, description));
-        limits.addAll(ofCompiler);
+        List<String> ofProcessors = KnownLimits.annotationProcessors(all, description);
+        Stream.concat(ofProcessors.stream(), ofCompiler.stream()).forEach(notes::addLimit);
         progress.accept("compiling the project");
-        JUnitSources sources =
-                new CompilableSources(program, compiler, causes).of(all, release, description.is(Field.SKIP_FAILING));
+        JUnitSources sources = new CompilableSources(program, compiler, notes)
+                .of(all, release, skipsFailing, found.cases().map(CaseTests::program));
         requireSubmittable(sources.reference());
         JUnitBuild build = build(sources, release);
-        limits.removeAll(ofCompiler);
-        causes.addAll(ofCompiler);
-        sources = usable(
-                libraries.withMainLibraries(sources, build, notes),
-                build,
-                !start.tests().isEmpty());
+        ofCompiler.forEach(notes::addCause);
+        if (skipsFailing && !ofProcessors.isEmpty()) {
+            notes.add("Assay runs no annotation processors, so any test that needs one is skipped.");
+        }
+        return new Built(
+                usable(
+                        libraries.withMainLibraries(sources, build),
+                        build,
+                        !start.tests().isEmpty()),
+                build);
+    }
+
+    private Observed observe(Found found, Built built, ProjectFiles project, EarlierImport earlier) throws IOException {
+        JUnitSources sources = built.sources();
+        Surefire surefire = found.surefire();
         Optional<PlainResults> plain = Optional.empty();
         UsedFiles files;
-        // Only the project's own tests are compared with a plain JUnit run, and selected by its build.
-        sources = cases.isPresent() ? cases.get().removeFrom(sources) : sources;
-        boolean hasOnlyCases = cases.isPresent()
+        boolean hasOnlyCases = found.cases().isPresent()
                 && sources.publicTests().sources().isEmpty()
                 && sources.hiddenTests().sources().isEmpty();
-        build = cases.isPresent() ? build(sources, release) : build;
         if (hasOnlyCases) {
             files = new UsedFiles(Map.of(), List.of());
         } else if (examiner.confinesStandardRuntime()) {
             Comparison comparison = new Comparison(
                     examiner,
-                    new ProjectCopy(project, sources, build),
+                    new ProjectCopy(project, sources, built.build()),
                     surefire,
                     description.is(Field.SKIP_FAILING),
                     progress,
-                    causes);
+                    notes);
             plain = Optional.of(comparison.run());
             files = comparison.files(plain.get());
         } else {
-            causes.add(
+            notes.addCause(
                     "Warning: this machine has no sandbox, so the lab was not compared with JUnit's run of the unchanged project."
                             + " Its data files were guessed from the strings in the code, so delete the solution's old output first."
                             + (surefire.usesGroups() ? " Surefire's groups were not applied." : ""));
             files = NamedFiles.in(sources, project);
         }
         List<String> leftOut = new ArrayList<>();
-        sources =
-                files.addTo(selected(sources, build, surefire, plain, leftOut), project, description, earlier, causes);
-        RuntimeChoice choice = new RuntimeChoice(program, compiler, examiner, progress, causes);
+        sources = files.addTo(
+                selected(sources, built.build(), surefire, plain, leftOut), project, description, earlier, notes);
+        return new Observed(sources, plain, leftOut);
+    }
+
+    private RuntimeChoice.Tried tryRuntimes(
+            Optional<CaseTests> cases, JUnitBuild build, Observed observed, LabManifest start, Path scratch)
+            throws IOException {
+        JUnitSources sources = observed.sources();
+        RuntimeChoice choice = new RuntimeChoice(program, compiler, examiner, progress, notes);
         // Neither option may take a lab's guarantees away unless the instructor asks for it.
         boolean keepsRuntime =
                 description.is(Field.SKIP_FAILING) || !start.tests().isEmpty();
         List<JUnitRuntime> runtimes = description.one(Field.RUNTIME).isPresent() || keepsRuntime
                 ? List.of(description.one(Field.RUNTIME).orElse(start.setup().runtime()))
-                : choice.worthTrying(sources, build, plain.isPresent());
+                : choice.worthTrying(sources, build, observed.plain().isPresent());
         if (cases.isPresent()) {
             sources = cases.get().addTo(sources);
-        } else if (start.setup().project().allowsExit()) {
+        } else if (start.has(Capability.CONSOLE_PROGRAM)) {
             sources = sources.with(
                     sources.libraries(),
                     sources.setup().with(sources.setup().project().allowingExit()));
         }
-        runtimes = sources.setup().project().allowsExit() ? metered(runtimes) : runtimes;
+        runtimes = sources.setup().has(Capability.CONSOLE_PROGRAM) ? metered(runtimes) : runtimes;
         JUnitSettings old = start.junit().orElseThrow();
-        leftOut.addAll(old.skipped());
-        RuntimeChoice.Tried tried = choice.choose(
-                runtimes,
-                sources,
-                plain,
-                start.with(old.skipping(leftOut.stream().distinct().toList())),
-                scratch);
+        List<String> skipped = Stream.concat(observed.leftOut().stream(), old.skipped().stream())
+                .distinct()
+                .toList();
+        return choice.choose(runtimes, sources, observed.plain(), start.with(old.skipping(skipped)), scratch);
+    }
+
+    private LabManifest manifest(RuntimeChoice.Tried tried, Optional<CaseTests> cases, LabManifest start)
+            throws IOException {
         Candidate lab = tried.candidate();
+        lab.access.report(notes);
         TestList.requireClosedTestsKept(start, lab.lab.manifest());
         ReferenceRun run = tried.run().orElseThrow(() -> new InvalidLab(List.of(Notes.lines(lab.obstacles))));
         JUnitSettings measured = run.manifest().junit().orElseThrow();
@@ -259,12 +287,7 @@ public final class ProjectImport {
                             cases.map(tests -> tests.removeFrom(lab.sources)).orElse(lab.sources));
         }
         requireHiddenTestsKept(start, manifest);
-        notes.addAll(limits);
-        notes.addAll(causes);
-        List<String> written = new LabWriter(pack, notes).write(manifest, lab.sources, lab.tests, project);
-        String handout = "handouts/%s.md".formatted(manifest.id());
-        new ImportReview(tried, notes).write(Map.of(handout, JUnitSources.text(pack.resolve(handout), handout)));
-        return new Result(written, notes);
+        return manifest;
     }
 
     /** Every submission passes the instructor's tests if the whole program is supplied, so a goal gets their points. */
@@ -293,7 +316,7 @@ public final class ProjectImport {
             files.removeFrom(project);
             return Optional.of(files);
         }
-        if (start.setup().project().allowsExit()
+        if (start.has(Capability.CONSOLE_PROGRAM)
                 && start.tests().stream().map(Test::type).anyMatch(CaseTests::isTestClass)) {
             throw new InvalidLab(
                     List.of(
@@ -304,7 +327,7 @@ public final class ProjectImport {
 
     private static List<JUnitRuntime> metered(List<JUnitRuntime> runtimes) {
         List<JUnitRuntime> metered = runtimes.stream()
-                .filter(runtime -> Capability.METERING.isOf(Optional.of(runtime)))
+                .filter(runtime -> Capability.CONSOLE_PROGRAM.isOf(Optional.of(runtime)))
                 .toList();
         if (metered.isEmpty()) {
             throw new InvalidLab(
@@ -322,14 +345,15 @@ public final class ProjectImport {
         } catch (InvalidLab refusal) {
             try {
                 JUnitBuild rest = JUnitBuild.of(
-                        new CompilableSources(program, compiler, new ArrayList<>()).of(sources, release, true),
+                        new CompilableSources(program, compiler, new Notes())
+                                .of(sources, release, true, Optional.empty()),
                         program,
                         compiler);
                 int count = new TestList(rest.publicTests(), rest.hiddenTests())
                         .methods()
                         .size();
                 if (count > 0) {
-                    causes.addFirst("With --skip-failing, the import goes on with the %s in the other files."
+                    notes.addCause("With --skip-failing, the import goes on with the %s in the other files."
                             .formatted(Wording.count(count, "test")));
                 }
             } catch (InvalidLab again) {
@@ -368,11 +392,11 @@ public final class ProjectImport {
             }
         }
         if (!unselected.isEmpty()) {
-            causes.add("Left out, because the build would not run them (\"selection\" in the project description): "
+            notes.addCause("Left out, because the build would not run them (\"selection\" in the project description): "
                     + Notes.list(unselected));
         }
         if (!slow.isEmpty()) {
-            causes.add("Skipped, because they need more than %d seconds of CPU time with your solution: %s"
+            notes.addCause("Skipped, because they need more than %d seconds of CPU time with your solution: %s"
                     .formatted(PlainOrder.MAX_CPU_SECONDS, Notes.list(slow)));
         }
         if (!tests.isEmpty() && leftOut.size() == tests.size()) {

@@ -128,7 +128,7 @@ public final class Skeleton {
                     "../../labs/%s/%s".formatted(labId, JUnitSources.LIBRARIES),
                     layout.home()));
             compiled.resources().forEach((path, bytes) -> {
-                if (manifest.setup().project().allowsExit() && CASE_FILE.matcher(path).matches()) {
+                if (manifest.has(Capability.CONSOLE_PROGRAM) && CASE_FILE.matcher(path).matches()) {
                     files.put("src/test/resources/" + path, new String(bytes, StandardCharsets.UTF_8).replace("\r\n", "\n"));
                 }
             });

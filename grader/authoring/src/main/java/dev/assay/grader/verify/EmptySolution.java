@@ -11,6 +11,7 @@ import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.AccessFlag;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -39,12 +40,13 @@ final class EmptySolution {
                 .anyMatch(EmptySolution::isEquals);
     }
 
-    /** The empty solution. Each of its {@code equals} methods always returns {@code isEqual}. */
-    static Compiled.Classes of(Compiled.Classes reference, boolean isEqual) {
+    /** The empty solution. Each of its {@code equals} methods always returns {@code isEqual}. Supplied sources are kept. */
+    static Compiled.Classes of(Compiled.Classes reference, List<String> supplied, boolean isEqual) {
         EmptySolution solution = new EmptySolution(reference);
         SortedMap<String, byte[]> emptied = new TreeMap<>(reference.bytes());
-        emptied.replaceAll((_, bytes) -> solution.emptied(bytes, isEqual));
-        return new Compiled.Classes(emptied, reference.sources(), reference.warnings());
+        emptied.replaceAll((name, bytes) ->
+                supplied.contains(reference.sources().get(name)) ? bytes : solution.emptied(bytes, isEqual));
+        return reference.only(emptied);
     }
 
     private byte[] emptied(byte[] bytes, boolean isEqual) {

@@ -25,8 +25,10 @@ final class EqualsCheck {
                 || !EmptySolution.declaresEquals(classes)) {
             return Optional.empty();
         }
-        List<LabManifest.Test> fooled = passed(lab.manifest().tests(), EmptySolution.of(classes, true), examiner);
-        fooled.removeAll(passed(fooled, EmptySolution.of(classes, false), examiner));
+        List<String> supplied = lab.manifest().setup().supplied();
+        List<LabManifest.Test> fooled =
+                passed(lab.manifest().tests(), EmptySolution.of(classes, supplied, true), examiner);
+        fooled.removeAll(passed(fooled, EmptySolution.of(classes, supplied, false), examiner));
         if (fooled.isEmpty()) {
             return Optional.empty();
         }

@@ -134,9 +134,7 @@ public final class JUnitLinker {
 
     /** Only the metered runtimes replace {@code System.exit}, and only in submissions. */
     AllowList allowedToSubmissions() {
-        return setup.project().allowsExit() && setup.has(Capability.METERING)
-                ? allowed.and("allow-list-exit.txt")
-                : allowed;
+        return setup.has(Capability.CONSOLE_PROGRAM) ? allowed.and("allow-list-exit.txt") : allowed;
     }
 
     JUnitRuntime runtime() {
@@ -266,7 +264,7 @@ public final class JUnitLinker {
                         && setup.supplied().contains(compiled.sources().get(name)))
                 .forEach(name -> entries.put(ExaminationOrder.SUPPLIED_CLASS + name, new byte[0]));
         compiled.bytes().keySet().stream()
-                .filter(name -> setup.project().allowsExit() && compiled.isGiven(name))
+                .filter(name -> setup.has(Capability.CONSOLE_PROGRAM) && compiled.isGiven(name))
                 .forEach(name -> entries.put(ExaminationOrder.GIVEN_CLASS + name, new byte[0]));
         setup.project()
                 .properties()

@@ -57,6 +57,8 @@ final class CompilerMain {
             "-proc:none", "-implicit:none",
             // Line numbers and names of variables: the former for messages, the latter for debuggers.
             "-g",
+            // Tests and libraries may read the names of parameters.
+            "-parameters",
             // Concatenation as calls of StringBuilder, whose cost can be counted.
             "-XDstringConcat=inline",
             // Warnings that point to mistakes; matters of taste are left alone.

@@ -4,6 +4,7 @@ import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.intake.SourceOutline;
 import dev.assay.grader.junit.ClassReferences;
 import dev.assay.grader.junit.TestJar;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.CodeName;
 import dev.assay.grader.lab.Goal;
 import dev.assay.grader.lab.JUnitSettings;
@@ -43,7 +44,7 @@ public record CoverageScope(Set<String> editable, Set<String> supplied, Map<Stri
                                 .map(used -> used.replace('/', '.'))
                                 .toList()));
         // A console program may give its classes any names.
-        if (settings.setup().project().allowsExit() && !uses.keySet().containsAll(settings.classes())) {
+        if (settings.setup().has(Capability.CONSOLE_PROGRAM) && !uses.keySet().containsAll(settings.classes())) {
             uses.keySet().forEach(name -> editable.add(outermost(name)));
         }
         editable.removeAll(supplied);

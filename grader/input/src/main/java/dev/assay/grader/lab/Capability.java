@@ -38,6 +38,11 @@ public enum Capability {
     COVERAGE_GOALS(false, DETERMINISTIC, STANDARD),
     /** Goals may run students' tests against solutions, which the tests must not be able to read. */
     BUG_GOALS(false, DETERMINISTIC),
+    /**
+     * Submissions are programs, which may have input and output cases, name their classes freely and call {@code
+     * System.exit}. A lab in these runtimes has this only if its manifest states {@code allowsExit}.
+     */
+    CONSOLE_PROGRAM(false, DETERMINISTIC, THREADS),
     /** Public tests may have points. */
     PUBLIC_POINTS(false, DETERMINISTIC, THREADS, STANDARD),
     /** The starter code and the handout come from another project. The code need not compile, and may pass tests. */
@@ -52,7 +57,7 @@ public enum Capability {
     }
 
     /**
-     * Whether a lab has this capability.
+     * Whether a kind of lab and a runtime offer this capability.
      *
      * @param runtime the runtime of a JUnit lab; empty for a lab with a contract
      */

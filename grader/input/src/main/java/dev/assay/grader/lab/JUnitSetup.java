@@ -45,9 +45,10 @@ public record JUnitSetup(
         return new JUnitSetup(runtime, release, supplied, libraryClasses, threads, other);
     }
 
-    /** Whether JUnit labs in this runtime have a capability. */
+    /** Whether a lab with this setup has a capability. */
     public boolean has(Capability capability) {
-        return capability.isOf(Optional.of(runtime));
+        return capability.isOf(Optional.of(runtime))
+                && (capability != Capability.CONSOLE_PROGRAM || project.allowsExit());
     }
 
     /** Whether student code may use the library class with this internal name. */

@@ -204,7 +204,7 @@ public record LabManifest(
 
     /** Whether labs of this one's kind and runtime have a capability. */
     public boolean has(Capability capability) {
-        return capability.isOf(junit.map(settings -> settings.setup().runtime()));
+        return junit.isPresent() ? setup().has(capability) : capability.isOf(Optional.empty());
     }
 
     /** How a JUnit lab is compiled and run; the default for other labs. */

@@ -20,9 +20,9 @@ import java.util.zip.ZipInputStream;
  * there, whose own licence files are repeated, so that it cannot be out of date.
  */
 public final class ThirdPartyNotices {
-    private static final Pattern JAR = Pattern.compile("(?:.*/)?((?:org\\.jacoco\\.)?[A-Za-z0-9][A-Za-z0-9_-]*?)-([0-9][^/]*)\\.jar");
+    private static final Pattern JAR = Pattern.compile("(?:.*/)?((?:org\\.jacoco\\.|javax\\.)?[A-Za-z0-9][A-Za-z0-9_-]*?)-([0-9][^/]*)\\.jar");
     private static final Pattern LICENCE_FILE =
-            Pattern.compile("META-INF/(LICENSE|NOTICE)[^/]*|.*\\.license", Pattern.CASE_INSENSITIVE);
+            Pattern.compile("META-INF/(LICENSE|NOTICE)[^/]*|licenses/[^/]*|.*\\.license", Pattern.CASE_INSENSITIVE);
     private static final String OURS = "assay-";
 
     /** The name of the notice beside a lab's copy of Checkstyle. */

@@ -134,6 +134,32 @@ class RealProjectsIT {
         assertTrue(graded.contains("not 3") && !graded.contains("Your code threw"), graded);
     }
 
+    @Test
+    void parameterNamesAreKeptAndNoUntrueWarningIsPrinted() throws Exception {
+        JUnitProject.write(folder, JUnitProject.files("""
+                //// project/build.gradle
+                dependencies { annotationProcessor 'g:unneeded:1' }
+                compileJava.options.compilerArgs << '-parameters'
+                //// project/Level.java
+                record Level(int litres) {}
+                //// project/Tank.java
+                class Tank { static Level fill(int litres) { return new Level(litres); } }
+                //// project/TankTest.java
+                import static org.junit.jupiter.api.Assertions.assertEquals;
+                class TankTest {
+                    @org.junit.jupiter.api.Test void fills() { assertEquals(new Level(2), Tank.fill(2)); }
+                    @org.junit.jupiter.api.Test void names() throws Exception {
+                        assertEquals("litres", Tank.class.getDeclaredMethod("fill", int.class).getParameters()[0].getName());
+                    }
+                }
+                """));
+        Program.Result result = new Program(folder)
+                .run("new-lab tank --from project --dir pack --supplied Level --runtime deterministic".split(" "));
+        String printed = (result.out() + result.err()).replaceAll("\\s+", " ");
+        assertTrue(printed.contains("all checks passed"), printed);
+        assertTrue(Stream.of("equals methods", "delombok", "-parameters").noneMatch(printed::contains), printed);
+    }
+
     private void edit(String path, String old, String replacement) throws IOException {
         Files.writeString(
                 folder.resolve(path), Files.readString(folder.resolve(path)).replace(old, replacement));

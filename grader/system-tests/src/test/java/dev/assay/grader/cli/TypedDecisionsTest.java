@@ -12,6 +12,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dev.assay.grader.lab.JUnitRuntime;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.ProjectSettings;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -35,6 +36,12 @@ class TypedDecisionsTest {
                 .that(areNot("ManifestWriter", "AdmissionCheck", "KindChecks", "StudentPackage"))
                 .should()
                 .callMethod(LabManifest.class, "isJUnit")
+                .check(GRADER);
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("dev.assay.grader.lab")
+                .should()
+                .callMethod(ProjectSettings.class, "allowsExit")
                 .check(GRADER);
     }
 

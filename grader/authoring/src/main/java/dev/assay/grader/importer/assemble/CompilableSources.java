@@ -4,6 +4,7 @@ import com.sun.source.util.JavacTask;
 import dev.assay.grader.compile.Compiled;
 import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.importer.files.JavaFile;
+import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.intake.Diagnostic;
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.junit.TestLibraries;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -35,17 +37,23 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 
 /** Leaves out the files of a project that do not compile and that the lab can do without, and picks the Java release. */
-public record CompilableSources(Installation program, Compiler compiler, List<String> notes) {
+public record CompilableSources(Installation program, Compiler compiler, Notes notes) {
     /**
      * The sources without those files. Other errors are left for the build to report.
      *
      * @param release what the project's build states, or 0; the lab keeps it unless the sources need a later one
      * @param skipsTests whether test files that do not compile are left out too
+     * @param mainClass the class that the cases run, which is needed even if no test uses it
      */
-    public JUnitSources of(JUnitSources all, int release, boolean skipsTests) {
+    public JUnitSources of(JUnitSources all, int release, boolean skipsTests, Optional<String> mainClass) {
         List<Source> tests = Stream.concat(all.publicTests().sources().stream(), all.hiddenTests().sources().stream())
                 .toList();
-        Set<String> needed = JavaFile.usedBy(JavaFile.of(tests), JavaFile.of(all.reference())).stream()
+        List<JavaFile> reference = JavaFile.of(all.reference());
+        List<JavaFile> roots = new ArrayList<>(JavaFile.of(tests));
+        reference.stream()
+                .filter(file -> mainClass.stream().anyMatch(file.types()::contains))
+                .forEach(roots::add);
+        Set<String> needed = Stream.concat(roots.stream(), JavaFile.usedBy(roots, reference).stream())
                 .map(file -> file.source().place())
                 .collect(Collectors.toSet());
         List<Source> solution = new ArrayList<>(all.reference());
@@ -131,7 +139,7 @@ public record CompilableSources(Installation program, Compiler compiler, List<St
             throw new InvalidLab(List.copyOf(reasons.values()));
         }
         if (!paths.isEmpty()) {
-            notes.add(note + "\n" + String.join("\n", reasons.values()));
+            notes.addCause(note + "\n" + String.join("\n", reasons.values()));
         }
         return paths;
     }

@@ -1,11 +1,11 @@
 package dev.assay.grader.importer.assemble;
 
+import dev.assay.grader.importer.files.Notes;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  *
  * @param notes gets a message for each picture that is not in the project
  */
-record HandoutPictures(Path project, Path pack, String id, List<String> notes) {
+record HandoutPictures(Path project, Path pack, String id, Notes notes) {
     /** Code, which is left alone, or an image with a path that is not a URL: the text before the path, and the path. */
     private static final Pattern CODE_OR_IMAGE =
             Pattern.compile("(?s)```.*?```|`[^`\\n]*`|(!\\[[^\\]]*]\\()([^\\s():]+)(?=[\\s)])");

@@ -1,5 +1,6 @@
 package dev.assay.grader.importer.assemble;
 
+import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.importer.files.ProjectFiles;
 import dev.assay.grader.io.Sha256;
 import dev.assay.grader.pack.JUnitSources;
@@ -7,12 +8,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The handout of an imported lab. It follows the project's description until the instructor edits it in the pack. */
-record ImportedHandout(Path project, Path pack, String id, String title, List<String> notes) {
+record ImportedHandout(Path pack, String id, String title, Notes notes) {
     /** Has the digest of the handout that the last import generated. */
     private static final String RECORD = "imported-handout.sha256";
 
@@ -32,10 +32,14 @@ record ImportedHandout(Path project, Path pack, String id, String title, List<St
         }
         String body = description.map(ProjectFiles.Instructions::text).orElse(placeholder);
         String titled = "# %s\n\n%s\n".formatted(title, body);
-        boolean hasTitle =
-                description.filter(found -> found.origin().equals("README.md")).isPresent()
-                        && TITLE.matcher(body).lookingAt();
-        String text = new HandoutPictures(project, pack, id, notes).copiedFrom(hasTitle ? body + "\n" : titled);
+        boolean hasTitle = description
+                        .filter(found -> !found.origin().startsWith(".docs/"))
+                        .isPresent()
+                && TITLE.matcher(body).lookingAt();
+        String text = description.isEmpty()
+                ? titled
+                : new HandoutPictures(description.get().folder(), pack, id, notes)
+                        .copiedFrom(hasTitle ? body + "\n" : titled);
 
         Path record = pack.resolve("labs").resolve(id).resolve(RECORD);
         String generated = Files.exists(record) ? Files.readString(record).strip() : "";

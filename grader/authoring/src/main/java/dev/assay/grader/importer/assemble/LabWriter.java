@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes an imported lab into its pack, and adds to the notes what the instructor should know. */
-public record LabWriter(Path pack, List<String> notes) {
+public record LabWriter(Path pack, Notes notes) {
     /** Returns a line for each place in the pack that says what is in it. */
     public List<String> write(LabManifest manifest, JUnitSources sources, TestList tests, ProjectFiles project)
             throws IOException {
@@ -47,7 +47,7 @@ public record LabWriter(Path pack, List<String> notes) {
                         sources.starter().isEmpty()
                                 ? "the marks in the solution"
                                 : "labs/%s/src/starter".formatted(id)));
-        new ImportedHandout(project.root(), pack, id, manifest.title(), notes)
+        new ImportedHandout(pack, id, manifest.title(), notes)
                 .write(
                         project.instructions(),
                         (sources.isAllSupplied() ? "Write tests for %s." : "Implement %s so that the tests pass.")

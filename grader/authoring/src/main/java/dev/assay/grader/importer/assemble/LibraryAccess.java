@@ -1,25 +1,34 @@
 package dev.assay.grader.importer.assemble;
 
+import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.junit.ClassReferences;
 import dev.assay.grader.junit.TestLibraries;
+import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.pack.JUnitBuild;
+import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What student code may use of a lab's libraries. A library acts for its caller, so students get a whole package only if
- * nothing in it leads to reflection. Otherwise they get the classes that the solution uses.
- *
- * @param allowed as in lab.json
- * @param reflective those of the allowed classes that lead to reflection
+ * nothing in it leads to reflection. Otherwise they get the classes that the solution uses. If one of these lets its
+ * caller choose what to reflect on, that limit would protect nothing, and they get the whole library.
  */
-public record LibraryAccess(List<String> allowed, List<String> reflective) {
+public final class LibraryAccess {
     private static final Pattern REFLECTION = Pattern.compile(
             "java/lang/reflect/(Field|Method|Constructor|AccessibleObject|Proxy)"
                     + "|java/io/(FileDescriptor|Object(In|Out)putStream)|java/net/URLClassLoader|java/beans/(XML|Expr|Statement).*|sun/.*|javax/script/.*");
@@ -28,47 +37,165 @@ public record LibraryAccess(List<String> allowed, List<String> reflective) {
     private static final Pattern ASSERTIONS = Pattern.compile(
             "org/junit/(\\w+|function/\\w+|jupiter/api/(function/)?\\w+)|junit/framework/\\w+|org/opentest4j/\\w+");
 
-    public static LibraryAccess of(JUnitBuild build) {
-        Function<String, byte[]> library = name -> build.libraries().get(name + ".class");
-        Set<String> allowed = new TreeSet<>();
-        Set<String> reflective = new TreeSet<>();
-        Map<String, Boolean> isSafePackage = new HashMap<>();
-        for (String name : testLibrariesOf(build)) {
-            allowed.add(name.replace('/', '.'));
-            if (!ASSERTIONS.matcher(name).matches()) {
-                reflective.add(name.replace('/', '.'));
+    private final Function<String, byte[]> library;
+
+    /** The classes of the main code's jars, by file name, without the jars that build on a test library. */
+    private final Map<String, List<String>> jars = new TreeMap<>();
+
+    private final Set<String> declared = new TreeSet<>();
+    private final Set<String> whole = new TreeSet<>();
+    private final Set<String> allowed = new TreeSet<>();
+    private final Set<String> reflective = new TreeSet<>();
+    private final Set<String> missing = new TreeSet<>();
+
+    /**
+     * Decides what a lab allows.
+     *
+     * @param mainLibraries the jars of the main code that the solution does not use
+     * @param earlier the setup of a lab that is updated, whose access stays as it is
+     */
+    public LibraryAccess(JUnitBuild build, List<String> mainLibraries, Optional<JUnitSetup> earlier)
+            throws IOException {
+        library = name -> build.libraries().get(name + ".class");
+        List<String> used =
+                named(tested(build)).filter(name -> library.apply(name) != null).toList();
+        Set<String> reached = ClassReferences.closure(used, library).keySet();
+        for (Path jar : build.usedLibraries()) {
+            String file = jar.getFileName().toString();
+            List<String> classes = ProjectLibraries.classes(jar).stream()
+                    .filter(name -> !name.startsWith("META-INF/") && library.apply(name) != null)
+                    .toList();
+            if ((mainLibraries.contains(file) || !Collections.disjoint(reached, classes))
+                    && named(classes.stream().map(library).toList())
+                            .noneMatch(TestLibraries.FRAMEWORK_CLASS.asMatchPredicate())) {
+                jars.put(file, classes);
             }
         }
-        tested(build).stream()
-                .flatMap(bytes -> ClassReferences.of(bytes).stream())
+        declared.addAll(mainLibraries);
+        jarsWith(used).forEach(declared::add);
+        List<String> ofTests = testLibrariesOf(build);
+        Stream.concat(
+                        ofTests.stream().filter(ASSERTIONS.asMatchPredicate().negate()),
+                        used.stream().filter(name -> leadsToReflection(List.of(name))))
+                .forEach(name -> reflective.add(shown(name)));
+        if (earlier.isPresent()) {
+            allowed.addAll(earlier.get().libraryClasses());
+            Stream.concat(ofTests.stream(), used.stream())
+                    .filter(name -> !earlier.get().allows(name))
+                    .forEach(name -> missing.add(shown(name)));
+            return;
+        }
+        ofTests.forEach(name -> allowed.add(shown(name)));
+        findWholeLibraries(used);
+        packages(whole).forEach(allowed::add);
+        used.stream().collect(Collectors.groupingBy(LibraryAccess::packageOf)).forEach((all, names) -> {
+            String folder = all.replace('.', '/').replace("*", "");
+            List<String> classes = build.libraries().keySet().stream()
+                    .filter(path -> path.startsWith(folder))
+                    .map(path -> path.replace(".class", ""))
+                    .toList();
+            boolean isOpen = allowed.contains(all) || !leadsToReflection(classes);
+            names.forEach(name -> allowed.add(isOpen ? all : shown(name)));
+        });
+    }
+
+    /** A library includes the jars that its class needs, and those that extend it, as Jackson's formats do. */
+    private void findWholeLibraries(List<String> used) {
+        Map<String, CallerReflection> analyses = new HashMap<>();
+        Function<String, CallerReflection> analyze = jar ->
+                new CallerReflection(jars.get(jar).stream().map(this::parse).toList());
+        List<String> offering = withSupertypes(used)
+                .filter(name -> jarsWith(List.of(name))
+                        .anyMatch(jar -> analyses.computeIfAbsent(jar, analyze).isOfferedBy(name)))
+                .toList();
+        jarsWith(ClassReferences.closure(offering, library).keySet()).forEach(whole::add);
+        Set<String> base =
+                jarsWith(offering).flatMap(jar -> jars.get(jar).stream()).collect(Collectors.toSet());
+        jars.keySet().stream()
+                .filter(jar -> !base.isEmpty() && withSupertypes(jars.get(jar)).anyMatch(base::contains))
+                .forEach(whole::add);
+    }
+
+    /** The value of {@code libraryClasses} in lab.json. */
+    public List<String> allowed() {
+        return List.copyOf(allowed);
+    }
+
+    /** Says what is allowed, what that risks, and how to allow more. */
+    public void report(Notes notes) {
+        if (!missing.isEmpty()) {
+            notes.addCause(
+                    "An update never widens access to libraries. If student code needs %s, as the solution does, put this line into lab.json and update again:\n%s"
+                            .formatted(Notes.list(List.copyOf(missing)), lineWith(missing.stream())));
+        }
+        if (!allowed.isEmpty()) {
+            notes.add("Student code may use these parts of the libraries; see `libraryClasses` in lab.json: "
+                    + Notes.list(allowed()));
+        }
+        if (!reflective.isEmpty()) {
+            notes.add(
+                    "Warning: these library classes use reflection, so a student might forge a result or read hidden tests through them: "
+                            + Notes.list(List.copyOf(reflective)));
+        }
+        if (!whole.isEmpty()) {
+            notes.add(
+                    "These whole libraries are allowed, because a class that the solution uses already lets its caller choose what to reflect on: %s\nReflection can get around the allow-list, so only the operating system's sandbox confines such code (docs/reference/security.md)."
+                            .formatted(String.join(", ", whole)));
+        }
+        List<String> restricted = jars.keySet().stream()
+                .filter(jar -> declared.contains(jar) && !packages(List.of(jar)).allMatch(allowed::contains))
+                .toList();
+        if (!restricted.isEmpty()) {
+            notes.add(
+                    "Submissions compile against all of %s, but a test fails if it reaches a class that is not allowed. To allow all classes, including any that use reflection, put this line into lab.json:\n%s"
+                            .formatted(Notes.list(restricted), lineWith(packages(restricted))));
+        }
+    }
+
+    private String lineWith(Stream<String> more) {
+        return Stream.concat(allowed.stream(), more)
                 .distinct()
-                .filter(name -> library.apply(name) != null)
-                .forEach(name -> {
-                    String folder = name.substring(0, name.lastIndexOf('/') + 1);
-                    String shown = name.replaceFirst("\\$.*", "").replace('/', '.');
-                    boolean isSafe = isSafePackage.computeIfAbsent(
-                            folder,
-                            _ -> !usesReflection(ClassReferences.closure(
-                                            build.libraries().keySet().stream()
-                                                    .filter(path -> path.startsWith(folder))
-                                                    .map(path -> path.replace(".class", ""))
-                                                    .toList(),
-                                            library)
-                                    .values()));
-                    allowed.add(isSafe ? folder.replace('/', '.') + "*" : shown);
-                    if (!isSafe
-                            && usesReflection(ClassReferences.closure(List.of(name), library)
-                                    .values())) {
-                        reflective.add(shown);
-                    }
-                });
-        return new LibraryAccess(List.copyOf(allowed), List.copyOf(reflective));
+                .sorted()
+                .collect(Collectors.joining("\", \"", "\"libraryClasses\": [\"", "\"],"));
+    }
+
+    private Stream<String> jarsWith(Collection<String> classes) {
+        return jars.keySet().stream().filter(jar -> !Collections.disjoint(classes, jars.get(jar)));
+    }
+
+    private Stream<String> packages(Collection<String> files) {
+        return files.stream().flatMap(jar -> jars.get(jar).stream()).map(LibraryAccess::packageOf);
+    }
+
+    private Stream<String> withSupertypes(List<String> classes) {
+        return classes.stream().flatMap(name -> CallerReflection.withSupertypes(name, this::parse));
+    }
+
+    private ClassModel parse(String name) {
+        return library.apply(name) == null ? null : ClassFile.of().parse(library.apply(name));
+    }
+
+    private boolean leadsToReflection(List<String> classes) {
+        return usesReflection(ClassReferences.closure(classes, library).values());
+    }
+
+    private static String shown(String name) {
+        return name.replaceFirst("\\$.*", "").replace('/', '.');
+    }
+
+    private static String packageOf(String name) {
+        return shown(name).replaceFirst("[^.]*$", "*");
+    }
+
+    private static Stream<String> named(Collection<byte[]> classes) {
+        return classes.stream()
+                .flatMap(bytes -> ClassReferences.of(bytes).stream())
+                .distinct();
     }
 
     /** The top-level classes of JUnit, Mockito and the like that the tested part of the solution uses. */
     public static List<String> testLibrariesOf(JUnitBuild build) {
-        return tested(build).stream()
-                .flatMap(bytes -> ClassReferences.of(bytes).stream())
+        return named(tested(build))
                 .filter(TestLibraries.FRAMEWORK_CLASS.asMatchPredicate())
                 .map(name -> name.replaceFirst("\\$.*", ""))
                 .distinct()
@@ -76,15 +203,14 @@ public record LibraryAccess(List<String> allowed, List<String> reflective) {
     }
 
     public static boolean testsUseMockito(JUnitBuild build) {
-        return build.publicTests().with(build.hiddenTests()).classes().values().stream()
-                .flatMap(bytes -> ClassReferences.of(bytes).stream())
+        return named(build.publicTests().with(build.hiddenTests()).classes().values())
                 .anyMatch(name -> name.startsWith("org/mockito/"));
     }
 
     /** The classes of the solution that the tests can reach. */
     private static Collection<byte[]> tested(JUnitBuild build) {
-        List<String> roots = build.publicTests().with(build.hiddenTests()).classes().values().stream()
-                .flatMap(bytes -> ClassReferences.of(bytes).stream())
+        List<String> roots = named(
+                        build.publicTests().with(build.hiddenTests()).classes().values())
                 .toList();
         Collection<byte[]> reached = ClassReferences.closure(
                         roots, name -> build.reference().get(name.replace('/', '.')))
@@ -94,8 +220,6 @@ public record LibraryAccess(List<String> allowed, List<String> reflective) {
     }
 
     public static boolean usesReflection(Collection<byte[]> classes) {
-        return classes.stream()
-                .flatMap(bytes -> ClassReferences.of(bytes).stream())
-                .anyMatch(REFLECTION.asMatchPredicate());
+        return named(classes).anyMatch(REFLECTION.asMatchPredicate());
     }
 }

@@ -1,9 +1,11 @@
 package dev.assay.grader.importer.assemble;
 
 import dev.assay.grader.importer.description.Coordinates;
+import dev.assay.grader.importer.description.PomRepository;
 import dev.assay.grader.importer.files.FileTree;
 import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.intake.PrintableText;
+import dev.assay.grader.io.Folders;
 import dev.assay.grader.lab.Installation;
 import dev.assay.grader.pack.JUnitSources;
 import dev.assay.grader.pack.MavenBuild;
@@ -12,7 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,12 +24,37 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Has Maven download libraries, through a generated pom that contains nothing of the project but coordinates and repositories. */
-record MavenDependencies(Installation program, Path scratch, Map<String, String> repositories, List<String> notes) {
+public record MavenDependencies(Installation program, Path scratch, Map<String, String> repositories, Notes notes) {
     /** The artifacts that come with Assay, or that only launch tests. */
     private static final String BUNDLED =
             "junit|junit-(bom|jupiter(-api|-engine|-params)?|vintage-engine|platform-(?!suite|runner)[a-z-]+)"
                     + "|opentest4j|apiguardian-api|hamcrest(-core|-library|-all)?|assertj-core|truth|jqwik(-api|-engine)?"
                     + "|mockito-(core|inline|junit-jupiter)|byte-buddy(-agent)?|objenesis|assay-efficiency";
+
+    /** Downloads each pom once, with the user's settings for Maven. */
+    public static PomRepository poms(Installation program) {
+        Map<Coordinates, Optional<String>> known = new HashMap<>();
+        return (pom, repositories) -> {
+            if (!known.containsKey(pom)) {
+                Path scratch = Files.createTempDirectory("assay-pom-");
+                try {
+                    known.put(pom, new MavenDependencies(program, scratch, repositories, new Notes()).download(pom));
+                } finally {
+                    Folders.delete(scratch);
+                }
+            }
+            return known.get(pom);
+        };
+    }
+
+    private Optional<String> download(Coordinates pom) throws IOException {
+        if (run(List.of(pom.excluding(new Coordinates("*", "*", ""))), List.of(), List.of())
+                .isPresent()) {
+            return Optional.empty();
+        }
+        List<Path> files = FileTree.files(scratch.resolve(JUnitSources.DEPENDENCIES));
+        return files.isEmpty() ? Optional.empty() : Optional.of(JUnitSources.text(files.getFirst(), pom.toString()));
+    }
 
     /** Whether the library comes with Assay. */
     static boolean isBundled(Coordinates library) {
@@ -56,14 +83,15 @@ record MavenDependencies(Installation program, Path scratch, Map<String, String>
      * The jars, and whether the main code is compiled against each. A library that cannot be resolved gets a note,
      * because the project may also have it as a file.
      */
-    Map<Path, Boolean> resolve(List<Coordinates> stated, List<Coordinates> statedPlatforms) throws IOException {
+    Map<Path, Boolean> resolve(List<Coordinates> stated, List<Coordinates> managed, List<Coordinates> statedPlatforms)
+            throws IOException {
         String mockito = version(program.testLibraries(), "mockito-core");
         stated.stream()
                 .filter(one -> one.group().equals("org.mockito")
                         && !one.version().isEmpty()
                         && !one.version().equals(mockito))
                 .findFirst()
-                .ifPresent(one -> notes.add("The project uses Mockito %s, but Assay runs Mockito %s.%s"
+                .ifPresent(one -> notes.addCause("The project uses Mockito %s, but Assay runs Mockito %s.%s"
                         .formatted(
                                 one.version(),
                                 mockito,
@@ -74,13 +102,11 @@ record MavenDependencies(Installation program, Path scratch, Map<String, String>
                 .filter(one -> !isBundled(one))
                 .map(this::aligned)
                 .distinct()
-                // Of two declarations of one library, Maven takes the last.
-                .sorted(Comparator.comparing(Coordinates::isForMain))
                 .toList());
         List<Coordinates> platforms = new ArrayList<>(statedPlatforms);
         platforms.removeIf(MavenDependencies::isBundled);
         while (!wanted.isEmpty()) {
-            Optional<String> error = run(wanted, platforms);
+            Optional<String> error = run(wanted, managed, platforms);
             if (error.isEmpty()) {
                 return downloaded();
             }
@@ -88,7 +114,7 @@ record MavenDependencies(Installation program, Path scratch, Map<String, String>
                     .filter(one -> error.get().contains(one.group() + ":" + one.artifact() + ":"))
                     .toList();
             List<Coordinates> missing = named.isEmpty() ? List.copyOf(wanted) : named;
-            notes.add(
+            notes.addCause(
                     "These dependencies could not be resolved: %s. If the project needs one, add its jar with --lib.\n%s"
                             .formatted(
                                     Notes.list(missing.stream()
@@ -117,17 +143,19 @@ record MavenDependencies(Installation program, Path scratch, Map<String, String>
     }
 
     /** Returns Maven's errors, if it fails. */
-    private Optional<String> run(List<Coordinates> wanted, List<Coordinates> platforms) throws IOException {
+    private Optional<String> run(List<Coordinates> wanted, List<Coordinates> managed, List<Coordinates> platforms)
+            throws IOException {
         return MavenBuild.copyDependencies(program, scratch, """
             <properties><mdep.useSubDirectoryPerScope>true</mdep.useSubDirectoryPerScope></properties>
             <repositories>%s</repositories>
-            <dependencyManagement><dependencies>%s</dependencies></dependencyManagement>
+            <dependencyManagement><dependencies>%s%s</dependencies></dependencyManagement>
             <dependencies>%s</dependencies>
             """.formatted(
                         repositories.entrySet().stream()
                                 .map(one -> "<repository>%s%s</repository>"
                                         .formatted(element("id", one.getKey()), element("url", one.getValue())))
                                 .collect(Collectors.joining()),
+                        xml(managed.stream().map(this::aligned).toList(), "dependency", _ -> ""),
                         xml(platforms, "dependency", _ -> "<type>pom</type><scope>import</scope>"),
                         xml(wanted, "dependency", MavenDependencies::details)));
     }

@@ -35,11 +35,10 @@ public final class ProjectLibraries {
         this.description = description;
     }
 
-    public JUnitSources addTo(JUnitSources sources, Path scratch, List<String> notes) throws IOException {
-        List<String> ignored =
-                description.all(Field.IGNORED).stream().distinct().sorted().toList();
+    public JUnitSources addTo(JUnitSources sources, Path scratch, Notes notes) throws IOException {
+        List<String> ignored = description.all(Field.IGNORED).stream().sorted().toList();
         if (!ignored.isEmpty()) {
-            notes.add("These settings of the project's build were ignored: " + Notes.list(ignored));
+            notes.addCause("These settings of the project's build were ignored: " + Notes.list(ignored));
         }
         List<Path> jars = new ArrayList<>(sources.libraries());
         List<Coordinates> dependencies = new ArrayList<>(description.all(Field.DEPENDENCIES));
@@ -53,7 +52,7 @@ public final class ProjectLibraries {
             dependencies.add(new Coordinates("org.junit.platform", "junit-platform-suite", "6.0"));
         }
         new MavenDependencies(program, scratch, description.settings(Field.REPOSITORIES), notes)
-                .resolve(dependencies, description.all(Field.PLATFORMS))
+                .resolve(dependencies, description.all(Field.MANAGED), description.all(Field.PLATFORMS))
                 .forEach((jar, isMain) -> {
                     jars.add(jar);
                     forMain.addAll(isMain ? List.of(jar.getFileName()) : List.of());
@@ -72,8 +71,7 @@ public final class ProjectLibraries {
     }
 
     /** Lets submissions compile against the libraries of the main code that the solution does not use. */
-    public JUnitSources withMainLibraries(JUnitSources sources, JUnitBuild built, List<String> notes)
-            throws IOException {
+    public JUnitSources withMainLibraries(JUnitSources sources, JUnitBuild built) throws IOException {
         List<String> unused = new ArrayList<>();
         boolean declaresTestLibrary = description.all(Field.DEPENDENCIES).stream()
                 .anyMatch(one -> one.isForMain() && MavenDependencies.isBundled(one));
@@ -93,11 +91,6 @@ public final class ProjectLibraries {
                 unused.add(jar.getFileName().toString());
             }
         }
-        if (!unused.isEmpty()) {
-            notes.add(
-                    "Submissions also compile against these libraries of the build, which the solution does not use. To let students call them, add their packages to `libraryClasses` in lab.json: "
-                            + Notes.list(unused));
-        }
         boolean usesTestLibraries =
                 declaresTestLibrary || sources.setup().project().usesTestLibraries();
         return sources.with(
@@ -110,7 +103,7 @@ public final class ProjectLibraries {
                                 unused)));
     }
 
-    private static List<String> classes(Path jar) throws IOException {
+    static List<String> classes(Path jar) throws IOException {
         try (ZipFile zip = new ZipFile(jar.toFile())) {
             return zip.stream()
                     .map(entry -> entry.getName())

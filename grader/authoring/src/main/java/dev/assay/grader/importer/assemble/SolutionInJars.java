@@ -1,5 +1,6 @@
 package dev.assay.grader.importer.assemble;
 
+import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.pack.JUnitSources;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,8 +18,7 @@ final class SolutionInJars {
     private SolutionInJars() {}
 
     /** The jars, with a reduced copy in the scratch folder in place of each that has some of these top-level classes. */
-    static List<Path> removeFrom(List<Path> jars, List<String> solution, Path scratch, List<String> notes)
-            throws IOException {
+    static List<Path> removeFrom(List<Path> jars, List<String> solution, Path scratch, Notes notes) throws IOException {
         List<Path> kept = new ArrayList<>(jars);
         for (Path jar : jars) {
             try (ZipFile zip = new ZipFile(jar.toFile())) {
@@ -31,7 +31,7 @@ final class SolutionInJars {
                     Path copy = scratch.resolve("reduced-" + jars.indexOf(jar)).resolve(JUnitSources.libraryPath(jar));
                     write(copy, zip, others);
                     kept.set(jars.indexOf(jar), copy);
-                    notes.add(
+                    notes.addCause(
                             "The solution's classes were removed from the lab's copy of %s. Check that the rest does not reveal the solution."
                                     .formatted(jar.getFileName()));
                 }

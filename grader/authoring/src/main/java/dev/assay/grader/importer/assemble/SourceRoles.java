@@ -29,7 +29,7 @@ public final class SourceRoles {
     private final ProjectFiles project;
     private final Surefire surefire;
     private final EarlierImport earlier;
-    private final List<String> notes;
+    private final Notes notes;
 
     /** What an instructor should know about the decisions is added to {@code notes}. */
     public SourceRoles(
@@ -37,7 +37,7 @@ public final class SourceRoles {
             ProjectFiles project,
             Surefire surefire,
             EarlierImport earlier,
-            List<String> notes) {
+            Notes notes) {
         this.surefire = surefire;
         this.earlier = earlier;
         this.description = description;

@@ -33,11 +33,7 @@ import java.util.stream.Stream;
 public record UsedFiles(Map<String, Visibility> users, List<String> sourceFolders) {
     /** The lab with these files, and with the project's other resources as far as there is room. */
     public JUnitSources addTo(
-            JUnitSources lab,
-            ProjectFiles project,
-            ProjectDescription description,
-            EarlierImport earlier,
-            List<String> notes)
+            JUnitSources lab, ProjectFiles project, ProjectDescription description, EarlierImport earlier, Notes notes)
             throws IOException {
         SortedMap<String, Path> files = project.resources(users::containsKey);
         project.contents().forEach((path, file) -> {
@@ -87,7 +83,7 @@ public record UsedFiles(Map<String, Visibility> users, List<String> sourceFolder
                             isFolder ? new byte[0] : Files.readAllBytes(files.get(key)));
         }
         if (!tooLarge.isEmpty()) {
-            notes.add("Left out, because a lab's files may take only %d MB: %s"
+            notes.addCause("Left out, because a lab's files may take only %d MB: %s"
                     .formatted(JUnitBuild.MAX_RESOURCE_BYTES >> 20, Notes.list(tooLarge)));
         }
         ProjectSettings settings = lab.setup().project();

@@ -117,11 +117,15 @@ public final class CaseTests {
         return lab.with(withoutCases(lab.publicTests()), withoutCases(lab.hiddenTests()));
     }
 
-    /** What the instructor should check. */
-    public List<String> notes() {
+    /** The class that the cases run. */
+    public String program() {
+        return mainClass;
+    }
+
+    /** Adds what the instructor should check. */
+    public void report(Notes notes) {
         List<Case> all =
                 Stream.concat(publicCases.stream(), hiddenCases.stream()).toList();
-        List<String> notes = new ArrayList<>();
         notes.add("%s and %s run %s. Output is compared with %s."
                 .formatted(
                         Wording.count(publicCases.size(), "public case"),
@@ -145,7 +149,6 @@ public final class CaseTests {
                             unused.stream().limit(MAX_LISTED_FILES).collect(Collectors.joining(", ")),
                             unused.size() > MAX_LISTED_FILES ? ", ..." : ""));
         }
-        return notes;
     }
 
     private CaseComparison comparison(Case one) {

@@ -39,6 +39,21 @@ public record Coordinates(
         return group + ":" + artifact;
     }
 
+    /** Whether the group, artifact and version are all known. */
+    public boolean isComplete() {
+        return toString().matches("[^:$\\s]+:[^:$\\s]+:[^:$]+");
+    }
+
+    /** What identifies a dependency, whatever its version and scope. */
+    public String key() {
+        return library() + ":" + (type.isEmpty() ? "jar" : type) + ":" + classifier;
+    }
+
+    /** This declaration with the wider scope of the two, and with the other's version if it has none. */
+    Coordinates completedBy(Coordinates other) {
+        return with(version.isEmpty() ? other.version : version, isForMain || other.isForMain);
+    }
+
     /** This library without one of its own dependencies. */
     public Coordinates excluding(Coordinates other) {
         return new Coordinates(
@@ -51,7 +66,7 @@ public record Coordinates(
                 isForMain);
     }
 
-    /** Fills in what this declaration leaves to Maven's dependency management. */
+    /** Fills in what this declaration leaves to the dependency management of a Gradle build. */
     public Coordinates managedBy(List<Coordinates> managed) {
         return managed.stream()
                 .filter(one -> one.toString().startsWith(group + ":" + artifact + ":")

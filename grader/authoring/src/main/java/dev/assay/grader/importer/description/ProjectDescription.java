@@ -31,14 +31,14 @@ public record ProjectDescription(Path named, Path root, List<Entry<?>> entries) 
         entries = List.copyOf(entries);
     }
 
-    /** The values of a field, in the order in which they were added. */
+    /** The values of a field, merged by its rule. */
     public <T> List<T> all(Field<T> field) {
         return entries(field).stream().map(Entry::value).toList();
     }
 
-    /** The value of a field that can have only one. A later value overrides an earlier one. */
+    /** The value of a field that can have only one. */
     public <T> Optional<T> one(Field<T> field) {
-        return all(field).stream().reduce((_, later) -> later);
+        return all(field).stream().findFirst();
     }
 
     /** Whether a switch is on. */
@@ -46,19 +46,30 @@ public record ProjectDescription(Path named, Path root, List<Entry<?>> entries) 
         return one(field).orElse(false);
     }
 
-    /** The entries of a field. */
+    /** The entries of a field, merged by its rule. */
     public <T> List<Entry<T>> entries(Field<T> field) {
+        boolean lastWins = field.merge() == Field.Merge.LAST;
+        Map<Object, Entry<T>> merged = new LinkedHashMap<>();
+        for (Entry<T> entry : lastWins ? declarations(field).reversed() : declarations(field)) {
+            merged.merge(
+                    field.key().apply(entry.value()),
+                    entry,
+                    (won, lost) -> new Entry<>(field, field.complete().apply(won.value(), lost.value()), won.origin()));
+        }
+        return lastWins ? List.copyOf(merged.values()).reversed() : List.copyOf(merged.values());
+    }
+
+    /** The entries of a field before they are merged. */
+    public <T> List<Entry<T>> declarations(Field<T> field) {
         return entries.stream()
                 .filter(entry -> entry.field().equals(field))
                 .map(entry -> new Entry<>(field, field.type().cast(entry.value()), entry.origin()))
                 .toList();
     }
 
-    /** The settings in a field, by name. The first value of a name counts. */
+    /** The settings in a field, by name. */
     public Map<String, String> settings(Field<Setting> field) {
-        Map<String, String> settings = new LinkedHashMap<>();
-        all(field).forEach(one -> settings.putIfAbsent(one.name(), one.value()));
-        return settings;
+        return Setting.byName(all(field));
     }
 
     /** This description, followed by the values of another one. */
@@ -67,6 +78,14 @@ public record ProjectDescription(Path named, Path root, List<Entry<?>> entries) 
                 named,
                 root,
                 Stream.concat(entries.stream(), other.entries.stream()).toList());
+    }
+
+    /** This description with the values of another one, which win in every field. */
+    public ProjectDescription overriddenBy(ProjectDescription other) {
+        return new ProjectDescription(named, root, List.of())
+                .plus(other.filter(entry -> entry.field().merge() == Field.Merge.FIRST))
+                .plus(this)
+                .plus(other.filter(entry -> entry.field().merge() == Field.Merge.LAST));
     }
 
     /** This description with only the entries that pass a test. */
@@ -98,12 +117,6 @@ public record ProjectDescription(Path named, Path root, List<Entry<?>> entries) 
 
         public <T> void addAll(Field<T> field, Collection<T> values) {
             values.forEach(value -> add(field, value));
-        }
-
-        /** Replaces the values of a field. */
-        public <T> void set(Field<T> field, Collection<T> values) {
-            entries.removeIf(entry -> entry.field().equals(field));
-            addAll(field, values);
         }
 
         public ProjectDescription build() {

@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Lists the files in folders, and recognizes kinds of folders. */
 public final class FileTree {
@@ -26,6 +27,12 @@ public final class FileTree {
 
     public static boolean isPack(Path folder) {
         return Files.isDirectory(folder.resolve("labs")) && Files.isDirectory(folder.resolve("solutions"));
+    }
+
+    public static boolean hasBuildFile(Path folder) {
+        return Stream.of("pom.xml", "build.gradle", "build.gradle.kts")
+                .map(folder::resolve)
+                .anyMatch(Files::exists);
     }
 
     public static boolean isStandard(Path folder) {

@@ -1,12 +1,56 @@
 package dev.assay.grader.importer.files;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
-/** Wording that the importer's messages share. */
+/** What an import tells the instructor, whether it succeeds or fails, and the wording that its messages share. */
 public final class Notes {
     private static final int MAX_LISTED = 8;
 
-    private Notes() {}
+    private enum Kind {
+        DECISION,
+        CAUSE,
+        LIMIT
+    }
+
+    /** A note that is added again is shown once, as its latest kind. */
+    private final Map<String, Kind> notes = new LinkedHashMap<>();
+
+    /** Adds something to review if the import succeeds. */
+    public void add(String text) {
+        notes.put(text, Kind.DECISION);
+    }
+
+    /** Adds something that may also explain a failure. */
+    public void addCause(String text) {
+        notes.put(text, Kind.CAUSE);
+    }
+
+    /** Adds a limit of Assay that is shown only on failure, before the error that it explains. */
+    public void addLimit(String text) {
+        notes.put(text, Kind.LIMIT);
+    }
+
+    /** The notes of an import that has succeeded. */
+    public List<String> ofSuccess() {
+        return Stream.concat(of(Kind.DECISION), of(Kind.CAUSE)).toList();
+    }
+
+    /** The problems of an import that has failed, with the notes that may explain them. */
+    public List<String> ofFailure(List<String> problems) {
+        return Stream.of(
+                        of(Kind.LIMIT).map(text -> text + "\n"),
+                        problems.stream(),
+                        of(Kind.CAUSE).map("\n"::concat))
+                .flatMap(lines -> lines)
+                .toList();
+    }
+
+    private Stream<String> of(Kind kind) {
+        return notes.keySet().stream().filter(text -> notes.get(text) == kind);
+    }
 
     /** Names separated by commas; of many, only the first ones. */
     public static String list(List<String> names) {

@@ -3,6 +3,7 @@ package dev.assay.grader.importer.files;
 import dev.assay.grader.importer.description.Field;
 import dev.assay.grader.importer.description.Jar;
 import dev.assay.grader.importer.description.ProjectDescription;
+import dev.assay.grader.importer.description.Setting;
 import dev.assay.grader.pack.JUnitSources;
 import dev.assay.grader.pack.PackFiles;
 import java.io.IOException;
@@ -222,6 +223,9 @@ public final class ProjectFiles {
      */
     public SortedMap<String, Path> resources(Predicate<String> isRead) {
         SortedMap<String, Path> resources = new TreeMap<>();
+        // A part of the build that was not understood may put one of the usual folders on the class path.
+        RESOURCE_FOLDERS.forEach(folder -> resources.putAll(below(folder + "/")));
+        resources.keySet().removeIf(isRead.negate());
         for (Path folder : description.all(Field.RESOURCES)) {
             for (Path file : outerResources.getOrDefault(folder, List.of())) {
                 // Any other folder outside the project may have files that belong to other assignments.
@@ -267,6 +271,9 @@ public final class ProjectFiles {
 
     /** The path and text of the project's description of the assignment, if it has one. */
     public Optional<Instructions> instructions() throws IOException {
+        if (description.one(Field.STATEMENT).isPresent()) {
+            return Optional.of(statement(description.one(Field.STATEMENT).get()));
+        }
         List<String> paths = Stream.of("introduction.md", "instructions.md", "instructions.append.md")
                 .map(name -> ".docs/" + name)
                 .filter(path -> Files.isRegularFile(root.resolve(path)))
@@ -274,17 +281,40 @@ public final class ProjectFiles {
         if (paths.isEmpty() && Files.isRegularFile(root.resolve("README.md"))) {
             paths = List.of("README.md");
         }
+        if (paths.isEmpty() && Files.isRegularFile(root.resolveSibling("README.md")) && isOnlyProject()) {
+            String text = JUnitSources.text(root.resolveSibling("README.md"), "../README.md");
+            return Optional.of(new Instructions("../README.md", text.strip(), root.getParent()));
+        }
         List<String> texts = new ArrayList<>();
         for (String path : paths) {
             texts.add(JUnitSources.text(root.resolve(path), path).strip());
         }
         return paths.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Instructions(String.join(", ", paths), String.join("\n\n", texts)));
+                : Optional.of(new Instructions(String.join(", ", paths), String.join("\n\n", texts), root));
     }
 
-    /** Markdown that describes the assignment, and the files that it comes from. */
-    public record Instructions(String origin, String text) {}
+    /** A README above several projects describes the course, not this assignment. */
+    private boolean isOnlyProject() throws IOException {
+        try (Stream<Path> folders = Files.list(root.getParent())) {
+            return !named.equals(root)
+                    || folders.filter(one -> FileTree.hasBuildFile(one) && !FileTree.isPack(one))
+                            .toList()
+                            .equals(List.of(root));
+        }
+    }
+
+    /** Leaves out the jury's comments, and the places for samples, which students get as public cases. */
+    private Instructions statement(Path file) throws IOException {
+        String text = Setting.fill(JUnitSources.text(file, pathOf(file)), description.all(Field.CONSTANTS));
+        String markdown = file.toString().endsWith(".tex")
+                ? "````latex\n" + text.replaceAll("(?<!\\\\)%.*", "").strip() + "\n````"
+                : text.replaceAll("(?s)<!--.*?-->|\\{\\{(nextsample|remainingsamples)}}", "");
+        return new Instructions(pathOf(file), markdown.strip(), file.getParent());
+    }
+
+    /** Markdown that describes the assignment, the files that it comes from, and the folder of its pictures. */
+    public record Instructions(String origin, String text, Path folder) {}
 
     private List<JavaFile> read(List<Path> files) throws IOException {
         List<JavaFile> sources = new ArrayList<>();

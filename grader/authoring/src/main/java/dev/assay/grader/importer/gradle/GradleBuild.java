@@ -47,6 +47,9 @@ public final class GradleBuild {
     private final Map<String, String> pluginVersions = new HashMap<>();
     private final Set<Path> seen = new HashSet<>();
 
+    /** Such a plugin is reported once, without its settings. */
+    private boolean hasUnknownPlugin;
+
     public static ProjectDescription read(Path project) throws IOException {
         GradleBuild reader = new GradleBuild(project);
         return reader.build.build().plus(reader.folders.describe()).plus(reader.libraries.describe(project));
@@ -135,7 +138,8 @@ public final class GradleBuild {
                     : !applies
                             || (file.equals(script(root, "settings")) && setting(statement))
                             || statement(statement, origin, isConditional);
-            if (!isUnderstood) {
+            if (!isUnderstood && !(hasUnknownPlugin && GradleTopics.isPluginSetting(statement))) {
+                hasUnknownPlugin |= statement.isIn("plugins") || text.matches("apply\\W+plugin\\b.*");
                 build.from(origin)
                         .add(
                                 Field.UNREAD,

@@ -16,7 +16,7 @@ final class GradleScript {
 
     /** The ways to read or set a property by its name. */
     private static final Pattern PROPERTY = Pattern.compile(
-            "(?:\\b[\\w.]*(?:(?:\\bp|findP|gradleP)roperty\\(|(?:properties|extra|ext)\\[)|\\bset\\()['\"]([\\w.-]+)['\"]([)\\],])");
+            "(?:\\b[\\w.]*(?:(?:\\bp|findP|gradleP)roperty\\(|(?:properties|extra|ext)\\[)|\\bset\\((?=[^,)]*,))['\"]([\\w.-]+)['\"]([)\\],])");
 
     /**
      * A statement, or the head of a block.

@@ -3,6 +3,7 @@ package dev.assay.grader.importer.gradle;
 import dev.assay.grader.importer.description.Field;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,6 +41,9 @@ final class GradleTopics {
             Map.entry("sourceSets|srcDir|testClassesDirs", edit(Field.TEST_SOURCES)),
             Map.entry("Compatibility|toolchain|release", edit(Field.RELEASE)));
 
+    private static final String OWN_BLOCKS =
+            "plugins|apply|tasks|test|java|compile|process|\\w+projects|afterEvaluate|else|try";
+
     private GradleTopics() {}
 
     /** Whether a statement is part of something that a lab does not use, whatever it says. */
@@ -54,6 +58,7 @@ final class GradleTopics {
     static boolean isHarmless(GradleScript.Statement statement) {
         String text = statement.text();
         return HARMLESS.matcher(text).matches()
+                || text.matches("[\\w.]*compilerArgs(\\W|add(All)?|listOf)+-parameters\\W+")
                 || text.matches("(def|val|var|String) .*|(\\w+\\.)?ext\\.\\w+ *=.*")
                 || (text.matches("\\w+ *=.*|(group|version|description) .*")
                         && statement.blocks().stream()
@@ -66,15 +71,25 @@ final class GradleTopics {
                         + "|base|java(-library|-test-fixtures)?|jvm-test-suite|maven(-publish)?|dependency-management|foojay.*)");
     }
 
+    /** Whether a statement is in a block that Gradle itself does not define, and mentions nothing that a lab has. */
+    static boolean isPluginSetting(GradleScript.Statement statement) {
+        return !statement.blocks().isEmpty()
+                && statement.blocks().getFirst().matches("(?!" + OWN_BLOCKS + ")\\w+")
+                && topic(statement).isEmpty();
+    }
+
     static String advice(GradleScript.Statement statement) {
+        return topic(statement)
+                .orElse("if it adds code, " + edit(Field.MAIN_SOURCES, Field.TEST_SOURCES, Field.DEPENDENCIES));
+    }
+
+    private static Optional<String> topic(GradleScript.Statement statement) {
         return ADVICE.stream()
                 .filter(topic -> Pattern.compile(topic.getKey(), Pattern.CASE_INSENSITIVE)
                         .matcher(statement.whole())
                         .find())
                 .map(Map.Entry::getValue)
-                .findFirst()
-                .orElseGet(
-                        () -> "if it adds code, " + edit(Field.MAIN_SOURCES, Field.TEST_SOURCES, Field.DEPENDENCIES));
+                .findFirst();
     }
 
     private static String edit(Field<?>... fields) {

@@ -15,7 +15,7 @@ public final class GradleVersions {
 
     public static ProjectDescription resolve(ProjectDescription build) {
         var found = new ProjectDescription.Builder(build.root(), "the Gradle build");
-        for (var declared : build.entries(Field.DEPENDENCIES)) {
+        for (var declared : build.declarations(Field.DEPENDENCIES)) {
             Coordinates library = declared.value();
             var forced = requests(build, List.of(Unresolved.FORCED_VERSIONS), library);
             var requests = forced.isEmpty()
@@ -43,7 +43,7 @@ public final class GradleVersions {
                     .add(Field.DEPENDENCIES, library.with(chosen.value().version(), library.isForMain()));
         }
         Stream.of(Unresolved.MIN_VERSIONS, Unresolved.FORCED_VERSIONS)
-                .flatMap(field -> build.entries(field).stream())
+                .flatMap(field -> build.declarations(field).stream())
                 .filter(rule -> build.all(Field.DEPENDENCIES).stream()
                         .noneMatch(one -> one.library().equals(rule.value().library())))
                 .forEach(rule -> found.add(
@@ -56,7 +56,7 @@ public final class GradleVersions {
     private static List<ProjectDescription.Entry<Coordinates>> requests(
             ProjectDescription build, List<Field<Coordinates>> fields, Coordinates library) {
         return fields.stream()
-                .flatMap(field -> build.entries(field).stream())
+                .flatMap(field -> build.declarations(field).stream())
                 .filter(one -> one.value().library().equals(library.library())
                         && !one.value().version().isEmpty())
                 .toList();

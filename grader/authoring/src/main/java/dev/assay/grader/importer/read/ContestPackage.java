@@ -11,6 +11,8 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,11 +33,22 @@ import org.yaml.snakeyaml.resolver.Resolver;
 final class ContestPackage {
     private static final String PROBLEM = "problem.yaml";
 
+    /** The keys that are applied or refused, followed by those that only catalogue a problem. Others are reported. */
+    private static final String KNOWN_KEY =
+            "problem_format_version|type|validation|validator_flags|allow_file_writing|limits|constants"
+                    + "|name|uuid|version|credits|author|source|source_url|license|rights_owner|keywords";
+
+    /** The folders that are used or refused, followed by those that only the jury needs. Others are reported. */
+    private static final String KNOWN_FOLDER =
+            "data|submissions|(problem_)?statement|include|output_validators?|static_validator"
+                    + "|solution|generators|(input(_format)?|answer)_validators|(in|out)put_visualizer";
+
     private final Path top;
     private final Path data;
     private final Path cases;
     private final Map<?, ?> problem;
     private final ProjectDescription.Builder found;
+    private final List<Setting> constants = new ArrayList<>();
 
     private ContestPackage(Path root, Path top, Path named) throws IOException {
         this.top = top;
@@ -43,6 +56,9 @@ final class ContestPackage {
         cases = named.equals(top) ? data : named;
         problem = yaml(top.resolve(PROBLEM));
         found = new ProjectDescription.Builder(root, PROBLEM);
+        if (problem.get("constants") instanceof Map<?, ?> stated) {
+            stated.forEach(this::addConstant);
+        }
     }
 
     /** The package that a folder is, or whose test data it belongs to. */
@@ -87,9 +103,45 @@ final class ContestPackage {
         for (String language : List.of("java", "default")) {
             refuse(top.resolve("include").resolve(language), "files that are added to each submission");
         }
+        problem.keySet().stream()
+                .map(String::valueOf)
+                .filter(key -> !key.matches(KNOWN_KEY))
+                .forEach(key -> found.from(PROBLEM).add(Field.IGNORED, key + " in " + PROBLEM));
+        children(top).stream()
+                .filter(folder -> Files.isDirectory(folder) && !FileTree.isPack(folder))
+                .map(folder -> folder.getFileName().toString())
+                .filter(name -> !name.matches(KNOWN_FOLDER))
+                .forEach(name -> found.from(name).add(Field.IGNORED, "the package's folder " + name));
+        readStatement();
         readGroup(data);
         found.from(PROBLEM).add(Field.VALIDATOR_FLAGS, new Setting(".", text(problem, "validator_flags")));
         return found.build();
+    }
+
+    /** Prefers a text to a PDF file, then English, and then Markdown. */
+    private void readStatement() throws IOException {
+        found.from(PROBLEM).addAll(Field.CONSTANTS, constants);
+        FileTree.files(List.of(top.resolve("statement"), top.resolve("problem_statement"))).stream()
+                .map(file -> FileTree.relative(top, file))
+                .filter(path -> path.matches("\\w+/problem(\\.[\\w-]+)?\\.(md|tex|pdf)"))
+                .min(Comparator.comparing((String path) -> path.endsWith(".pdf"))
+                        .thenComparing(path -> !path.matches(".*/problem(\\.en(-\\w+)?)?\\.\\w+"))
+                        .thenComparing(path -> path.endsWith(".tex")))
+                .ifPresent(path -> {
+                    if (!path.endsWith(".pdf")) {
+                        found.from(path).add(Field.STATEMENT, top.resolve(path));
+                    }
+                    if (!path.endsWith(".md")) {
+                        found.add(Field.UNREAD, path + " is not Markdown (convert it, and edit \"statement\")");
+                    }
+                });
+    }
+
+    /** A constant is a value, or a map of its value and variants. */
+    private void addConstant(Object name, Object stated) {
+        Map<?, ?> variants = stated instanceof Map<?, ?> map ? map : Map.of("value", String.valueOf(stated));
+        constants.add(new Setting(String.valueOf(name), text(variants, "value")));
+        variants.forEach((variant, value) -> constants.add(new Setting(name + "." + variant, String.valueOf(value))));
     }
 
     private void require(String key, String supported, String need) {
@@ -170,13 +222,13 @@ final class ContestPackage {
         }
     }
 
-    private static String text(Map<?, ?> map, String key) {
+    private String text(Map<?, ?> map, String key) {
         return values(map, key).collect(Collectors.joining(" ")).strip();
     }
 
-    private static Stream<String> values(Map<?, ?> map, String key) {
+    private Stream<String> values(Map<?, ?> map, String key) {
         Stream<?> values = map.get(key) instanceof List<?> list ? list.stream() : Stream.ofNullable(map.get(key));
-        return values.map(String::valueOf);
+        return values.map(value -> Setting.fill(String.valueOf(value), constants));
     }
 
     private static Map<?, ?> yaml(Path file) throws IOException {

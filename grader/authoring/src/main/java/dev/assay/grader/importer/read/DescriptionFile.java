@@ -68,18 +68,15 @@ public final class DescriptionFile {
             ProjectDescription description,
             Map<String, Object> json,
             Map<String, Object> origins) {
-        // Of two equal resource folders the later one counts, and of other values the earlier one.
-        List<T> all = description.all(form.field());
-        List<T> values = form.field().name().equals(Field.RESOURCES.name())
-                ? all.reversed().stream().distinct().toList().reversed()
-                : all.stream().distinct().toList();
+        List<T> values = description.all(form.field());
         String name = form.field().name();
         json.put(
                 name,
                 switch (form.shape()) {
                     case ONE -> description.one(form.field()).map(form.writer()).orElse(null);
                     case LIST -> values.stream().map(form.writer()).toList();
-                    case NAMED -> description.settings(new Field<>(name, Setting.class));
+                    case NAMED ->
+                        Setting.byName(values.stream().map(Setting.class::cast).toList());
                 });
         Map<Object, String> byValue = new LinkedHashMap<>();
         for (var entry : description.entries(form.field())) {

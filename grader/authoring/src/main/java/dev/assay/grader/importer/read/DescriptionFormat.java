@@ -62,9 +62,16 @@ record DescriptionFormat(Path root) {
                 one(Field.CASES, this::cases, this::casesJson),
                 settings(Field.VALIDATOR_FLAGS, _ -> true),
                 settings(Field.CASE_ARGUMENTS, _ -> true),
+                one(Field.STATEMENT, json -> path(json, Files::isRegularFile, "a file"), this::relative),
+                settings(Field.CONSTANTS, _ -> true),
                 texts(Field.NOT_CASES),
                 texts(Field.UNSUPPORTED),
-                list(Field.DEPENDENCIES, DescriptionFormat::dependency, DescriptionFormat::dependencyJson),
+                new Form<>(
+                        Field.DEPENDENCIES,
+                        Shape.LIST,
+                        DescriptionFormat::dependencies,
+                        DescriptionFormat::dependencyJson),
+                list(Field.MANAGED, DescriptionFormat::coordinates, Coordinates::toString),
                 list(Field.PLATFORMS, DescriptionFormat::coordinates, Coordinates::toString),
                 list(
                         Field.JARS,
@@ -163,6 +170,15 @@ record DescriptionFormat(Path root) {
     private static Coordinates coordinates(JsonValue json) {
         String[] parts = (json.string(COORDINATES, "written as \"GROUP:ARTIFACT:VERSION\"") + "::").split(":", -1);
         return new Coordinates(parts[0], parts[1], parts[2]);
+    }
+
+    /** Files of 0.5.0 may repeat a library. Its last entry in the widest scope counts. */
+    private static List<Coordinates> dependencies(JsonValue json) {
+        Map<String, Coordinates> byKey = new LinkedHashMap<>();
+        for (Coordinates one : json.list(DescriptionFormat::dependency)) {
+            byKey.merge(one.key(), one, (first, last) -> first.isForMain() && !last.isForMain() ? first : last);
+        }
+        return List.copyOf(byKey.values());
     }
 
     private static Coordinates dependency(JsonValue json) {

@@ -1,233 +1,211 @@
 package dev.assay.grader.importer.read;
 
-import static dev.assay.grader.importer.read.Xml.below;
-import static dev.assay.grader.importer.read.Xml.parse;
-
 import dev.assay.grader.importer.description.Coordinates;
 import dev.assay.grader.importer.description.Field;
 import dev.assay.grader.importer.description.Jar;
+import dev.assay.grader.importer.description.PomRepository;
 import dev.assay.grader.importer.description.ProjectDescription;
 import dev.assay.grader.importer.description.Setting;
 import dev.assay.grader.importer.description.SourceSets;
 import dev.assay.grader.importer.description.Surefire;
 import dev.assay.grader.importer.description.Unresolved;
 import dev.assay.grader.importer.files.FileTree;
-import dev.assay.grader.lab.InvalidLab;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.w3c.dom.Element;
+import org.apache.maven.model.Build;
+import org.apache.maven.model.Dependency;
+import org.apache.maven.model.InputLocation;
+import org.apache.maven.model.Model;
+import org.apache.maven.model.Plugin;
+import org.apache.maven.model.PluginContainer;
+import org.apache.maven.model.PluginExecution;
+import org.apache.maven.model.Profile;
+import org.apache.maven.model.Resource;
+import org.apache.maven.model.building.ModelBuildingResult;
+import org.apache.maven.model.building.ModelProblem;
+import org.codehaus.plexus.util.xml.Xpp3Dom;
 
-/** Describes a Maven project from its pom and the pom's parents. Maven is not run. */
+/** Describes a Maven project from its effective pom. None of its plugins is run. */
 final class MavenPoms {
-    private static final int MAX_DEPTH = 8;
-    private static final Pattern VARIABLE = Pattern.compile("\\$\\{([\\w.-]+)}|\\$(\\w+)");
+    private static final String SUREFIRE = "maven-surefire-plugin";
+    private static final String CHECKSTYLE = "maven-checkstyle-plugin";
     private static final Pattern DEFINITION = Pattern.compile("-D([^\\s=]+)(?:=(\"[^\"]*\"|\\S*))?");
 
     /** Surefire's settings that the import applies, and those that cannot change a result. */
     private static final String KNOWN_SETTING = "includes|excludes|groups|excludedGroups|argLine|systemProperties"
             + "|systemPropertyVariables|trimStackTrace|testFailureIgnore|useSystemClassLoader|useModulePath|skip.*|.*[rR]eport.*";
 
+    private final Path project;
     private final ProjectDescription.Builder found;
-    private final SourceSets folders;
-    private final Map<String, String> variables = new HashMap<>();
+    private final EffectivePoms poms;
+    private final ModelBuildingResult built;
+    private final Model pom;
 
-    /** The path of each pom that was read, from the project. */
-    private final Map<Element, String> origins = new HashMap<>();
-
-    private MavenPoms(Path project) {
+    private MavenPoms(Path project, PomRepository remote) throws IOException {
+        this.project = project;
         found = new ProjectDescription.Builder(project, "pom.xml");
-        folders = new SourceSets(project);
-        Stream.of("basedir", "project.basedir", "pom.basedir").forEach(name -> variables.put(name, project.toString()));
+        poms = new EffectivePoms(project, remote, found);
+        built = poms.build(project.resolve("pom.xml"), false);
+        pom = built.getEffectiveModel();
     }
 
     /** Throws {@link InvalidLab} if a pom is not well-formed. */
-    static ProjectDescription read(Path project) throws IOException {
-        MavenPoms reader = new MavenPoms(project);
-        reader.readPoms(project.resolve("pom.xml"));
-        return reader.found.build().plus(reader.folders.describe());
+    static ProjectDescription read(Path project, PomRepository remote) throws IOException {
+        MavenPoms reader = new MavenPoms(project, remote);
+        reader.reportUnread();
+        reader.readLibraries();
+        reader.readCompiler();
+        reader.readSurefire();
+        return reader.folders().plus(reader.found.build());
     }
 
-    private String origin(Element element) {
-        return origins.get(element.getOwnerDocument().getDocumentElement());
+    /** The path of a local pom, or the coordinates of a downloaded one. */
+    private String origin(InputLocation location) {
+        String place = location == null ? "pom.xml" : location.getSource().getLocation();
+        if (place.endsWith("/pom-4.0.0.xml")) {
+            return ProjectDescription.CONVENTION;
+        }
+        return place.startsWith(project.getRoot().toString()) ? FileTree.relative(project, Path.of(place)) : place;
     }
 
-    private void readRelease() {
-        for (String name : List.of("java.version", "maven.compiler.source", "maven.compiler.release")) {
-            String text = filled(variables.getOrDefault(name, "")).replaceFirst("^1\\.", "");
-            if (text.matches("\\d\\d?")) {
-                found.from(name + " in the poms").set(Field.RELEASE, List.of(Integer.parseInt(text)));
+    private void reportUnread() {
+        built.getProblems().stream()
+                .filter(problem -> problem.getSeverity() != ModelProblem.Severity.WARNING)
+                .forEach(problem -> found.add(Field.UNREAD, "pom.xml: " + problem.getMessage()));
+        List<PluginContainer> builds = new ArrayList<>(List.of(pom.getBuild()));
+        for (String id : built.getModelIds()) {
+            List<String> active =
+                    built.getActivePomProfiles(id).stream().map(Profile::getId).toList();
+            for (Profile profile : built.getRawModel(id).getProfiles()) {
+                String origin = origin(profile.getLocation(""));
+                if (active.contains(profile.getId()) || !origin.endsWith(".xml")) {
+                    continue;
+                }
+                String unread = "%s: the dependency %s of the inactive profile %s (edit \"dependencies\")";
+                for (Dependency one : profile.getDependencies()) {
+                    found.add(Field.UNREAD, unread.formatted(origin, coordinates(one), profile.getId()));
+                }
+                plugin(SUREFIRE, profile.getBuild()).ifPresent(_ -> ignore("Surefire's settings in inactive profiles"));
+                builds.add(profile.getBuild());
             }
+        }
+        if (plugin(CHECKSTYLE, builds.toArray(PluginContainer[]::new)).isPresent()
+                || (pom.getReporting() != null
+                        && pom.getReporting().getPlugins().stream()
+                                .anyMatch(one -> CHECKSTYLE.equals(one.getArtifactId())))) {
+            found.add(Field.CHECKSTYLE, true);
         }
     }
 
-    private void readPoms(Path first) throws IOException {
-        List<Element> poms = new ArrayList<>(List.of(parse(first)));
-        origins.put(poms.getFirst(), "pom.xml");
-        for (Path file = first;
-                poms.size() < MAX_DEPTH
-                        && below(poms.getLast(), "parent").findAny().isPresent(); ) {
-            Element parent = below(poms.getLast(), "parent").findFirst().orElseThrow();
-            Path place = file.resolveSibling(text(parent, "relativePath").replaceFirst("^$", ".."))
-                    .normalize();
-            file = Files.isDirectory(place) ? place.resolve("pom.xml") : place;
-            if (!Files.isRegularFile(file) || !text(parse(file), "artifactId").equals(text(parent, "artifactId"))) {
-                found.from(origin(parent)).add(Field.PLATFORMS, coordinates(parent));
-                break;
+    private void readLibraries() {
+        for (var one : pom.getRepositories()) {
+            String origin = origin(one.getLocation(""));
+            if (!origin.equals(ProjectDescription.CONVENTION)) {
+                found.from(origin).add(Field.REPOSITORIES, new Setting(text(one.getId()), text(one.getUrl())));
             }
-            poms.add(parse(file));
-            origins.put(poms.getLast(), FileTree.relative(first.getParent(), file));
         }
-        for (Element pom : poms) {
-            Stream.of("groupId", "version")
-                    .forEach(name -> below(pom, name)
-                            .forEach(one -> variables.putIfAbsent(
-                                    "project." + name, one.getTextContent().strip())));
-            for (String name : List.of("release", "source")) {
-                below(pom, "build/plugins/plugin/configuration/" + name)
-                        .map(setting -> setting.getTextContent().strip())
-                        .filter(value -> !value.contains("maven.compiler"))
-                        .forEach(value -> variables.putIfAbsent("maven.compiler." + name, value));
-            }
-            below(pom, "properties/*")
-                    .forEach(one -> variables.putIfAbsent(
-                            one.getTagName(), one.getTextContent().strip()));
-        }
-        poms.stream()
-                .flatMap(pom -> below(pom, "repositories/repository"))
-                .forEach(one -> found.from(origin(one))
-                        .add(Field.REPOSITORIES, new Setting(text(one, "id"), text(one, "url"))));
-        readRelease();
-        readSurefire(poms);
-        poms.stream()
-                .filter(pom -> pom.getTextContent().contains("--enable-preview"))
-                .forEach(pom -> found.from(origin(pom)).add(Field.PREVIEW, true));
-        poms.stream()
-                .flatMap(pom -> Stream.of("*/plugins/plugin", "profiles/profile/*/plugins/plugin")
-                        .flatMap(path -> below(pom, path)))
-                .filter(plugin -> text(plugin, "artifactId").equals("maven-checkstyle-plugin"))
-                .forEach(plugin -> found.from(origin(plugin)).add(Field.CHECKSTYLE, true));
-        readFolders(poms, first.getParent());
-        Map<String, Path> siblings = new HashMap<>();
-        Path top = first;
-        while (Files.isRegularFile(top.getParent().resolveSibling("pom.xml")) && top.getNameCount() > 2) {
-            top = top.getParent().resolveSibling("pom.xml");
-        }
-        findModules(top, siblings);
-        List<Coordinates> managed = new ArrayList<>();
-        poms.stream()
-                .flatMap(pom -> below(pom, "dependencyManagement/dependencies/dependency"))
-                .forEach(one -> {
-                    if (text(one, "scope").equals("import")) {
-                        found.from(origin(one)).add(Field.PLATFORMS, coordinates(one));
-                    } else {
-                        managed.add(coordinates(one));
-                    }
-                });
-        for (Element dependency : poms.stream()
-                .flatMap(pom -> below(pom, "dependencies/dependency"))
-                .toList()) {
-            Coordinates stated = coordinates(dependency);
-            found.from(origin(dependency));
-            if (!text(dependency, "systemPath").isEmpty()) {
-                found.add(
-                        Field.JARS,
-                        new Jar(
-                                first.resolveSibling(text(dependency, "systemPath"))
-                                        .normalize(),
-                                true));
-            } else if (siblings.containsKey(stated.artifact())) {
-                found.add(Unresolved.MODULES, siblings.get(stated.artifact()));
+        Stream.ofNullable(pom.getDependencyManagement())
+                .flatMap(managed -> managed.getDependencies().stream())
+                .filter(one -> one.getManagementKey().endsWith(":jar")
+                        && coordinates(one).isComplete())
+                .forEach(one -> found.from(origin(one.getLocation(""))).add(Field.MANAGED, coordinates(one)));
+        for (Dependency dependency : pom.getDependencies()) {
+            Coordinates library = coordinates(dependency);
+            found.from(origin(dependency.getLocation("")));
+            Optional<Path> module = poms.module(library.group(), library.artifact());
+            if (!text(dependency.getSystemPath()).isEmpty()) {
+                found.add(Field.JARS, new Jar(path(dependency.getSystemPath()), true));
+            } else if (module.isPresent()) {
+                found.add(Unresolved.MODULES, module.get().getParent());
             } else {
-                found.add(Field.DEPENDENCIES, stated.managedBy(managed));
-                if (text(dependency, "scope").equals("runtime")) {
-                    found.add(Unresolved.EXPORTED, stated.managedBy(managed));
+                found.add(Field.DEPENDENCIES, library);
+                if ("runtime".equals(dependency.getScope())) {
+                    found.add(Unresolved.EXPORTED, library);
                 }
             }
         }
     }
 
-    /** Adds the folders of a pom's modules, and of theirs, by artifact. */
-    private void findModules(Path pom, Map<String, Path> modules) throws IOException {
-        for (Element module : below(parse(pom), "modules/module").toList()) {
-            Path folder = pom.resolveSibling(module.getTextContent().strip()).normalize();
-            Path file = folder.resolve("pom.xml");
-            if (Files.isRegularFile(file) && modules.putIfAbsent(text(parse(file), "artifactId"), folder) == null) {
-                findModules(file, modules);
+    private void readCompiler() {
+        found.from("the compiler's settings in the poms");
+        Object settings = settings("maven-compiler-plugin", "default-compile");
+        Function<String, String> value = name -> setting(settings, name, "maven.compiler." + name);
+        Stream.of(
+                        value.apply("release"),
+                        value.apply("source"),
+                        pom.getProperties().getProperty("java.version", ""))
+                .map(text -> text.replaceFirst("^1\\.", ""))
+                .filter(text -> text.matches("\\d\\d?"))
+                .findFirst()
+                .ifPresent(text -> found.add(Field.RELEASE, Integer.parseInt(text)));
+        if (String.valueOf(settings).contains("--enable-preview")
+                || value.apply("enablePreview").equals("true")) {
+            found.add(Field.PREVIEW, true);
+        }
+        below(settings, "annotationProcessorPaths", "*")
+                .map(one -> new Coordinates(child(one, "groupId"), child(one, "artifactId"), child(one, "version")))
+                .forEach(one -> found.add(Field.PROCESSORS, one.toString()));
+        Stream.concat(below(settings, "compilerArgs", "*"), below(settings, "compilerArgument"))
+                .map(one -> text(one.getValue()))
+                .filter(option -> option.matches("-(?!parameters$|g$|Xlint|-enable-preview).*"))
+                .forEach(option -> ignore("the compiler option " + option));
+    }
+
+    private ProjectDescription folders() {
+        SourceSets folders = new SourceSets(project);
+        Build build = pom.getBuild();
+        String origin = "the effective pom";
+        folders.add(origin, "main/java", List.of(path(build.getSourceDirectory())), true);
+        folders.add(origin, "test/java", List.of(path(build.getTestSourceDirectory())), true);
+        folders.add(origin, "main/resources", paths(build.getResources()), true);
+        folders.add(origin, "test/resources", paths(build.getTestResources()), true);
+        for (Plugin plugin : build.getPlugins()) {
+            for (PluginExecution execution : plugin.getExecutions()) {
+                Map.of("add-source", "main/java", "add-test-source", "test/java")
+                        .forEach((goal, kind) -> {
+                            if (execution.getGoals().contains(goal)) {
+                                below(execution.getConfiguration(), "sources", "*")
+                                        .forEach(
+                                                one -> folders.add(origin, kind, List.of(path(one.getValue())), false));
+                            }
+                        });
             }
         }
+        return folders.describe();
     }
 
-    private void readFolders(List<Element> poms, Path project) {
-        for (Element pom : poms.reversed()) {
-            found.from(origin(pom));
-            BiFunction<Element, String, List<Path>> paths = (element, path) -> below(element, path)
-                    .map(one -> project.resolve(filled(one.getTextContent().strip()))
-                            .normalize())
-                    .toList();
-            Map.of(
-                            "main/java", "sourceDirectory",
-                            "test/java", "testSourceDirectory",
-                            "main/resources", "resources/resource/directory",
-                            "test/resources", "testResources/testResource/directory")
-                    .forEach((kind, path) -> {
-                        List<Path> stated = paths.apply(pom, "build/" + path);
-                        folders.add(origin(pom), kind, stated, !stated.isEmpty());
-                    });
-            below(pom, "build/plugins/plugin/executions/execution")
-                    .filter(execution -> text(execution, "goals/goal").matches("add(-test)?-source"))
-                    .forEach(execution -> folders.add(
-                            origin(pom),
-                            text(execution, "goals/goal").contains("test") ? "test/java" : "main/java",
-                            paths.apply(execution, "configuration/sources/source"),
-                            false));
-            below(pom, "build/plugins/plugin/configuration/annotationProcessorPaths/*")
-                    .forEach(one -> found.add(Field.PROCESSORS, coordinates(one).toString()));
-            below(pom, "profiles/profile/dependencies/dependency")
-                    .forEach(one -> found.add(
-                            Field.UNREAD,
-                            "pom.xml: the dependency %s of a profile (edit \"dependencies\")"
-                                    .formatted(coordinates(one))));
-        }
+    private List<Path> paths(List<Resource> resources) {
+        return resources.stream()
+                .map(Resource::getDirectory)
+                .filter(Objects::nonNull)
+                .map(this::path)
+                .toList();
     }
 
-    /** As in Maven, a module's setting replaces its parent's, and properties are merged. */
-    private void readSurefire(List<Element> poms) {
+    private Path path(String text) {
+        return project.resolve(text(text)).normalize();
+    }
+
+    private void readSurefire() {
         found.from("Surefire's settings in the poms");
-        Map<String, Element> settings = new HashMap<>();
-        for (Element plugin : poms.stream()
-                .flatMap(pom -> Stream.of("build/plugins/plugin", "build/pluginManagement/plugins/plugin")
-                        .flatMap(path -> surefireIn(pom, path)))
-                .toList()) {
-            List<Element> own = new ArrayList<>();
-            below(plugin, "executions/execution").forEach(execution -> {
-                if (text(execution, "id").equals("default-test")) {
-                    below(execution, "configuration/*").forEach(own::add);
-                } else {
-                    ignore("further executions of Surefire");
-                }
-            });
-            below(plugin, "configuration/*").forEach(own::add);
-            own.forEach(one -> settings.putIfAbsent(one.getTagName(), one));
-            items(own, "systemPropertyVariables")
-                    .forEach(
-                            one -> define(one.getTagName(), one.getTextContent().strip()));
-            items(own, "systemProperties").forEach(one -> define(text(one, "name"), text(one, "value")));
-        }
-        Function<String, String> value = name -> settings.containsKey(name)
-                ? settings.get(name).getTextContent().strip()
-                : variables.getOrDefault(name, "");
-        String arguments = DEFINITION.matcher(filled(value.apply("argLine"))).replaceAll(match -> {
+        Object settings = settings(SUREFIRE, "default-test");
+        plugin(SUREFIRE, pom.getBuild(), pom.getBuild().getPluginManagement())
+                .filter(plugin -> plugin.getExecutions().stream()
+                        .anyMatch(one -> !one.getId().equals("default-test")))
+                .ifPresent(_ -> ignore("further executions of Surefire"));
+        below(settings, "systemPropertyVariables", "*").forEach(one -> define(one.getName(), text(one.getValue())));
+        below(settings, "systemProperties", "*").forEach(one -> define(child(one, "name"), child(one, "value")));
+        Function<String, String> value = name -> setting(settings, name, name);
+        String arguments = DEFINITION.matcher(value.apply("argLine")).replaceAll(match -> {
             define(
                     match.group(1),
                     Objects.requireNonNullElse(match.group(2), "").replace("\"", ""));
@@ -236,16 +214,13 @@ final class MavenPoms {
         Stream.of(arguments.split("\\s+"))
                 .filter(word -> word.startsWith("-") && !word.equals("-ea"))
                 .forEach(this::ignore);
-        settings.keySet().stream().filter(name -> !name.matches(KNOWN_SETTING)).forEach(this::ignore);
-        if (poms.stream()
-                .anyMatch(pom -> surefireIn(pom, "profiles/profile/build/plugins/plugin")
-                        .findAny()
-                        .isPresent())) {
-            ignore("Surefire's settings in profiles");
-        }
+        below(settings, "*")
+                .map(Xpp3Dom::getName)
+                .filter(name -> !name.matches(KNOWN_SETTING))
+                .forEach(this::ignore);
         BiFunction<String, List<String>, List<String>> patterns = (name, defaults) -> {
-            List<String> stated = items(List.copyOf(settings.values()), name)
-                    .flatMap(one -> list(one.getTextContent()))
+            List<String> stated = below(settings, name, "*")
+                    .flatMap(one -> list(text(one.getValue())))
                     .toList();
             stated.stream().filter(one -> one.contains("#")).forEach(this::ignore);
             return stated.isEmpty()
@@ -268,24 +243,17 @@ final class MavenPoms {
         found.add(Field.IGNORED, setting);
     }
 
-    private Stream<Element> surefireIn(Element pom, String path) {
-        return below(pom, path).filter(plugin -> text(plugin, "artifactId").equals("maven-surefire-plugin"));
-    }
-
     /** The items between commas. Maven leaves out one whose variable is not set. */
-    private Stream<String> list(String text) {
-        return Stream.of(
-                        text.contains("%regex[")
-                                ? new String[] {text}
-                                : filled(text).split(","))
+    private static Stream<String> list(String text) {
+        return Stream.of(text.split(",", text.contains("%regex[") ? 1 : -1))
                 .map(String::strip)
                 .filter(item -> !item.isEmpty() && !item.startsWith("${"));
     }
 
     /** The tests of a lab run in a folder that stands for the project's, so paths become relative. */
-    private void define(String name, String template) {
+    private void define(String name, String stated) {
         String value =
-                filled(template.replace("${project.build.directory}", "target")).replace(variables.get("basedir"), ".");
+                stated.replace(project.resolve("target").toString(), "target").replace(project.toString(), ".");
         if (!Setting.PROPERTY_NAME.matcher(name).matches() || value.contains("${")) {
             ignore("the property " + name);
         } else {
@@ -293,35 +261,56 @@ final class MavenPoms {
         }
     }
 
-    private Coordinates coordinates(Element element) {
+    private static Coordinates coordinates(Dependency library) {
         return new Coordinates(
-                text(element, "groupId"),
-                text(element, "artifactId"),
-                text(element, "version"),
-                text(element, "type"),
-                text(element, "classifier"),
-                below(element, "exclusions/exclusion").map(this::coordinates).toList(),
-                !text(element, "scope").matches("test|runtime"));
+                text(library.getGroupId()),
+                text(library.getArtifactId()),
+                text(library.getVersion()),
+                library.getType().equals("jar") ? "" : library.getType(),
+                text(library.getClassifier()),
+                library.getExclusions().stream()
+                        .map(one -> new Coordinates(text(one.getGroupId()), text(one.getArtifactId()), ""))
+                        .toList(),
+                !text(library.getScope()).matches("test|runtime"));
     }
 
-    private static Stream<Element> items(List<Element> settings, String name) {
-        return settings.stream().filter(one -> one.getTagName().equals(name)).flatMap(one -> below(one, "*"));
+    private static Optional<Plugin> plugin(String artifact, PluginContainer... places) {
+        return Stream.of(places)
+                .filter(Objects::nonNull)
+                .flatMap(place -> place.getPlugins().stream())
+                .filter(plugin -> artifact.equals(plugin.getArtifactId()))
+                .findFirst();
     }
 
-    private String text(Element element, String name) {
-        return below(element, name)
-                .findFirst()
-                .map(one -> filled(one.getTextContent().strip()))
-                .orElse("");
+    /** The configuration of an execution that Maven runs even if its plugin is only managed; null if there is none. */
+    private Object settings(String artifact, String execution) {
+        return plugin(artifact, pom.getBuild(), pom.getBuild().getPluginManagement())
+                .map(plugin -> plugin.getExecutions().stream()
+                        .filter(one -> one.getId().equals(execution))
+                        .findFirst()
+                        .map(PluginExecution::getConfiguration)
+                        .orElse(plugin.getConfiguration()))
+                .orElse(null);
     }
 
-    private String filled(String template) {
-        String text = template;
-        for (int depth = 0; depth < MAX_DEPTH && text.length() < 1_000; depth++) {
-            text = VARIABLE.matcher(text)
-                    .replaceAll(use -> Matcher.quoteReplacement(
-                            variables.getOrDefault(use.group(use.group(1) == null ? 2 : 1), use.group())));
+    /** A plugin's setting, or else the property that the plugin takes as its default. */
+    private String setting(Object settings, String name, String property) {
+        return child(settings, name).isEmpty() ? pom.getProperties().getProperty(property, "") : child(settings, name);
+    }
+
+    private static Stream<Xpp3Dom> below(Object settings, String... path) {
+        Stream<Xpp3Dom> all = Stream.ofNullable((Xpp3Dom) settings);
+        for (String name : path) {
+            all = all.flatMap(one -> Stream.of(name.equals("*") ? one.getChildren() : one.getChildren(name)));
         }
-        return text;
+        return all;
+    }
+
+    private static String child(Object settings, String name) {
+        return below(settings, name).findFirst().map(Xpp3Dom::getValue).orElse("");
+    }
+
+    private static String text(String value) {
+        return Objects.toString(value, "");
     }
 }

@@ -3,6 +3,7 @@ package dev.assay.grader.importer.read;
 import dev.assay.grader.importer.description.Field;
 import dev.assay.grader.importer.description.Jar;
 import dev.assay.grader.importer.description.ProjectDescription;
+import dev.assay.grader.importer.files.FileTree;
 import dev.assay.grader.importer.files.JavaFile;
 import dev.assay.grader.importer.files.ProjectFiles;
 import java.io.IOException;
@@ -27,7 +28,9 @@ final class PlainFolder {
     static ProjectDescription read(Path root) {
         var found = new ProjectDescription.Builder(root, ProjectDescription.CONVENTION);
         existing(root, List.of("lib", "libs")).forEach(folder -> found.add(Field.JARS, new Jar(folder, false)));
-        found.addAll(Field.RESOURCES, existing(root, ProjectFiles.RESOURCE_FOLDERS));
+        existing(root, ProjectFiles.RESOURCE_FOLDERS).stream()
+                .filter(folder -> !FileTree.hasBuildFile(root) || folder.startsWith(root.resolve("src")))
+                .forEach(folder -> found.add(Field.RESOURCES, folder));
         return found.build();
     }
 
@@ -46,6 +49,23 @@ final class PlainFolder {
         if (known.one(Field.SOLUTION).isEmpty()) {
             solution(known.plus(found.build())).ifPresent(folder -> found.add(Field.SOLUTION, folder));
         }
+        List<Path> used = Stream.of(
+                        Field.MAIN_SOURCES,
+                        Field.TEST_SOURCES,
+                        Field.OTHER_SOURCES,
+                        Field.SHARED,
+                        Field.SOLUTION,
+                        Field.STARTER)
+                .flatMap(field -> known.plus(found.build()).all(field).stream())
+                .toList();
+        FileTree.files(root.resolve("src")).stream()
+                .filter(file -> !known.all(Field.MAIN_SOURCES).isEmpty()
+                        && used.stream().noneMatch(file::startsWith))
+                .map(file -> FileTree.relative(root, file))
+                .filter(path -> path.matches("(?i)src/(?!main/|[^/]*test)[^/]+/java/.*\\.java"))
+                .map(path -> path.replaceFirst(
+                        "/java/.*", "/java is in no known source set (if it has tests, edit \"testSources\")"))
+                .forEach(line -> found.add(Field.UNREAD, line));
         return known.plus(found.build());
     }
 

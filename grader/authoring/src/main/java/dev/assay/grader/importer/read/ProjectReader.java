@@ -3,6 +3,7 @@ package dev.assay.grader.importer.read;
 import dev.assay.grader.importer.description.Coordinates;
 import dev.assay.grader.importer.description.Field;
 import dev.assay.grader.importer.description.Jar;
+import dev.assay.grader.importer.description.PomRepository;
 import dev.assay.grader.importer.description.ProjectDescription;
 import dev.assay.grader.importer.description.Unresolved;
 import dev.assay.grader.importer.files.FileTree;
@@ -39,25 +40,27 @@ public final class ProjectReader {
      *
      * @throws InvalidLab if the folder contains several projects, or a pom or the description is invalid
      */
-    public static ProjectDescription read(ImportOptions options) throws IOException {
+    public static ProjectDescription read(ImportOptions options, PomRepository poms) throws IOException {
         if (Files.isRegularFile(options.project())) {
             ProjectDescription saved = DescriptionFile.read(options.project());
-            saved = saved.plus(options.describe(saved.root()));
+            saved = saved.overriddenBy(options.describe(saved.root()));
             return options.cases().isPresent() ? saved.plus(CaseFolder.read(saved.root(), options)) : saved;
         }
         Path root = ProjectRoot.in(options.project());
         ProjectDescription stated = options.describe(root).plus(CaseFolder.read(root, options));
-        // Options take precedence: the first jar on the class path counts, but the last declaration of a dependency.
         return PlainFolder.complete(new ProjectDescription(options.project(), root, List.of())
-                .plus(stated.filter(entry -> !entry.field().equals(Field.DEPENDENCIES)))
                 .plus(PlainFolder.read(root))
-                .plus(build(root))
-                .plus(stated.filter(entry -> entry.field().equals(Field.DEPENDENCIES))));
+                .plus(build(root, poms))
+                .overriddenBy(stated));
     }
 
-    /** What the build files declare. */
+    /** What the build files declare, without downloading any. */
     static ProjectDescription build(Path root) throws IOException {
-        ProjectDescription all = withModules(root, new HashSet<>(Set.of(root)));
+        return build(root, PomRepository.NONE);
+    }
+
+    static ProjectDescription build(Path root, PomRepository poms) throws IOException {
+        ProjectDescription all = withModules(root, new HashSet<>(Set.of(root)), poms);
         all = Files.exists(root.resolve("pom.xml")) ? all : GradleVersions.resolve(all);
         var found = new ProjectDescription.Builder(root, "the build");
         all.all(Field.JARS).stream()
@@ -86,20 +89,21 @@ public final class ProjectReader {
                 .plus(found.build());
     }
 
-    private static ProjectDescription withModules(Path project, Set<Path> seen) throws IOException {
-        ProjectDescription own = declared(project);
+    private static ProjectDescription withModules(Path project, Set<Path> seen, PomRepository poms) throws IOException {
+        ProjectDescription own = declared(project, poms);
         ProjectDescription all = own.filter(entry -> !entry.field().equals(Unresolved.MODULES));
         for (Path module : own.all(Unresolved.MODULES)) {
             if (Files.isDirectory(module) && seen.add(module)) {
-                all = all.plus(exported(withModules(module, seen), "module " + FileTree.relative(project, module)));
+                all = all.plus(
+                        exported(withModules(module, seen, poms), "module " + FileTree.relative(project, module)));
             }
         }
         return all;
     }
 
-    private static ProjectDescription declared(Path project) throws IOException {
+    private static ProjectDescription declared(Path project, PomRepository poms) throws IOException {
         if (Files.exists(project.resolve("pom.xml"))) {
-            return MavenPoms.read(project);
+            return MavenPoms.read(project, poms);
         }
         ProjectDescription gradle = GradleBuild.read(project);
         // An IDE's files only mirror a build that declares libraries, and may be out of date.

@@ -9,6 +9,7 @@ import dev.assay.grader.importer.trial.RuntimeChoice;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.junit.TestMethod;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.JUnitSetup;
 import dev.assay.grader.lab.LabManifest.Test;
@@ -30,7 +31,7 @@ public record FailedTests(RuntimeChoice.Tried tried, ReferenceRun run) {
                     + " one of these may pass in your own build.";
 
     /** The methods to leave out. Throws {@link InvalidLab} unless they may be skipped. */
-    public List<String> skipped(boolean skipsFailing, List<String> notes) {
+    public List<String> skipped(boolean skipsFailing, Notes notes) {
         List<Test> all = List.copyOf(run.failures().keySet());
         List<Test> optional = all.stream().filter(this::isOptional).toList();
         List<Test> required = all.stream().filter(test -> !isOptional(test)).toList();
@@ -86,7 +87,7 @@ public record FailedTests(RuntimeChoice.Tried tried, ReferenceRun run) {
                         outcome.rule().equals("FORBIDDEN") && !outcome.file().isEmpty())
                 .map(Outcome::file)
                 .filter(_ -> tried.candidate().sources.testedClasses().size() > 1)
-                .filter(_ -> !setup.project().allowsExit())
+                .filter(_ -> !setup.has(Capability.CONSOLE_PROGRAM))
                 .findFirst()
                 .ifPresent(file -> lines.add(
                         "If the course wrote %s, add --runtime standard --supplied %1$s instead. Its code is then trusted."

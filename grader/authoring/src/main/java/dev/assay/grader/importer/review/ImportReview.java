@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** What an instructor should know about a lab before publishing it. */
-public record ImportReview(RuntimeChoice.Tried tried, List<String> notes) {
+public record ImportReview(RuntimeChoice.Tried tried, Notes notes) {
     /** Adds the notes. The texts are further files that students get, by place. */
     public void write(Map<String, String> texts) {
         Candidate lab = tried.candidate();
@@ -50,18 +50,12 @@ public record ImportReview(RuntimeChoice.Tried tried, List<String> notes) {
                         .filter(one -> !lab.sources.setup().supplied().contains(one.path()))
                         .map(Source::place)
                         .toList());
-        list(
-                "Student code may use these parts of the libraries; see `libraryClasses` in lab.json:",
-                lab.sources.setup().libraryClasses());
         if (!lab.unsupportedCourseCode.isEmpty()) {
             notes.add(
                     "Warning: these parts of the course's code cannot run in this runtime, so a test fails if a student's code"
                             + " reaches them. Change them, tell students to avoid them, or use --runtime standard:\n"
                             + String.join("\n", lab.unsupportedCourseCode));
         }
-        list(
-                "Warning: these library classes use reflection, so a student might forge a result or read hidden tests through them:",
-                lab.access.reflective());
         if (lab.sources.setup().has(Capability.SIMULATED_THREADS)) {
             notes.add(
                     "Threads are simulated: a test that starts one runs under up to %d schedules. Tell students in the handout that data races are not allowed."
@@ -77,7 +71,7 @@ public record ImportReview(RuntimeChoice.Tried tried, List<String> notes) {
         list(
                 "The tests get these system properties, which students can see:",
                 List.copyOf(lab.sources.setup().project().properties().keySet()));
-        notes.addAll(lab.raceNotes);
+        lab.raceNotes.forEach(notes::add);
         if (lab.sources.setup().has(Capability.PRIVATE_FOLDER)) {
             standardRuntime(lab);
         }

@@ -73,14 +73,13 @@ public final class Candidate {
             Compiler compiler)
             throws IOException {
         build = JUnitBuild.of(project.with(project.libraries(), project.setup().in(runtime)), program, compiler);
-        access = LibraryAccess.of(build);
+        Optional<JUnitSetup> earlier = start.tests().isEmpty() ? Optional.empty() : Optional.of(start.setup());
+        access = new LibraryAccess(build, project.setup().project().mainLibraries(), earlier);
         JUnitSetup setup = new JUnitSetup(
                 runtime,
                 project.setup().release(),
                 project.setup().supplied(),
-                Stream.concat(start.setup().libraryClasses().stream(), access.allowed().stream())
-                        .distinct()
-                        .toList(),
+                access.allowed(),
                 start.setup().threads(),
                 project.setup().project());
         sources = project.with(build.usedLibraries(), setup);

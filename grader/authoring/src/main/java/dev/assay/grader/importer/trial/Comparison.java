@@ -30,7 +30,7 @@ public record Comparison(
         Surefire surefire,
         boolean skipsFailing,
         Consumer<String> progress,
-        List<String> notes) {
+        Notes notes) {
     /** Runs all selected classes. Throws {@link InvalidLab} at a test that is too slow, unless it may be skipped. */
     public PlainResults run() throws IOException {
         return run(Set.of(), classes());
@@ -65,7 +65,7 @@ public record Comparison(
                 .map(path -> path.substring(PlainOrder.PROJECT.length()))
                 .toList();
         if (!changed.isEmpty()) {
-            notes.add("Warning: tests need these files, but also change them. Each test starts with their present"
+            notes.addCause("Warning: tests need these files, but also change them. Each test starts with their present"
                     + " contents, so check that these are not the solution's output: " + Notes.list(changed));
         }
         return copy.used(first, needless, this::isHidden);
@@ -121,7 +121,7 @@ public record Comparison(
             boolean canResume = results.unfinished.add(results.running) && !results.running.equals(results.type);
             left.subList(0, left.indexOf(results.type) + (canResume ? 0 : 1)).clear();
             if (omitted.isEmpty() && !results.slow.contains(results.running)) {
-                notes.add("JUnit's run of the unchanged project did not get past %s. Its process %s"
+                notes.addCause("JUnit's run of the unchanged project did not get past %s. Its process %s"
                         .formatted(results.running, end.get()));
             }
         }

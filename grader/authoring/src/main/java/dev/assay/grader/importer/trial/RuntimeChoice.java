@@ -44,7 +44,7 @@ public final class RuntimeChoice {
     private final Compiler compiler;
     private final Examiner examiner;
     private final Consumer<String> progress;
-    private final List<String> notes;
+    private final Notes notes;
 
     /** Ends the trial of a runtime that is too slow, where another one remains. */
     private static final class TooSlow extends RuntimeException {
@@ -110,7 +110,7 @@ public final class RuntimeChoice {
     }
 
     public RuntimeChoice(
-            Installation program, Compiler compiler, Examiner examiner, Consumer<String> progress, List<String> notes) {
+            Installation program, Compiler compiler, Examiner examiner, Consumer<String> progress, Notes notes) {
         this.progress = progress;
         this.program = program;
         this.compiler = compiler;
@@ -131,7 +131,7 @@ public final class RuntimeChoice {
                 .flatMap(reasons -> reasons)
                 .findFirst();
         if (need.isPresent()) {
-            notes.add("The project needs the standard runtime, because %s.".formatted(need.get()));
+            notes.addCause("The project needs the standard runtime, because %s.".formatted(need.get()));
             return List.of(JUnitRuntime.STANDARD);
         }
         String code = Stream.of(
@@ -192,15 +192,15 @@ public final class RuntimeChoice {
         }
         if (tried.indexOf(best) > 0) {
             Tried before = tried.get(tried.indexOf(best) - 1);
-            notes.add("The project needs the %s runtime. In the %s one:\n%s"
+            notes.addCause("The project needs the %s runtime. In the %s one:\n%s"
                     .formatted(
                             best.candidate().runtime().word(),
                             before.candidate().runtime().word(),
                             before.reason()));
         } else if (best.mismatches() > 0
                 && !runtimes.contains(JUnitRuntime.STANDARD)
-                && !sources.setup().project().allowsExit()) {
-            notes.add("More of the tests may work with --runtime standard%s."
+                && !sources.setup().has(Capability.CONSOLE_PROGRAM)) {
+            notes.addCause("More of the tests may work with --runtime standard%s."
                     .formatted(
                             canMeasure(JUnitRuntime.STANDARD, best.candidate().build)
                                     ? ""

@@ -3,11 +3,11 @@ package dev.assay.grader.importer.assemble;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.importer.files.ProjectFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -21,12 +21,12 @@ class ImportedHandoutTest {
     @TempDir
     private Path project;
 
-    private final List<String> notes = new ArrayList<>();
+    private final Notes notes = new Notes();
 
     private String imported(String readme) throws IOException {
         Files.createDirectories(pack.resolve("labs/notes"));
-        new ImportedHandout(project, pack, "notes", "Notes", notes)
-                .write(Optional.of(new ProjectFiles.Instructions("README.md", readme)), "");
+        new ImportedHandout(pack, "notes", "Notes", notes)
+                .write(Optional.of(new ProjectFiles.Instructions("README.md", readme, project)), "");
         return Files.readString(pack.resolve("handouts/notes.md"));
     }
 
@@ -35,7 +35,7 @@ class ImportedHandoutTest {
         assertEquals("# Notes\n\nWrite it.\n", imported("Write it."));
         assertEquals("# My notes\nFixed.\n", imported("# My notes\nFixed."));
         assertEquals("Notes\n===\nAgain.\n", imported("Notes\n===\nAgain."));
-        assertEquals(List.of(), notes);
+        assertEquals(List.of(), notes.ofSuccess());
     }
 
     @Test
@@ -52,7 +52,7 @@ class ImportedHandoutTest {
 
         assertEquals("# Notes\n\n![a](figures/notes/img/a_tree.png) " + rest + "\n", handout);
         assertEquals("tree", Files.readString(pack.resolve("handouts/figures/notes/img/a_tree.png")));
-        assertEquals(2, notes.size(), notes.toString());
+        assertEquals(2, notes.ofSuccess().size(), notes.ofSuccess().toString());
     }
 
     @Test
@@ -60,8 +60,10 @@ class ImportedHandoutTest {
         imported("Write it.");
         Files.writeString(pack.resolve("handouts/notes.md"), "Mine.\n");
         assertEquals("Mine.\n", imported("Write it."));
-        assertEquals(List.of(), notes);
+        assertEquals(List.of(), notes.ofSuccess());
         assertEquals("Mine.\n", imported("Fixed."));
-        assertTrue(notes.getFirst().contains("was not updated from README.md"), notes.toString());
+        assertTrue(
+                notes.ofSuccess().getFirst().contains("was not updated from README.md"),
+                notes.ofSuccess().toString());
     }
 }

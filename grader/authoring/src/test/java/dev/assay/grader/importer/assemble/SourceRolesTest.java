@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.importer.description.PomRepository;
 import dev.assay.grader.importer.description.ProjectDescription;
 import dev.assay.grader.importer.description.Surefire;
 import dev.assay.grader.importer.files.EarlierImport;
+import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.importer.files.ProjectFiles;
 import dev.assay.grader.importer.read.ImportOptions;
 import dev.assay.grader.importer.read.ProjectReader;
@@ -14,7 +16,6 @@ import dev.assay.grader.pack.JUnitSources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -90,24 +91,25 @@ class SourceRolesTest {
     }
 
     private JUnitSources sources() throws IOException {
-        ProjectDescription description = ProjectReader.read(new ImportOptions(
-                project,
-                Optional.empty(),
-                Optional.empty(),
-                List.of("Grading*"),
-                List.of(),
-                List.of(),
-                false,
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                Optional.empty(),
-                Optional.empty()));
+        ProjectDescription description = ProjectReader.read(
+                new ImportOptions(
+                        project,
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of("Grading*"),
+                        List.of(),
+                        List.of(),
+                        false,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty()),
+                PomRepository.NONE);
         ProjectFiles files = new ProjectFiles(description);
-        JUnitSources lab =
-                new SourceRoles(description, files, Surefire.ALL, EarlierImport.NONE, new ArrayList<>()).sources();
-        return NamedFiles.in(lab, files).addTo(lab, files, description, EarlierImport.NONE, new ArrayList<>());
+        JUnitSources lab = new SourceRoles(description, files, Surefire.ALL, EarlierImport.NONE, new Notes()).sources();
+        return NamedFiles.in(lab, files).addTo(lab, files, description, EarlierImport.NONE, new Notes());
     }
 
     private static String test(String name, String resources) {

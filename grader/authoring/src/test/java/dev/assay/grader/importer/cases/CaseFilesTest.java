@@ -9,10 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.assay.grader.importer.assemble.SourceRoles;
 import dev.assay.grader.importer.assemble.UsedFiles;
 import dev.assay.grader.importer.description.CaseOptions;
+import dev.assay.grader.importer.description.Field;
+import dev.assay.grader.importer.description.PomRepository;
 import dev.assay.grader.importer.description.ProjectDescription;
 import dev.assay.grader.importer.description.Surefire;
 import dev.assay.grader.importer.files.EarlierImport;
 import dev.assay.grader.importer.files.JavaFile;
+import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.importer.files.ProjectFiles;
 import dev.assay.grader.importer.read.ImportOptions;
 import dev.assay.grader.importer.read.ProjectReader;
@@ -23,7 +26,6 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -209,6 +211,20 @@ class CaseFilesTest {
         assertRefused(message);
     }
 
+    @Test
+    void aContestPackageBringsItsStatementAndReportsWhatIsNotUsed() throws IOException {
+        write("data/secret/1.ans", "README.md", "statement/problem.de.md", "attachments/tool.py", "generators/a.py");
+        program("problem.yaml", "name: Sum\nembargo_until: 2099-01-01\nconstants: {max: 9}");
+        program("statement/problem.en.md", "Add {{max}} numbers.<!-- use a formula -->{{nextsample}}");
+        ProjectDescription description = describe("", Optional.empty(), List.of());
+        assertEquals(
+                "Add 9 numbers.",
+                new ProjectFiles(description).instructions().orElseThrow().text());
+        assertEquals(
+                List.of("embargo_until in problem.yaml", "the package's folder attachments"),
+                description.all(Field.IGNORED));
+    }
+
     private CaseFiles read() throws IOException {
         return new CaseFiles(describe("", Optional.empty(), List.of()));
     }
@@ -217,20 +233,22 @@ class CaseFilesTest {
             throws IOException {
         CaseOptions cases = new CaseOptions(
                 root.resolve(folder), Optional.empty(), CaseOptions.Mode.DEFAULT, false, OptionalDouble.empty());
-        return ProjectReader.read(new ImportOptions(
-                root,
-                solution,
-                Optional.empty(),
-                hidden,
-                List.of(),
-                List.of(),
-                false,
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                Optional.empty(),
-                Optional.of(cases)));
+        return ProjectReader.read(
+                new ImportOptions(
+                        root,
+                        solution,
+                        Optional.empty(),
+                        hidden,
+                        List.of(),
+                        List.of(),
+                        false,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        Optional.empty(),
+                        Optional.of(cases)),
+                PomRepository.NONE);
     }
 
     private JUnitSources lab(String folder, Optional<Path> solution, List<String> hidden, EarlierImport earlier)
@@ -239,10 +257,9 @@ class CaseFilesTest {
         ProjectFiles project = new ProjectFiles(description);
         CaseFiles files = new CaseFiles(description);
         files.removeFrom(project);
-        JUnitSources found = new SourceRoles(description, project, Surefire.ALL, earlier, new ArrayList<>()).sources();
+        JUnitSources found = new SourceRoles(description, project, Surefire.ALL, earlier, new Notes()).sources();
         return new CaseTests(files, description, earlier, found.reference())
-                .addTo(new UsedFiles(Map.of(), List.of())
-                        .addTo(found, project, description, earlier, new ArrayList<>()));
+                .addTo(new UsedFiles(Map.of(), List.of()).addTo(found, project, description, earlier, new Notes()));
     }
 
     private void assertRefused(String message) {

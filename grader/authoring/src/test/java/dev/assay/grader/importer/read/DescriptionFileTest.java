@@ -89,6 +89,12 @@ class DescriptionFileTest {
         assertTrue(said.contains(message), said);
     }
 
+    @Test
+    void aRepeatedLibraryKeepsItsReleasedMeaning() throws IOException {
+        ProjectDescription saved = read("dependencies: ['g:a:1', 'g:a:2', {coordinates: 'g:a:3', scope: test}]");
+        assertEquals("[g:a:2]", saved.all(Field.DEPENDENCIES).toString());
+    }
+
     private ProjectDescription read(String fields) throws IOException {
         write("bag.import.json", "{schema: 'assay/import/v1', project: '.', " + fields + "}");
         return DescriptionFile.read(folder.resolve("bag.import.json"));

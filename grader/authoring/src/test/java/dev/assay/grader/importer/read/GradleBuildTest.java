@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -151,6 +152,39 @@ class GradleBuildTest {
         assertEquals(
                 Map.of("a", folder.resolve("lab/src/main/resources/a"), "b", folder.resolve("b/src/main/resources/b")),
                 new ProjectFiles(build).resources(_ -> false));
+    }
+
+    @Test
+    void anUnknownPluginIsReportedWithItsSourcesButNotItsSettings() throws IOException {
+        write("build.gradle", "plugins { id 'course' }; student { name = 'A' }; sheet.set('h-6')");
+        write("src/main/java/A.java", "");
+        write("src/grader/java/B.java", "");
+        assertEquals(
+                List.of(
+                        "build.gradle:1: id 'course'",
+                        "build.gradle:1: sheet.set('h-6')",
+                        "src/grader/java is in no known source set"),
+                PlainFolder.complete(ProjectReader.build(folder)).all(Field.UNREAD).stream()
+                        .map(line -> line.replaceFirst(" \\(.*", ""))
+                        .toList());
+    }
+
+    @Test
+    void anUndeclaredResourceIsTakenOnlyIfATestReadsIt() throws IOException {
+        write("resources/read.txt", "");
+        write("resources/large.png", "");
+        var files = new ProjectFiles(understood("").plus(PlainFolder.read(folder)));
+        assertEquals(Set.of("read.txt"), files.resources("read.txt"::equals).keySet());
+    }
+
+    @Test
+    void aReadmeAboveTheOnlyProjectIsItsHandout() throws IOException {
+        write("README.md", "Compare files.");
+        write("app/build.gradle", "");
+        var files = new ProjectFiles(ProjectReader.build(folder.toRealPath().resolve("app")));
+        assertEquals("Compare files.", files.instructions().orElseThrow().text());
+        write("other/build.gradle", "");
+        assertEquals(Optional.empty(), files.instructions());
     }
 
     private ProjectDescription understood(String script) throws IOException {

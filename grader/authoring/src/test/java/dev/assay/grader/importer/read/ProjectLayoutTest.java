@@ -7,15 +7,16 @@ import dev.assay.grader.importer.assemble.SourceRoles;
 import dev.assay.grader.importer.description.Coordinates;
 import dev.assay.grader.importer.description.Field;
 import dev.assay.grader.importer.description.Jar;
+import dev.assay.grader.importer.description.PomRepository;
 import dev.assay.grader.importer.description.ProjectDescription;
 import dev.assay.grader.importer.description.Surefire;
 import dev.assay.grader.importer.files.EarlierImport;
+import dev.assay.grader.importer.files.Notes;
 import dev.assay.grader.importer.files.ProjectFiles;
 import dev.assay.grader.pack.JUnitSources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -184,22 +185,24 @@ class ProjectLayoutTest {
     }
 
     private void assertRoles(String... solution) throws IOException {
-        ProjectDescription description = ProjectReader.read(new ImportOptions(
-                folder,
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                List.of(),
-                List.of(),
-                false,
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                Optional.empty(),
-                Optional.empty()));
+        ProjectDescription description = ProjectReader.read(
+                new ImportOptions(
+                        folder,
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        false,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty()),
+                PomRepository.NONE);
         JUnitSources lab = new SourceRoles(
-                        description, new ProjectFiles(description), Surefire.ALL, EarlierImport.NONE, new ArrayList<>())
+                        description, new ProjectFiles(description), Surefire.ALL, EarlierImport.NONE, new Notes())
                 .sources();
         assertEquals(
                 List.of(solution),

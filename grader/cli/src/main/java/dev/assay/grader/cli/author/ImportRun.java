@@ -9,6 +9,7 @@ import dev.assay.grader.compile.Compiler;
 import dev.assay.grader.compile.CompilerPool;
 import dev.assay.grader.examine.Examiner;
 import dev.assay.grader.importer.ProjectImport;
+import dev.assay.grader.importer.assemble.MavenDependencies;
 import dev.assay.grader.importer.description.ProjectDescription;
 import dev.assay.grader.importer.read.DescriptionFile;
 import dev.assay.grader.importer.read.ImportOptions;
@@ -52,7 +53,7 @@ record ImportRun(Installation program, Terminal terminal, CompilerPool compilers
             ProjectImport.Result result;
             Optional<String> saved = Optional.empty();
             try {
-                ProjectDescription description = ProjectReader.read(options);
+                ProjectDescription description = ProjectReader.read(options, MavenDependencies.poms(program));
                 saved = Optional.of(save(description, options.project(), start.id()));
                 result = new ProjectImport(program, compiler, examiner, description, progress).into(pack, start);
             } catch (InvalidLab e) {

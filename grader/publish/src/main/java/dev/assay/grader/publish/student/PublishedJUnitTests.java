@@ -2,6 +2,7 @@ package dev.assay.grader.publish.student;
 
 import dev.assay.grader.junit.ClassReferences;
 import dev.assay.grader.junit.TestJar;
+import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.LabManifest.Test;
@@ -54,7 +55,7 @@ record PublishedJUnitTests(LabManifest manifest, TestJar jar) {
 
     /** Whether a source names a resource. Cases in different folders often share a file name, such as 1.in. */
     private static boolean names(String source, String path, LabManifest lab) {
-        boolean isCase = lab.setup().project().allowsExit() && path.startsWith(JUnitSources.CASES);
+        boolean isCase = lab.has(Capability.CONSOLE_PROGRAM) && path.startsWith(JUnitSources.CASES);
         return isCase
                 ? (source.contains('"' + path.substring(JUnitSources.CASES.length()) + '"')
                         || source.contains(path + '"'))

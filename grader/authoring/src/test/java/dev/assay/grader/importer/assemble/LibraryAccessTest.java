@@ -1,0 +1,67 @@
+package dev.assay.grader.importer.assemble;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.importer.files.Notes;
+import dev.assay.grader.junit.TestJar;
+import dev.assay.grader.lab.JUnitSetup;
+import dev.assay.grader.pack.JUnitBuild;
+import java.lang.classfile.ClassFile;
+import java.lang.constant.ClassDesc;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** What student code may use of real libraries. */
+class LibraryAccessTest {
+    private static final String GSON = "com.google.gson.Gson";
+    private static final String STRINGS = "org.apache.commons.lang3.StringUtils";
+    private static final String ARRAYS = "org.apache.commons.lang3.ArrayUtils";
+
+    private final Notes notes = new Notes();
+
+    @Test
+    void onlyAClassThatReflectsForItsCallerOpensItsLibrary() throws Exception {
+        List<String> allowed = allowed(Optional.empty(), GSON, STRINGS, ARRAYS);
+        assertTrue(allowed.contains("com.google.gson.reflect.*"), allowed.toString());
+        assertEquals(
+                List.of(ARRAYS, STRINGS),
+                allowed.stream().filter(name -> name.startsWith("org.")).toList());
+        assertTrue(notes.ofSuccess().toString().contains("sandbox"));
+        assertTrue(notes.ofSuccess().getLast().contains("\"org.apache.commons.lang3.reflect.*\""));
+    }
+
+    @Test
+    void anUpdateOnlySaysHowToWidenAccess() throws Exception {
+        assertEquals(List.of(), allowed(Optional.of(JUnitSetup.DEFAULT), GSON));
+        assertTrue(notes.ofFailure(List.of()).getFirst().endsWith("\"libraryClasses\": [\"" + GSON + "\"],"));
+    }
+
+    private List<String> allowed(Optional<JUnitSetup> earlier, String... used) throws Exception {
+        List<Path> jars = new ArrayList<>();
+        var entries = new TreeMap<String, byte[]>();
+        for (String name : used) {
+            jars.add(Path.of(Class.forName(name)
+                    .getProtectionDomain()
+                    .getCodeSource()
+                    .getLocation()
+                    .toURI()));
+            TestJar.read(jars.getLast()).classes().forEach((type, bytes) -> entries.put(type + ".class", bytes));
+        }
+        byte[] solution = ClassFile.of()
+                .build(
+                        ClassDesc.of("Solution"),
+                        type -> Stream.of(used).forEach(name -> type.withField("field", ClassDesc.of(name), 0)));
+        var none = new TestJar(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+        var build = new JUnitBuild(none, none, none, jars, entries, Map.of("Solution", solution));
+        var access = new LibraryAccess(build, List.of(), earlier);
+        access.report(notes);
+        return access.allowed();
+    }
+}

@@ -1,0 +1,140 @@
+package dev.assay.grader.importer.read;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.importer.description.Coordinates;
+import dev.assay.grader.importer.description.Field;
+import dev.assay.grader.importer.description.ProjectDescription;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A pom means what it means to Maven, and one that Maven would refuse is read as far as possible. */
+class MavenPomsTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void theNearestDeclarationOfALibraryWins() throws IOException {
+        pom(".", id("c:course:1") + "<modules><module>util</module></modules>" + uses("g:a:1"));
+        pom("util", parent("c:course:1") + "<artifactId>util</artifactId>" + uses("g:b:1"));
+        pom("lab", parent("c:course:1") + uses("g:a:2", "${project.groupId}:util:1", "other:util:3", "g:b:2"));
+        assertEquals(
+                "[g:a:2, other:util:3, g:b:2]", lab().all(Field.DEPENDENCIES).toString());
+
+        var option = new ProjectDescription.Builder(folder, "the command line");
+        option.add(Field.DEPENDENCIES, new Coordinates("g", "a", "3"));
+        assertEquals(
+                new Coordinates("g", "a", "").with("3", true),
+                lab().overriddenBy(option.build()).all(Field.DEPENDENCIES).getFirst());
+    }
+
+    @Test
+    void aPublishedParentIsInheritedOrReported() throws IOException {
+        pom("lab", parent("c:course:1") + "<properties><v>2</v></properties>" + uses("g:own:1"));
+        String published = "<project>" + id("c:course:1") + uses("g:a:${v}") + "</project>";
+        ProjectDescription online = ProjectReader.build(folder.resolve("lab"), (_, _) -> Optional.of(published));
+        assertEquals("[g:own:1, g:a:2]", online.all(Field.DEPENDENCIES).toString());
+        assertEquals("[g:own:1]", lab().all(Field.DEPENDENCIES).toString());
+        assertEquals("[c:course:1]", lab().all(Field.PLATFORMS).toString());
+        assertTrue(lab().all(Field.UNREAD).getFirst().contains("parent c:course:1"));
+    }
+
+    @Test
+    void aBillOfMaterialsIsAModuleOrLeftToTheDownload() throws IOException {
+        String managed = "<dependencyManagement>%s</dependencyManagement>";
+        pom(".", "<modules><module>bom</module></modules>");
+        pom("bom", id("c:bom:1") + managed.formatted(uses("g:a:4", "g:indirect:5")));
+        String imports =
+                uses("c:bom:1", "far:bom:2").replace("</version>", "</version><type>pom</type><scope>import</scope>");
+        pom("lab", managed.formatted(imports) + uses("g:a:").replace("<version></version>", ""));
+        assertEquals("[g:a:4]", lab().all(Field.DEPENDENCIES).toString());
+        assertEquals("[g:a:4, g:indirect:5]", lab().all(Field.MANAGED).toString());
+        assertEquals("[far:bom:2]", lab().all(Field.PLATFORMS).toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        <activeByDefault>true</activeByDefault> | 1
+        <jdk>[11,)</jdk> | 1
+        <jdk>1.8</jdk> | 0
+        <jdk>[11,)</jdk><os><name>!none</name></os> | 0
+        <property><name>user.home</name></property> | 0
+        <property><name>env.PATH</name></property> | 0
+        <file><exists>${basedir}/pom.xml</exists></file> | 1
+        <file><exists>/</exists></file> | 0
+        """)
+    void profilesDoNotDependOnTheMachine(String condition, int active) throws IOException {
+        pom(
+                "lab",
+                "<profiles><profile><activation>%s</activation>%s</profile></profiles>"
+                        .formatted(condition, uses("g:a:1")));
+        assertEquals(active, lab().all(Field.DEPENDENCIES).size());
+        assertEquals(1 - active, lab().all(Field.UNREAD).size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "<dependencies/>",
+                "stray <unknown/>",
+                "<name>a</name><name>b</name>",
+                "<name>a <b>b</b></name>",
+                "<parent/>",
+                "<properties><a>${b}</a><b>${a}</b></properties>",
+                "<properties><a><b/></a></properties>",
+                "<build><plugins>none</plugins></build>",
+                "<build><plugins><plugin/></plugins><sourceDirectory/></build>",
+                "<repositories><repository/></repositories>",
+                "<profiles><profile><activation><property/></activation></profile></profiles>",
+                "<profiles><profile><activation><jdk>[x,</jdk></activation></profile></profiles>",
+                "<artifactId>lab</artifactId><parent><artifactId>lab</artifactId></parent>",
+                "<dependencyManagement><dependencies><dependency><type>pom</type><scope>import</scope></dependency></dependencies></dependencyManagement>"
+            })
+    void aSloppyPomIsRead(String mistake) throws IOException {
+        pom("lab", mistake + uses("g:a:1"));
+        assertEquals("[g:a:1]", lab().all(Field.DEPENDENCIES).toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"c:course:0", "typo:course:1", "c:course:${revision}"})
+    void aLocalParentMayBeMisnamed(String name) throws IOException {
+        pom(".", id("c:course:1") + uses("g:a:1"));
+        pom("lab", parent(name));
+        assertEquals("[g:a:1]", lab().all(Field.DEPENDENCIES).toString());
+    }
+
+    private ProjectDescription lab() throws IOException {
+        return ProjectReader.build(folder.resolve("lab"));
+    }
+
+    private void pom(String module, String body) throws IOException {
+        Files.writeString(
+                Files.createDirectories(folder.resolve(module)).resolve("pom.xml"),
+                "\n<?xml version='1.0'?><project>" + body + "</project>");
+    }
+
+    private static String id(String text) {
+        return text.replaceFirst(
+                "(.*):(.*):(.*)", "<groupId>$1</groupId><artifactId>$2</artifactId><version>$3</version>");
+    }
+
+    private static String parent(String text) {
+        return "<parent>" + id(text) + "</parent>";
+    }
+
+    private static String uses(String... libraries) {
+        return Stream.of(libraries)
+                .map(one -> "<dependency>" + id(one) + "</dependency>")
+                .collect(Collectors.joining("", "<dependencies>", "</dependencies>"));
+    }
+}
