@@ -175,11 +175,22 @@ public final class WorkOrder {
                 .filter(test -> (test.points() > 0 || !test.isHidden()) && !waiting.contains(test.id()))
                 .flatMap(test -> outcomes.of(test.id()).stream())
                 .filter(this::isBug)
+                .filter(outcome -> !isOfLaterTask(outcome, outcomes))
                 .min(order.thenComparing(this::isStressWithoutTrace)
                         .thenComparingInt(
                                 outcome -> stubOf(outcome).isPresent() ? 0 : guidance.distance(outcome.rule()))
                         .thenComparingInt(this::stressTraceLength))
                 .map(Outcome::testId);
+    }
+
+    /** Whether a test ran through a stub, while a test that its step lists earlier has not passed either. */
+    private boolean isOfLaterTask(Outcome outcome, ExaminationResult.Outcomes outcomes) {
+        return stubOf(outcome).isPresent()
+                && stepOf(outcome).map(Step::tests).filter(ids -> ids.contains(outcome.testId())).stream()
+                        .flatMap(List::stream)
+                        .takeWhile(id -> !id.equals(outcome.testId()))
+                        .flatMap(id -> outcomes.of(id).stream())
+                        .anyMatch(WorkOrder::hasFailed);
     }
 
     /** The methods that are left to write, in the order of work. */

@@ -66,7 +66,7 @@ public final class Advice {
         return card.steps().stream()
                 .filter(step -> test.cause().step().equals(Optional.of(step.id())))
                 .findFirst()
-                .map(step -> ", which violates a rule of " + Sentences.name(step))
+                .map(step -> ", which points to " + Sentences.name(step))
                 .or(() -> card.stepOf(test).map(step -> ", in " + Sentences.name(step)))
                 .orElse("");
     }

@@ -408,7 +408,7 @@ class StepsTest {
     void aStressFailureBelongsToTheStepOfItsRuleOrPartAndStopsLaterSteps() {
         LabManifest lab = withStress().withStressTests();
         Scorecard byRule = card(lab, List.of(), passed("X1"), passed("X2"), failed("X3", "owner"));
-        assertEquals(Optional.of("Start with X3, which violates a rule of step 1 (Title)."), Advice.of(byRule));
+        assertEquals(Optional.of("Start with X3, which points to step 1 (Title)."), Advice.of(byRule));
         assertEquals(
                 List.of("1 of 2 failed", "stopped early"),
                 byRule.steps().stream()
@@ -416,7 +416,7 @@ class StepsTest {
                         .toList());
 
         Scorecard byPart = card(lab, List.of(), passed("X1"), passed("X2"), failedIn("X3", "size", "", "A"));
-        assertEquals(Optional.of("Start with X3, which violates a rule of step 2 (Title)."), Advice.of(byPart));
+        assertEquals(Optional.of("Start with X3, which points to step 2 (Title)."), Advice.of(byPart));
         assertEquals("no test failed", StepText.result(byPart, byPart.steps().getFirst()));
         assertEquals("1 of 3 stress tests failed, and 2 were stopped early.", Sentences.passed(byRule));
         assertEquals("1 of 3 stress tests failed, and 1 was stopped early.", Sentences.passed(byPart));
@@ -427,7 +427,7 @@ class StepsTest {
         LabManifest lab = withStress().withStressTests();
         Outcome failure = failedIn("X3", "owner", "", "", "Ring.m1", "Ring.m2");
         Scorecard card = card(lab, List.of(), passed("X1"), passed("X2"), failure);
-        assertEquals(Optional.of("Start with X3, which violates a rule of step 2 (Title)."), Advice.of(card));
+        assertEquals(Optional.of("Start with X3, which points to step 2 (Title)."), Advice.of(card));
     }
 
     @Test
