@@ -34,7 +34,9 @@ class ShrunkWorkloadsTest {
                 .minimize(List.of(SCHEDULE).iterator(), original, Optional.of(LIMITS))
                 .orElseThrow();
         Schedule replay = Schedule.of(small.seed(), Trial.recorded(small.acts(), small.edits()));
-        assertEquals(small.violation().sentence(), assertThrows(Violation.class, () -> body.accept(replay)).sentence());
+        assertEquals(
+                small.violation().sentence(),
+                assertThrows(Violation.class, () -> body.accept(replay)).sentence());
         return small;
     }
 
@@ -49,7 +51,8 @@ class ShrunkWorkloadsTest {
     }
 
     private static int hits(RandomStream random, int tries, int permille) {
-        return (int) IntStream.range(0, tries).filter(_ -> random.chance(permille)).count();
+        return (int)
+                IntStream.range(0, tries).filter(_ -> random.chance(permille)).count();
     }
 
     @Test
@@ -79,17 +82,25 @@ class ShrunkWorkloadsTest {
         assertTrue(least(schedule -> hits(schedule.stream("sample"), 400, 500)) > 100);
         assertEquals(10, least(schedule -> {
             RandomStream random = schedule.stream("ids");
-            return (int) IntStream.range(0, 10).map(_ -> random.nextInt(1 << 30)).distinct().count();
+            return (int) IntStream.range(0, 10)
+                    .map(_ -> random.nextInt(1 << 30))
+                    .distinct()
+                    .count();
         }));
         assertEquals(4, least(schedule -> {
             RandomStream random = schedule.stream("ids");
-            return (int) IntStream.range(0, 4).mapToObj(_ -> Draw.text(random, "abcdef", 12)).distinct().count();
+            return (int) IntStream.range(0, 4)
+                    .mapToObj(_ -> Draw.text(random, "abcdef", 12))
+                    .distinct()
+                    .count();
         }));
     }
 
     @Test
     void aFixedStreamIsNotEdited() {
-        assertEquals(SCHEDULE.stream("size").nextInt(900), least(schedule -> schedule.fixedStream("size").nextInt(900)));
+        assertEquals(
+                SCHEDULE.stream("size").nextInt(900),
+                least(schedule -> schedule.fixedStream("size").nextInt(900)));
     }
 
     /** Stands for student code when it has a class loader of its own. */
@@ -109,7 +120,9 @@ class ShrunkWorkloadsTest {
         ToIntFunction<RandomStream> jitter() throws Exception {
             try (var in = getResourceAsStream(Jitter.class.getName().replace('.', '/') + ".class")) {
                 byte[] bytes = in.readAllBytes();
-                return (ToIntFunction<RandomStream>) defineClass(null, bytes, 0, bytes.length).getConstructor().newInstance();
+                return (ToIntFunction<RandomStream>) defineClass(null, bytes, 0, bytes.length)
+                        .getConstructor()
+                        .newInstance();
             }
         }
     }
@@ -117,7 +130,8 @@ class ShrunkWorkloadsTest {
     @Test
     void aStreamFromWhichStudentCodeDrawsIsNotEdited() throws Exception {
         ToIntFunction<RandomStream> jitter = new StudentLoader().jitter();
-        assertEquals(SCHEDULE.stream("size").nextInt(900), least(schedule -> jitter.applyAsInt(schedule.stream("size"))));
+        assertEquals(
+                SCHEDULE.stream("size").nextInt(900), least(schedule -> jitter.applyAsInt(schedule.stream("size"))));
     }
 
     @Test
@@ -136,10 +150,14 @@ class ShrunkWorkloadsTest {
         assertEquals(9, least(schedule -> schedule.isRevised("longer") ? 9 : 1));
         Schedule older = SCHEDULE.again(Trial.recorded(Set.of()));
         assertFalse(older.isRevised("longer"));
-        assertEquals(Schedule.TEST_CHANGED, assertThrows(Violation.class, () -> older.requireRevision("longer")).rule());
+        assertEquals(
+                Schedule.TEST_CHANGED,
+                assertThrows(Violation.class, () -> older.requireRevision("longer"))
+                        .rule());
 
         Trial released = Trial.noted();
         assertTrue(SCHEDULE.again(released).includes("longer"));
-        assertTrue(SCHEDULE.again(Trial.recorded(Set.copyOf(released.happened()))).isRevised("longer"));
+        assertTrue(
+                SCHEDULE.again(Trial.recorded(Set.copyOf(released.happened()))).isRevised("longer"));
     }
 }

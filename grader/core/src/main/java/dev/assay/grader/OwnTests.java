@@ -136,7 +136,9 @@ public record OwnTests(List<SourceFile> sources, List<String> edited) {
                         && annotation(method, "Disabled").isEmpty()
                         && annotation(type, "Disabled").isEmpty()) {
                     String byMethod = id(method.methodName().stringValue(), ids);
-                    String declared = value(method, "Check", "id").map(OwnTests::qualified).orElse(byMethod);
+                    String declared = value(method, "Check", "id")
+                            .map(OwnTests::qualified)
+                            .orElse(byMethod);
                     found.add(new Found(name, method, byMethod, declared));
                 }
             }

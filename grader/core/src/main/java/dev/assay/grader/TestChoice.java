@@ -75,7 +75,10 @@ public record TestChoice(OwnTests own, List<String> only, boolean showsPassed) {
         List<LabManifest.Test> tests = new ArrayList<>(all.tests());
         // An own test may be selected without its prefix, unless the lab has a test of that id.
         Set<String> selected = new HashSet<>(only);
-        only.stream().filter(id -> lab.manifest().test(id).isEmpty()).map(OwnTests::qualified).forEach(selected::add);
+        only.stream()
+                .filter(id -> lab.manifest().test(id).isEmpty())
+                .map(OwnTests::qualified)
+                .forEach(selected::add);
         SortedMap<String, byte[]> classes = new TreeMap<>(all.submission());
         if (!own.sources().isEmpty()) {
             Optional<JUnitLinker> junit = lab.manifest()

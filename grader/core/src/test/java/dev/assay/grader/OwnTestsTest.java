@@ -24,11 +24,15 @@ class OwnTestsTest {
             for (int i = 0; i < declared.length; i++) {
                 var annotations = RuntimeVisibleAnnotationsAttribute.of(
                         Annotation.of(ClassDesc.of(Test.class.getName())),
-                        Annotation.of(ClassDesc.of("dev.assay.exam.Check"), AnnotationElement.ofString("id", declared[i])));
-                type.withMethod("m" + i, ConstantDescs.MTD_void, ClassFile.ACC_NATIVE, method -> method.with(annotations));
+                        Annotation.of(
+                                ClassDesc.of("dev.assay.exam.Check"), AnnotationElement.ofString("id", declared[i])));
+                type.withMethod(
+                        "m" + i, ConstantDescs.MTD_void, ClassFile.ACC_NATIVE, method -> method.with(annotations));
             }
         });
-        return OwnTests.discover(new Compiled.Classes(new TreeMap<>(Map.of("Mine", bytes)), Map.of(), List.of()), selected).stream()
+        return OwnTests.discover(
+                        new Compiled.Classes(new TreeMap<>(Map.of("Mine", bytes)), Map.of(), List.of()), selected)
+                .stream()
                 .map(LabManifest.Test::id)
                 .toList();
     }

@@ -39,7 +39,9 @@ final class BudgetMeter {
 
     /** The instructions of the test's own schedules, or else those of the workload that exceeded a budget. */
     long spent() {
-        return earlier.isEmpty() || Fuel.tripped() ? Fuel.spent() : earlier.getFirst().needed();
+        return earlier.isEmpty() || Fuel.tripped()
+                ? Fuel.spent()
+                : earlier.getFirst().needed();
     }
 
     /** The uses so far, in order. {@code measuredCost} is about the last one. */

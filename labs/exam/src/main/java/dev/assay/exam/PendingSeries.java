@@ -18,7 +18,8 @@ final class PendingSeries {
 
     void add(Plot plot, String name, Consumer<Plot.Points> measurement) {
         for (Request earlier : requests) {
-            if (earlier.name().equals(name) && earlier.plot().chart().title().equals(plot.chart().title())) {
+            if (earlier.name().equals(name)
+                    && earlier.plot().chart().title().equals(plot.chart().title())) {
                 return;
             }
         }

@@ -44,7 +44,8 @@ public final class Plot {
      * @throws IllegalArgumentException if it exceeds the limits of {@link Points}
      */
     public Plot against(String name, Consumer<Points> baseline) {
-        return new Plot(new Series.Chart(chart.kind(), chart.title(), chart.axis(), name, Points.of(baseline)), summary);
+        return new Plot(
+                new Series.Chart(chart.kind(), chart.title(), chart.axis(), name, Points.of(baseline)), summary);
     }
 
     /**

@@ -81,7 +81,11 @@ class PlotTest {
         plot.measure("infinite", points -> points.add(6, 0));
 
         List<Series> series = context.measurePlots();
-        assertEquals(Optional.of(new Series.Statistic(3, "ms per key")), series.getFirst().statistic());
-        assertEquals("a plot takes only numbers from -10^12 to 10^12", series.getLast().problem());
+        assertEquals(
+                Optional.of(new Series.Statistic(3, "ms per key")),
+                series.getFirst().statistic());
+        assertEquals(
+                "a plot takes only numbers from -10^12 to 10^12",
+                series.getLast().problem());
     }
 }

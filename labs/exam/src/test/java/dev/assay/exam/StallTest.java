@@ -27,7 +27,8 @@ class StallTest {
     private static Verdict after(int messages, int instructionsEach) {
         Fuel.refill(BUDGET);
         for (int i = 0; i < messages; i++) {
-            Fuel.count(new Traffic.Event("run", "Snapshot", i % 3 == 0 ? "from S0 to S1" : "from S0 to S2", i * 1_000_000L));
+            Fuel.count(new Traffic.Event(
+                    "run", "Snapshot", i % 3 == 0 ? "from S0 to S1" : "from S0 to S2", i * 1_000_000L));
             Fuel.charge(instructionsEach);
             Fuel.check();
         }

@@ -80,8 +80,8 @@ public final class CallHistory {
     private Stream<MethodCall> withNewMethods() {
         Set<String> seen = new HashSet<>();
         return calls.reversed().stream()
-                .filter(call ->
-                        seen.addAll(call.inner().stream().map(MethodCall::method).toList()));
+                .filter(call -> seen.addAll(
+                        call.inner().stream().map(MethodCall::method).toList()));
     }
 
     private static Stream<String> strings(MethodCall call) {
@@ -94,7 +94,10 @@ public final class CallHistory {
     /** The call that created the object has its settings. */
     private void add(MethodCall call) {
         picked.add(call);
-        calls.stream().filter(one -> one.result().equals(call.receiver())).findFirst().ifPresent(picked::add);
+        calls.stream()
+                .filter(one -> one.result().equals(call.receiver()))
+                .findFirst()
+                .ifPresent(picked::add);
     }
 
     private void addIfItFits(MethodCall call) {
@@ -121,8 +124,15 @@ public final class CallHistory {
                 lines.add("  (%d %s omitted)".formatted(omitted, omitted == 1 ? "call" : "calls"));
             }
             next = call.number() + 1;
-            lines.add("  " + text.of(call, call.equals(calls.getLast()) ? Math.max(MAX_VALUE_CHARS, maxLines * LINE_CHARS / 5) : MAX_VALUE_CHARS));
-            text.inner(call.inner().stream().filter(latest::containsValue).toList(), call.receiver().typeName())
+            lines.add("  "
+                    + text.of(
+                            call,
+                            call.equals(calls.getLast())
+                                    ? Math.max(MAX_VALUE_CHARS, maxLines * LINE_CHARS / 5)
+                                    : MAX_VALUE_CHARS));
+            text.inner(
+                            call.inner().stream().filter(latest::containsValue).toList(),
+                            call.receiver().typeName())
                     .ifPresent(line -> lines.add("    " + line));
         }
         return lines;

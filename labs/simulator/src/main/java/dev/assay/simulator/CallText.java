@@ -62,7 +62,8 @@ final class CallText {
      */
     Optional<String> inner(Collection<MethodCall> calls, String outer) {
         Map<String, List<MethodCall>> byClass = new LinkedHashMap<>(Map.of(outer, new ArrayList<>()));
-        calls.forEach(call -> byClass.computeIfAbsent(call.receiver().typeName(), _ -> new ArrayList<>()).add(call));
+        calls.forEach(call -> byClass.computeIfAbsent(call.receiver().typeName(), _ -> new ArrayList<>())
+                .add(call));
         byClass.values().removeIf(List::isEmpty);
         return Stream.of(60, 20, 0)
                 .filter(_ -> !calls.isEmpty())
@@ -84,7 +85,8 @@ final class CallText {
         String arguments = values(call.arguments(), MAX_INNER_CHARS);
         String ending = hasValue(call) ? ending(call, MAX_INNER_CHARS) : "";
         boolean isLong = call.ending() == MethodCall.Ending.RETURNED && ending.length() > Math.max(maxChars, 24);
-        return (namesClass ? call.method() : call.name()) + (hasArguments && arguments.length() <= maxChars ? "(" + arguments + ")" : "")
+        return (namesClass ? call.method() : call.name())
+                + (hasArguments && arguments.length() <= maxChars ? "(" + arguments + ")" : "")
                 + (isLong ? "" : ending);
     }
 
@@ -109,7 +111,11 @@ final class CallText {
         // A long argument must not hide the next one.
         return values.size() == 1
                 ? cut(text, maxChars)
-                : cut(values.stream().map(one -> values(List.of(one), maxChars * 2 / 3)).collect(Collectors.joining(", ")), 2 * maxChars);
+                : cut(
+                        values.stream()
+                                .map(one -> values(List.of(one), maxChars * 2 / 3))
+                                .collect(Collectors.joining(", ")),
+                        2 * maxChars);
     }
 
     private String value(LoggedValue value, Form form) {

@@ -61,7 +61,9 @@ final class DrawLog {
                                 && !frame.getDeclaringClass().getModule().isNamed())
                         .limit(SITE_FRAMES)
                         .toList());
-        if (!DrawLog.class.getClassLoader().equals(callers.getFirst().getDeclaringClass().getClassLoader())) {
+        if (!DrawLog.class
+                .getClassLoader()
+                .equals(callers.getFirst().getDeclaringClass().getClassLoader())) {
             studentStreams.add(draw.stream());
         }
         long site = 0;

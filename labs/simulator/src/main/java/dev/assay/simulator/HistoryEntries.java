@@ -6,6 +6,7 @@ import dev.assay.simulator.SubjectHistory.Entry;
 import dev.assay.simulator.fuel.Caller;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 final class HistoryEntries {
     private static final int MAX_VALUE_CHARS = 135;
     private static final int MAX_CHANGES_CHARS = 200;
+    private static final int MAX_COMPARED_CHANGES = 50;
     private static final int MAX_ACTIONS = 6;
 
     private final Recording recording;
@@ -103,6 +105,9 @@ final class HistoryEntries {
 
     private List<String> journal(ServiceCall call) {
         List<String> journal = new ArrayList<>();
+        linesOf(call.last())
+                .filter(line -> !line.equals("answers OK, no value") || !call.writes())
+                .forEach(journal::add);
         List<Event> earlier = call.statements().subList(0, call.statements().size() - 1);
         if (changes(call.last()).isEmpty()) {
             earlier.reversed().stream()
@@ -122,9 +127,11 @@ final class HistoryEntries {
                 journal.add(cut("%d ms after %s".formatted(millis, String.join(", ", reads))));
             }
         }
-        linesOf(call.last())
-                .filter(line -> !line.equals("answers OK, no value") || !call.writes())
-                .forEach(journal::add);
+        earlier.stream()
+                .filter(one -> one.attempts.containsValue(false)
+                        && !call.last().written.isEmpty())
+                .findFirst()
+                .ifPresent(one -> journal.add(cut(recording.operation(one) + " " + String.join(" ", one.shown))));
         return journal;
     }
 
@@ -139,14 +146,23 @@ final class HistoryEntries {
     }
 
     private List<Field> changes(Event event) {
-        List<Field> all = event.written.stream()
+        // A write that changes nothing is the sign of a lost update.
+        Stream<Field> rewritten = event.rowsWritten.stream()
+                .filter(_ -> event.message() >= 0 && recording.operation(event).startsWith("tx "))
+                .filter(row -> event.written.size() < MAX_COMPARED_CHANGES
+                        && event.written.stream()
+                                .noneMatch(field -> field.name().startsWith(row)))
+                .map(row -> new Field(row, "written, but unchanged"));
+        // A new row is long, and must not crowd out the changes to other rows.
+        List<Field> all = Stream.concat(event.written.stream(), rewritten)
                 .filter(field -> subject.ids().isEmpty() || subject.occursIn(field))
+                .sorted(Comparator.comparing(field -> field.value().length() > MAX_VALUE_CHARS / 2))
                 .toList();
         List<Field> shown = new ArrayList<>();
         int room = subject.ids().isEmpty() ? MAX_CHANGES_CHARS : 2 * MAX_CHANGES_CHARS;
         for (Field field : all) {
             if (room <= 0) {
-                shown.add(new Field("more changes", Integer.toString(all.size() - shown.size())));
+                shown.add(new Field("more", Integer.toString(all.size() - shown.size())));
                 break;
             }
             shown.add(new Field(SubjectHistory.withShortIds(field.name()), cut(event, field.value())));
@@ -172,7 +188,9 @@ final class HistoryEntries {
 
     /** The last call usually has the values that the test saw, so it gets more room. */
     private String cut(Event event, String text) {
-        return CallText.cut(SubjectHistory.withShortIds(text), !calls.isEmpty() && event.id() == calls.lastKey() ? 2 * MAX_VALUE_CHARS : MAX_VALUE_CHARS);
+        return CallText.cut(
+                SubjectHistory.withShortIds(text),
+                !calls.isEmpty() && event.id() == calls.lastKey() ? 2 * MAX_VALUE_CHARS : MAX_VALUE_CHARS);
     }
 
     private static String cut(String text) {

@@ -41,6 +41,12 @@ final class MethodNotes {
                 afterwards.add(call);
             }
         }
+        // Calls on other objects usually compute the expected result.
+        List<LoggedValue.Instance> served = byRequest.values().stream()
+                .map(calls -> calls.getLast().receiver())
+                .distinct()
+                .toList();
+        afterwards.removeIf(call -> !served.contains(call.receiver()));
     }
 
     /** A test may run several systems, of which only the last is recorded. Gives -1 for no event of that one. */
@@ -92,13 +98,18 @@ final class MethodNotes {
         CallText text = new CallText(List.of());
         Map<Integer, List<String>> lines = new HashMap<>();
         shown.forEach(id -> lines.put(id, new ArrayList<>()));
-        new TreeMap<>(requests).forEach((request, events) -> latest(calls(request))
-                .forEach(call -> lines.get(first(events)).add(line(call, request, text))));
+        new TreeMap<>(requests)
+                .forEach((request, events) -> latest(calls(request))
+                        .forEach(call -> lines.get(first(events)).add(line(call, request, text))));
         Set<String> listed = new HashSet<>();
-        requests.forEach((request, events) -> text.inner(inner(calls(request), events.getFirst()).stream()
-                        .filter(call -> CallText.hasValue(call) || !named.contains(call.method()))
-                        .filter(call -> listed.add(call.method()))
-                        .toList(), calls(request).isEmpty() ? "" : calls(request).getLast().receiver().typeName())
+        requests.forEach((request, events) -> text.inner(
+                        inner(calls(request), events.getFirst()).stream()
+                                .filter(call -> CallText.hasValue(call) || !named.contains(call.method()))
+                                .filter(call -> listed.add(call.method()))
+                                .toList(),
+                        calls(request).isEmpty()
+                                ? ""
+                                : calls(request).getLast().receiver().typeName())
                 .ifPresent(lines.get(first(events))::add));
         shown.stream().max(Integer::compare).map(lines::get).ifPresent(last -> {
             for (MethodCall call : latest(afterwards)) {

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  */
 public final class SubjectHistory {
     /** With the lines that a replay prints around the message and the history, they fill 60. */
-    private static final int MAX_LINES = 53;
+    private static final int MAX_LINES = 51;
 
     private static final int TERMINAL_CHARS = 100;
     private static final int MAX_MISFITS = 12;
@@ -57,6 +57,9 @@ public final class SubjectHistory {
     /** The most important come first. */
     private final Set<Integer> picked = new LinkedHashSet<>();
 
+    /** The last events of calls that were made several times with the same answer. */
+    private final Set<Integer> repeated = new HashSet<>();
+
     private int misfits;
 
     private SubjectHistory(Recording recording, Violation violation, Subject subject) {
@@ -66,7 +69,8 @@ public final class SubjectHistory {
         starts = recording.requestStarts();
         methods = new MethodNotes(recording);
         int end = recording.eventOf(violation).orElse(recording.eventCount());
-        Predicate<Event> isInTime = event -> event.id() <= end && violation.hadHappened(recording.events.get(starts[event.id()]));
+        Predicate<Event> isInTime =
+                event -> event.id() <= end && violation.hadHappened(recording.events.get(starts[event.id()]));
         ServiceCall.in(recording).stream()
                 .filter(call -> isInTime.test(call.last()))
                 .filter(call -> call.statements().stream().anyMatch(one -> subject.concerns(recording, one)))
@@ -79,7 +83,8 @@ public final class SubjectHistory {
         text = new HistoryEntries(recording, subject, calls, methods);
         wrongWrite = subject.wrongValue().flatMap(this::onlyWriteOf);
         wrongWrite.ifPresent(call -> text.remark(
-                call.last().id(), "WRONG VALUE: this wrote " + subject.wrongValue().orElseThrow()));
+                call.last().id(),
+                "WRONG VALUE: this wrote " + subject.wrongValue().orElseThrow()));
     }
 
     /** Empty if nothing in the run is about a declared subject, and the lab has not asked for a summary either. */
@@ -146,23 +151,28 @@ public final class SubjectHistory {
         List<ServiceCall> effects =
                 calls.values().stream().filter(this::hasEffect).toList();
         // Other failures would only list the loops that run in the background.
-        Map<Integer, String> waits = violation.rule().equals("answer") ? TraceNotes.waits(recording, violation) : Map.of();
+        Map<Integer, String> waits =
+                violation.rule().equals("answer") ? TraceNotes.waits(recording, violation) : Map.of();
         waits.keySet().forEach(id -> text.remark(starts[id], waits.get(id)));
         Stream.of(
                         waits.keySet().stream().sorted().map(id -> starts[id]),
                         latest(distinct.stream().filter(inLatest).toList(), 1)
-                                .limit(TraceNotes.isAboutCost(violation) ? 8 : 2),
+                                .limit(TraceNotes.isAboutCost(violation) ? 8 : 1),
                         faults().limit(1),
                         causes().limit(2),
-                        latest(effects, 1).limit(3),
+                        latest(effects.stream().filter(ServiceCall::writes).toList(), 1)
+                                .limit(2),
+                        latest(effects, 1).limit(2),
                         withNewMethods(),
                         latest(effects, 1),
                         faults().limit(3),
+                        latest(distinct.stream().filter(inLatest).toList(), 1).limit(5),
                         latest(effects, 2),
                         latestRequests(1),
                         latest(effects, MAX_LINES),
                         latestRequests(MAX_LINES),
-                        latest(distinct, 2).filter(id -> !recording.events.get(id).shown.isEmpty()),
+                        latest(distinct, 2)
+                                .filter(id -> !recording.events.get(id).shown.isEmpty()),
                         faults())
                 .flatMap(some -> some)
                 .filter(event -> !picked.contains(event))
@@ -190,18 +200,21 @@ public final class SubjectHistory {
     }
 
     private Set<Integer> relevantRequests() {
-        return Stream.concat(requests.stream().map(Event::id), calls.values().stream().map(ServiceCall::request))
+        return Stream.concat(
+                        requests.stream().map(Event::id),
+                        calls.values().stream().map(ServiceCall::request))
                 .collect(Collectors.toSet());
     }
 
     /** A request that polls shows only its latest round. */
     private List<ServiceCall> withoutRepetitions() {
         Map<List<?>, List<ServiceCall>> alike = calls.values().stream()
-                .collect(Collectors.groupingBy(
-                        call -> List.of(recording.operation(call.last()), call.last().shown, call.last().written, text.callers(call))));
-        alike.values().stream()
-                .filter(same -> same.size() > 2)
-                .forEach(same -> text.remark(same.getLast().last().id(), "repeated %d times".formatted(same.size())));
+                .collect(Collectors.groupingBy(call -> List.of(
+                        recording.operation(call.last()), call.last().shown, call.last().written, text.callers(call))));
+        alike.values().stream().filter(same -> same.size() > 2).forEach(same -> {
+            text.remark(same.getLast().last().id(), "%d such calls in all".formatted(same.size()));
+            same.forEach(call -> repeated.add(call.last().id()));
+        });
         return alike.values().stream()
                 .map(List::getLast)
                 .sorted(Comparator.comparingInt(call -> call.last().id()))
@@ -211,7 +224,8 @@ public final class SubjectHistory {
     private Stream<Integer> latest(List<ServiceCall> some, int perKind) {
         return Recency.byTurns(
                         some,
-                        call -> List.of(recording.messages.get(call.last().message()).type(), text.callers(call)),
+                        call -> List.of(
+                                recording.messages.get(call.last().message()).type(), text.callers(call)),
                         perKind)
                 .map(call -> call.last().id());
     }
@@ -221,7 +235,10 @@ public final class SubjectHistory {
         Map<List<?>, Integer> counts = new HashMap<>();
         return Recency.byTurns(requests, event -> methods.kind(event.id()), perKind)
                 .filter(event -> perKind == 1 || hasEnded(event.id()))
-                .filter(event -> counts.merge(List.of(event.what(), methods.arguments(event.id())), 1, Integer::sum) <= 2)
+                .filter(event -> !event.shown.equals(List.of("ends"))
+                        || !methods.kind(event.id()).isEmpty())
+                .filter(event ->
+                        counts.merge(List.of(event.what(), methods.arguments(event.id())), 1, Integer::sum) <= 2)
                 .map(Event::id);
     }
 
@@ -241,7 +258,8 @@ public final class SubjectHistory {
         return recording.events.reversed().stream()
                 .filter(event -> event.isUnanswered()
                         ? relevant.contains(starts[event.id()])
-                        : event.id() > first && violation.hadHappened(event)
+                        : event.id() > first
+                                && violation.hadHappened(event)
                                 && (event.kind() == Recording.Kind.CRASH || event.kind() == Recording.Kind.FAULT))
                 .map(Event::id);
     }
@@ -255,13 +273,14 @@ public final class SubjectHistory {
                 : Stream.empty();
     }
 
-    /** A call that reads no row, such as a push, may have an effect that the recording does not see. */
+    /** A call that reads no row, such as a push, may have an effect that the recording does not see. A poll has none. */
     private boolean hasEffect(ServiceCall call) {
         return call.writes()
                 || call.statements().stream()
                         .allMatch(event -> event.rowsRead.isEmpty()
                                 && !event.shown.isEmpty()
-                                && !event.shown.contains("answers []"));
+                                && !event.shown.contains("answers []")
+                                && (!repeated.contains(event.id()) || event.shown.contains("answers OK, no value")));
     }
 
     private void add(int id) {
@@ -291,7 +310,11 @@ public final class SubjectHistory {
                 .map(lane -> Math.min(12, recording.name(lane).length()))
                 .reduce(0, Math::max);
         int width = TERMINAL_CHARS - names - (recording.events.getLast().timeNanos() < 3_600e9 ? 17 : 23);
-        int lines = violation.sentence().lines().mapToInt(line -> 1 + line.length() / TERMINAL_CHARS).sum();
+        int lines = violation
+                .sentence()
+                .lines()
+                .mapToInt(line -> 1 + line.length() / TERMINAL_CHARS)
+                .sum();
         long previousNanos = Long.MAX_VALUE;
         for (Map.Entry<Integer, Entry> entry : entries().entrySet()) {
             Event event = recording.events.get(entry.getKey());
@@ -318,7 +341,9 @@ public final class SubjectHistory {
         parts.addFirst(
                 event.message() < 0
                         ? "request (a.1) " + event.what()
-                        : "(a.1) from " + recording.name(recording.messages.get(event.message()).from()) + ": "
+                        : "(a.1) from "
+                                + recording.name(
+                                        recording.messages.get(event.message()).from()) + ": "
                                 + withShortIds(recording.operation(event)));
         if (event.isUnanswered()) {
             parts.add("message to the service was lost, as the sender's entry says");

@@ -65,12 +65,18 @@ public record TraceNotes(Map<Integer, String> lines, Map<Integer, String> labels
                         .ifPresent(line -> lines.merge(event.id(), line, (note, _) -> line + "; " + note));
             }
         }
-        if (recording.isSummarized && !violation.rule().isEmpty() && !trace.events().isEmpty()) {
+        if (recording.isSummarized
+                && !violation.rule().isEmpty()
+                && !trace.events().isEmpty()) {
             BiConsumer<Integer, String> add = (id, line) -> lines.merge(id, line, (note, _) -> note + "\n" + line);
             recording.settings.ifPresent(
                     settings -> add.accept(trace.events().getFirst().id(), "settings: " + settings));
             new MethodNotes(recording)
-                    .of(trace.events().reversed().stream().map(Recording.Event::id).toList(), callers.named())
+                    .of(
+                            trace.events().reversed().stream()
+                                    .map(Recording.Event::id)
+                                    .toList(),
+                            callers.named())
                     .forEach((id, notes) -> notes.forEach(line -> add.accept(id, line)));
         }
     }

@@ -116,7 +116,8 @@ final class WorkloadShrinker {
                 loopEnds.put(first.stream(), draws.getLast().index());
             }
         });
-        loops.sort(Comparator.comparingLong(site -> at(site).getFirst().index() - at(site).getLast().index()));
+        loops.sort(Comparator.comparingLong(
+                site -> at(site).getFirst().index() - at(site).getLast().index()));
         return loops;
     }
 
@@ -142,7 +143,9 @@ final class WorkloadShrinker {
     private List<Drawn> lowerable(long site) {
         return at(site).size() > MAX_LOWERED_DRAWS
                 ? List.of()
-                : at(site).stream().filter(draw -> draw.value() > 0 && !mayBeId(draw)).toList();
+                : at(site).stream()
+                        .filter(draw -> draw.value() > 0 && !mayBeId(draw))
+                        .toList();
     }
 
     private boolean mayBeId(Drawn draw) {
@@ -164,7 +167,8 @@ final class WorkloadShrinker {
             wasInterrupted = true;
             return Result.NOT_SMALLER;
         }
-        List<Long> edits = Stream.concat(best.trial().appliedEdits().stream(), more.stream()).toList();
+        List<Long> edits = Stream.concat(best.trial().appliedEdits().stream(), more.stream())
+                .toList();
         Optional<FailingRun> run = edits.size() > MAX_EDITS ? Optional.empty() : rerun.apply(best, edits);
         if (run.isEmpty() || !run.get().isSmallerThan(best)) {
             rejected.put(more, run.isEmpty() ? Result.NO_FAILURE : Result.NOT_SMALLER);

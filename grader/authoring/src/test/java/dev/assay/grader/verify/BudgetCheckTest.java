@@ -34,15 +34,48 @@ class BudgetCheckTest {
 
     private static List<String> shortfalls(BudgetUse ofLastTest) {
         List<LabManifest.Test> tests = IntStream.range(0, 10)
-                .mapToObj(i -> new LabManifest.Test("T" + i, i < 9 ? "A" : "B", "Test", LabManifest.Visibility.HIDDEN,
-                        10_00, 1, "", LabManifest.Feedback.HINT, List.of(), "T#t" + i))
+                .mapToObj(i -> new LabManifest.Test(
+                        "T" + i,
+                        i < 9 ? "A" : "B",
+                        "Test",
+                        LabManifest.Visibility.HIDDEN,
+                        10_00,
+                        1,
+                        "",
+                        LabManifest.Feedback.HINT,
+                        List.of(),
+                        "T#t" + i))
                 .toList();
-        LabManifest manifest = new LabManifest("tiny", "Tiny", "1", "lab", "tiny", "tiny.Solution", "lab.Solution", 0,
-                1_000, List.of(new LabManifest.Part("A", "A", 90_00), new LabManifest.Part("B", "B", 10_00)), tests,
-                List.of(), Guidance.NONE);
+        LabManifest manifest = new LabManifest(
+                "tiny",
+                "Tiny",
+                "1",
+                "lab",
+                "tiny",
+                "tiny.Solution",
+                "lab.Solution",
+                0,
+                1_000,
+                List.of(new LabManifest.Part("A", "A", 90_00), new LabManifest.Part("B", "B", 10_00)),
+                tests,
+                List.of(),
+                Guidance.NONE);
         List<Outcome> outcomes = tests.stream()
-                .map(test -> new Outcome(test.id(), Outcome.Status.PASSED, "", "", "", 0, -1, 1, 1, "",
-                        Optional.empty(), "", "", Observations.NONE.exploring(
+                .map(test -> new Outcome(
+                        test.id(),
+                        Outcome.Status.PASSED,
+                        "",
+                        "",
+                        "",
+                        0,
+                        -1,
+                        1,
+                        1,
+                        "",
+                        Optional.empty(),
+                        "",
+                        "",
+                        Observations.NONE.exploring(
                                 new Reach(0, List.of(), test.part().equals("B") ? List.of(ofLastTest) : List.of()))))
                 .toList();
         return new BudgetCheck(manifest, outcomes).shortfalls();

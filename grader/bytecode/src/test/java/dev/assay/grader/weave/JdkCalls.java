@@ -61,19 +61,20 @@ final class JdkCalls {
     Optional<String> substitute(Class<?> owner, Executable member) {
         return isReplaced(owner)
                 ? Optional.of(label(owner, member))
-                : Optional.ofNullable(standIn(owner, member, ReceiverKind.KNOWN)).map(Substitute::toString);
+                : Optional.ofNullable(standIn(owner, member, ReceiverKind.KNOWN))
+                        .map(Substitute::toString);
     }
 
     private Substitute standIn(Class<?> owner, Executable member, ReceiverKind receivers) {
         return ownership
-                        .substitutes()
-                        .find(
-                                ownership.hierarchy(),
-                                internalName(owner),
-                                AdmittedJdk.name(member),
-                                AdmittedJdk.descriptor(member).descriptorString(),
-                                Modifier.isStatic(member.getModifiers()),
-                                receivers);
+                .substitutes()
+                .find(
+                        ownership.hierarchy(),
+                        internalName(owner),
+                        AdmittedJdk.name(member),
+                        AdmittedJdk.descriptor(member).descriptorString(),
+                        Modifier.isStatic(member.getModifiers()),
+                        receivers);
     }
 
     /** What a call is charged besides its flat price. Empty for a method of an interface. */

@@ -40,7 +40,8 @@ class LoggedCallsTest {
     private record Run(List<String> lines, long fuel) {}
 
     private static Run run(String loaderName, boolean isLogged) throws Exception {
-        try (var loader = new URLClassLoader(loaderName, new URL[] {woven.toUri().toURL()}, Fuel.class.getClassLoader())) {
+        try (var loader =
+                new URLClassLoader(loaderName, new URL[] {woven.toUri().toURL()}, Fuel.class.getClassLoader())) {
             Object sums = loader.loadClass("Sums").getConstructor().newInstance();
             Fuel.refill(Long.MAX_VALUE / 2);
             if (isLogged) {

@@ -135,7 +135,8 @@ class SubstitutesTest {
                 source.append("class %s extends Trials { static %s get() throws Exception { return %s; } }\n"
                         .formatted(generatorName(type), type, code)));
         added.forEach((name, trials) -> {
-            source.append("@SuppressWarnings(\"removal\") class Added_%s extends Trials { static void run() {\n".formatted(name));
+            source.append("@SuppressWarnings(\"removal\") class Added_%s extends Trials { static void run() {\n"
+                    .formatted(name));
             trials.forEach((label, code) -> source.append(
                     "repeat(\"%s\", %dL, () -> { %s });\n".formatted(label, Long.getLong("assay.fuzz.seed", 1), code)));
             source.append("} }\n");

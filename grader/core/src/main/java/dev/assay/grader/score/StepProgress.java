@@ -12,7 +12,11 @@ import java.util.Locale;
  * @param awaitsGrading whether the step consists of answers that only hidden tests check, and those have not run
  */
 public record StepProgress(
-        String id, String title, State state, List<String> tests, List<Scorecard.UnwrittenMethod> unwritten,
+        String id,
+        String title,
+        State state,
+        List<String> tests,
+        List<Scorecard.UnwrittenMethod> unwritten,
         boolean awaitsGrading) {
 
     /** A step of a grade. */

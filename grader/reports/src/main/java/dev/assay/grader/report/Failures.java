@@ -122,8 +122,11 @@ public final class Failures {
         }
         boolean ignoresValues = place.isPresent() && !card.steps().isEmpty();
         Function<TestScore, Optional<String>> text = ignoresValues
-                ? one -> one.statement().or(() -> one.message().map(Finished::withoutCalls).map(Failures::throwingFrameOrMessage))
-                : one -> one.message().map(Finished::withoutCalls).map(all -> hasSpecificMessages ? withoutNumbers(all) : all);
+                ? one -> one.statement()
+                        .or(() -> one.message().map(Finished::withoutCalls).map(Failures::throwingFrameOrMessage))
+                : one -> one.message()
+                        .map(Finished::withoutCalls)
+                        .map(all -> hasSpecificMessages ? withoutNumbers(all) : all);
         return of(card).stream()
                 .takeWhile(earlier -> !earlier.id().equals(test.id()))
                 .filter(earlier -> earlier.rule().equals(test.rule())

@@ -16,7 +16,10 @@ public final class StepText {
                 .filter(test -> step.tests().contains(test.id()))
                 .toList();
         return switch (step.state()) {
-            case PASSED -> StressSummary.isStress(tests.getFirst()) ? "no test failed" : step.awaitsGrading() ? "answered" : "passed";
+            case PASSED ->
+                StressSummary.isStress(tests.getFirst())
+                        ? "no test failed"
+                        : step.awaitsGrading() ? "answered" : "passed";
             case STARTED -> passed(tests);
             case NOT_STARTED -> "not started";
             case WAITING ->

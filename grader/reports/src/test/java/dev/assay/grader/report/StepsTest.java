@@ -449,10 +449,25 @@ class StepsTest {
     @Test
     @DisplayName("a step whose answers only hidden tests check has not passed before it is graded")
     void answers() {
-        LabManifest lab = new LabManifest("ring", "Ring", "1", "c", "s", "s.Solution", "c.Solution", 0, 1, LAB.parts(),
-                List.of(test("P2", 0), test("A1", 100_00)), List.of(),
-                new Guidance(List.of(), List.of("A"), List.of(),
-                        List.of(new Step("A", "Estimates", List.of("Ring.add"), List.of("P2"), List.of(), List.of("A")))));
+        LabManifest lab = new LabManifest(
+                "ring",
+                "Ring",
+                "1",
+                "c",
+                "s",
+                "s.Solution",
+                "c.Solution",
+                0,
+                1,
+                LAB.parts(),
+                List.of(test("P2", 0), test("A1", 100_00)),
+                List.of(),
+                new Guidance(
+                        List.of(),
+                        List.of("A"),
+                        List.of(),
+                        List.of(new Step(
+                                "A", "Estimates", List.of("Ring.add"), List.of("P2"), List.of(), List.of("A")))));
         String checked = shown(card(lab.withPublicTests(), List.of(), passed("P2")), false);
         assertTrue(checked.contains("answered\nOnly grading checks all answers of step A."), checked);
         Scorecard graded = card(lab, List.of(), passed("P2"), passed("A1"));

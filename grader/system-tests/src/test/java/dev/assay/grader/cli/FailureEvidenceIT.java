@@ -42,11 +42,14 @@ class FailureEvidenceIT {
             file-storage    | RefusesChunksOfOneByte      | X1 | Solution.fixedChunker(1) threw IllegalArgumentException
             music-streaming | NotThereIsAnError           | X9 | Edge.get
             """)
-    void showsTheEvidenceWithoutChangingTheVerdict(String labId, String name, String testId, String evidence) throws Exception {
+    void showsTheEvidenceWithoutChangingTheVerdict(String labId, String name, String testId, String evidence)
+            throws Exception {
         try (LabRuns runs = new LabRuns(PROGRAM, labId, COMPILER, EXAMINER)) {
             Lab lab = runs.lab().withStressTests();
             ExaminationRequest request = ExaminationRequest.of(
-                            lab, runs.classes(Overlay.flawed(Checkout.root(), labId, name).submission()))
+                            lab,
+                            runs.classes(
+                                    Overlay.flawed(Checkout.root(), labId, name).submission()))
                     .withTests(List.of(lab.manifest().test(testId).orElseThrow()))
                     .withSeed(1, 5);
 
@@ -71,6 +74,8 @@ class FailureEvidenceIT {
 
     private static Outcome examine(ExaminationRequest request) {
         ExaminationResult result = EXAMINER.examine(request, ExaminationProgress.NONE);
-        return assertInstanceOf(ExaminationResult.Outcomes.class, result, result::toString).outcomes().getFirst();
+        return assertInstanceOf(ExaminationResult.Outcomes.class, result, result::toString)
+                .outcomes()
+                .getFirst();
     }
 }

@@ -119,7 +119,10 @@ class HandoutPracticeIT {
     }
 
     private static List<String> methods(List<Task> tasks) {
-        return tasks.stream().flatMap(task -> task.methods().stream()).distinct().toList();
+        return tasks.stream()
+                .flatMap(task -> task.methods().stream())
+                .distinct()
+                .toList();
     }
 
     private static List<String> tests(List<Task> tasks) {

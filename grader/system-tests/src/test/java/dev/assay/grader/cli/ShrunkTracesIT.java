@@ -55,12 +55,14 @@ class ShrunkTracesIT {
     void stressShrinksFurtherThanGrading(String labId, String name, String testId) throws Exception {
         try (LabRuns runs = new LabRuns(PROGRAM, labId, COMPILER, EXAMINER)) {
             Lab lab = runs.lab().withStressTests();
-            SubmittedSources buggy = Overlay.flawed(Checkout.root(), labId, name).submission();
+            SubmittedSources buggy =
+                    Overlay.flawed(Checkout.root(), labId, name).submission();
             ExaminationRequest request = ExaminationRequest.of(lab, runs.classes(buggy))
                     .withTests(List.of(lab.manifest().test(testId).orElseThrow()));
 
             FailedRun.Replay graded = replayOf(examine(request.tracing())).orElseThrow();
-            FailedRun.Replay shrunk = shrinkAndReplay(name, request, correct(runs, 2)).orElseThrow();
+            FailedRun.Replay shrunk =
+                    shrinkAndReplay(name, request, correct(runs, 2)).orElseThrow();
 
             assertEquals(List.of(), graded.edits());
             assertFalse(shrunk.edits().isEmpty());
@@ -70,19 +72,33 @@ class ShrunkTracesIT {
 
     @Tag("nightly")
     @ParameterizedTest
-    @ValueSource(strings = {
-        "ad-click-aggregation", "chat", "consistent-hashing", "file-storage", "hotel-booking", "leaderboard",
-        "music-streaming", "payment-gateway", "rate-limiter", "raft-election", "key-value-server"
-    })
+    @ValueSource(
+            strings = {
+                "ad-click-aggregation",
+                "chat",
+                "consistent-hashing",
+                "file-storage",
+                "hotel-booking",
+                "leaderboard",
+                "music-streaming",
+                "payment-gateway",
+                "rate-limiter",
+                "raft-election",
+                "key-value-server"
+            })
     void randomBuggySolutions(String labId) throws Exception {
         try (LabRuns runs = new LabRuns(PROGRAM, labId, COMPILER, EXAMINER)) {
             Lab lab = runs.lab().withStressTests();
             List<Correct> correct = correct(runs, Integer.MAX_VALUE);
             int traces = 0;
             for (Overlay buggy : sample(runs, Overlay.Kind.FLAWED, SOLUTIONS_PER_LAB)) {
-                ExaminationRequest all = ExaminationRequest.of(lab, runs.classes(buggy.submission())).withSeed(SEED, 1);
+                ExaminationRequest all = ExaminationRequest.of(lab, runs.classes(buggy.submission()))
+                        .withSeed(SEED, 1);
                 for (LabManifest.Test test : lab.manifest().tests()) {
-                    traces += shrinkAndReplay(buggy.name(), all.withTests(List.of(test)), correct).isPresent() ? 1 : 0;
+                    traces += shrinkAndReplay(buggy.name(), all.withTests(List.of(test)), correct)
+                                    .isPresent()
+                            ? 1
+                            : 0;
                 }
             }
             assertTrue(traces > 0, "no failure had a trace");
@@ -104,8 +120,10 @@ class ShrunkTracesIT {
                 """;
         StudentProject project = StudentProject.in(folder);
         Program assay = new Program(folder);
-        project.file("src/test/java/Mine.java", test.formatted(
-                "new RaftCluster(solution, 3, schedule).boot().runFor(50); Require.that(\"rule\", false, \"No.\");"));
+        project.file(
+                "src/test/java/Mine.java",
+                test.formatted(
+                        "new RaftCluster(solution, 3, schedule).boot().runFor(50); Require.that(\"rule\", false, \"No.\");"));
         Program.Result check = assay.run("check", "raft-election", ".", "--test=own.mine");
         File[] traces = folder.resolve("assay-out/traces").toFile().listFiles((_, name) -> name.endsWith(".json"));
         assertTrue(traces != null && traces.length == 1, check.out() + check.err());
@@ -118,7 +136,8 @@ class ShrunkTracesIT {
     }
 
     /** Empty if the test passes or has no trace. */
-    private static Optional<FailedRun.Replay> shrinkAndReplay(String name, ExaminationRequest request, List<Correct> correct) {
+    private static Optional<FailedRun.Replay> shrinkAndReplay(
+            String name, ExaminationRequest request, List<Correct> correct) {
         Outcome failed = examine(request.tracing(Tracing.SHRUNK_WORKLOADS));
         String place = name + " in " + failed.testId();
         replayOf(failed).ifPresent(run -> {
@@ -144,7 +163,8 @@ class ShrunkTracesIT {
     private static List<Overlay> sample(LabRuns runs, Overlay.Kind kind, int count) throws Exception {
         String place = "solutions/" + runs.lab().manifest().id();
         List<String> problems = new ArrayList<>();
-        List<Overlay> all = new ArrayList<>(Overlay.all(Checkout.root().resolve(place), place, kind, runs.reference(), problems));
+        List<Overlay> all =
+                new ArrayList<>(Overlay.all(Checkout.root().resolve(place), place, kind, runs.reference(), problems));
         assertEquals(List.of(), problems);
         Collections.shuffle(all, new Random(SEED));
         return all.stream().limit(count).toList();
@@ -155,7 +175,9 @@ class ShrunkTracesIT {
     }
 
     private static Outcome only(ExaminationResult result) {
-        return assertInstanceOf(ExaminationResult.Outcomes.class, result, result::toString).outcomes().getFirst();
+        return assertInstanceOf(ExaminationResult.Outcomes.class, result, result::toString)
+                .outcomes()
+                .getFirst();
     }
 
     private static Optional<FailedRun.Replay> replayOf(Outcome outcome) {

@@ -21,7 +21,8 @@ final class SeriesCodec {
                 .text(series.problem(), Bounds.MOST_NAME_CHARS)
                 .flag(series.statistic().isPresent());
         series.statistic()
-                .ifPresent(one -> sink.number(Double.doubleToLongBits(one.value())).text(one.label(), MAX_LABEL_CHARS));
+                .ifPresent(
+                        one -> sink.number(Double.doubleToLongBits(one.value())).text(one.label(), MAX_LABEL_CHARS));
     }
 
     private static void point(FrameWriter sink, Series.Point point) {
@@ -36,7 +37,11 @@ final class SeriesCodec {
                     source.text(MAX_LABEL_CHARS),
                     source.text(MAX_LABEL_CHARS),
                     points(source));
-            return new Series(chart, source.text(MAX_LABEL_CHARS), points(source), source.text(Bounds.MOST_NAME_CHARS),
+            return new Series(
+                    chart,
+                    source.text(MAX_LABEL_CHARS),
+                    points(source),
+                    source.text(Bounds.MOST_NAME_CHARS),
                     statistic(source));
         } catch (IllegalArgumentException e) {
             throw new MalformedFrame(e.getMessage());
@@ -52,7 +57,8 @@ final class SeriesCodec {
 
     private static Optional<Series.Statistic> statistic(FrameReader source) throws MalformedFrame {
         return source.flag()
-                ? Optional.of(new Series.Statistic(Double.longBitsToDouble(source.number()), source.text(MAX_LABEL_CHARS)))
+                ? Optional.of(
+                        new Series.Statistic(Double.longBitsToDouble(source.number()), source.text(MAX_LABEL_CHARS)))
                 : Optional.empty();
     }
 }

@@ -26,7 +26,8 @@ public sealed interface LoggedValue {
         public String typeName() {
             String name = type.getName();
             int generated = name.indexOf("$$");
-            return name.substring(name.lastIndexOf('.') + 1, generated > name.lastIndexOf('.') ? generated : name.length())
+            return name.substring(
+                            name.lastIndexOf('.') + 1, generated > name.lastIndexOf('.') ? generated : name.length())
                     .replace('$', '.');
         }
 

@@ -45,7 +45,9 @@ public final class MethodCall {
     void add(MethodCall call) {
         if (!Objects.equals(call.event, latestEvent)) {
             if (inEarlierEvents.size() > MAX_INNER_CALLS) {
-                inEarlierEvents.subList(MAX_INNER_CALLS / 4, MAX_INNER_CALLS / 2).clear();
+                inEarlierEvents
+                        .subList(MAX_INNER_CALLS / 4, MAX_INNER_CALLS / 2)
+                        .clear();
             }
             inEarlierEvents.addAll(inLatestEvent.values());
             inLatestEvent.clear();
@@ -92,7 +94,8 @@ public final class MethodCall {
 
     /** For a call that the test made, the last call of each method that ran inside it, in each event. */
     public List<MethodCall> inner() {
-        return Stream.concat(inEarlierEvents.stream(), inLatestEvent.values().stream()).toList();
+        return Stream.concat(inEarlierEvents.stream(), inLatestEvent.values().stream())
+                .toList();
     }
 
     public Ending ending() {

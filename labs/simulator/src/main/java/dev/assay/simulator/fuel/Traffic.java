@@ -78,7 +78,8 @@ public final class Traffic {
                 total(name),
                 name,
                 parties.size() == 1 ? "" : ", most often",
-                Collections.max(parties.entrySet(), Map.Entry.comparingByValue()).getKey());
+                Collections.max(parties.entrySet(), Map.Entry.comparingByValue())
+                        .getKey());
     }
 
     private long total(String name) {

@@ -101,14 +101,21 @@ final class ValueCopier {
         Shape shape = SHAPES.get(type);
         return switch (value) {
             case Throwable _ -> new Opaque(new LoggedValue.Instance(type, null).typeName());
-            case byte[] bytes -> new Opaque(bytes.length + " bytes"
-                    + (bytes.length == 0 ? "" : " " + HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, MAX_SHOWN_BYTES)))
-                    + (bytes.length > MAX_SHOWN_BYTES ? "..." : ""));
+            case byte[] bytes ->
+                new Opaque(bytes.length + " bytes"
+                        + (bytes.length == 0
+                                ? ""
+                                : " " + HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, MAX_SHOWN_BYTES)))
+                        + (bytes.length > MAX_SHOWN_BYTES ? "..." : ""));
             case Object _ when depth > MAX_DEPTH -> LoggedValue.OMITTED;
-            case Object _ when type.isArray() -> first(
-                    IntStream.range(0, Array.getLength(value)).mapToObj(i -> Array.get(value, i)).iterator(),
-                    Array.getLength(value),
-                    depth);
+            case Object _
+            when type.isArray() ->
+                first(
+                        IntStream.range(0, Array.getLength(value))
+                                .mapToObj(i -> Array.get(value, i))
+                                .iterator(),
+                        Array.getLength(value),
+                        depth);
             // The number in its name depends on what the process has run before.
             case Proxy _ -> LoggedValue.OMITTED;
             case Object _ when StudentLine.isStudents(type) -> new LoggedValue.Instance(type, value);
@@ -117,8 +124,9 @@ final class ValueCopier {
             case Optional<?> optional -> optional.isPresent() ? copy(optional.get(), depth + 1) : new Opaque("empty");
             case Collection<?> all -> elements(all, depth);
             case Map<?, ?> map -> elements(map.entrySet(), depth);
-            case Map.Entry<?, ?> entry -> new Composite(
-                    "", List.of(), List.of(copy(entry.getKey(), depth + 1), copy(entry.getValue(), depth + 1)));
+            case Map.Entry<?, ?> entry ->
+                new Composite(
+                        "", List.of(), List.of(copy(entry.getKey(), depth + 1), copy(entry.getValue(), depth + 1)));
             default -> LoggedValue.OMITTED;
         };
     }

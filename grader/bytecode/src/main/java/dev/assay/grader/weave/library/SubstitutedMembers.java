@@ -58,14 +58,17 @@ public record SubstitutedMembers(MethodPlan plan) implements MethodHook {
             } else {
                 SavedArguments arguments = SavedArguments.save(code, call.typeSymbol(), plan.scratchSlot());
                 code.iconst_0();
-                overriding.forEach(type -> code.swap().dup_x1().instanceOf(ownership.desc(type)).ior());
-                code.ifThenElse(own -> {
-                    arguments.restore(own);
-                    ownership.invoke(own, call);
-                }, inherited -> {
-                    arguments.restore(inherited);
-                    invoke(inherited, substitute);
-                });
+                overriding.forEach(type ->
+                        code.swap().dup_x1().instanceOf(ownership.desc(type)).ior());
+                code.ifThenElse(
+                        own -> {
+                            arguments.restore(own);
+                            ownership.invoke(own, call);
+                        },
+                        inherited -> {
+                            arguments.restore(inherited);
+                            invoke(inherited, substitute);
+                        });
             }
         }
         return applies(substitute);
@@ -87,8 +90,10 @@ public record SubstitutedMembers(MethodPlan plan) implements MethodHook {
         return plan.ownership().own().stream()
                 .map(hierarchy::type)
                 .filter(type -> !type.isInterface() && type.methods().containsKey(key))
-                .filter(type -> type.methods().get(key).has(ClassFile.ACC_PUBLIC) && !type.methods().get(key).has(ClassFile.ACC_STATIC))
-                .filter(type -> type.isPublic() || Relocation.packageOf(type.name()).equals(here))
+                .filter(type -> type.methods().get(key).has(ClassFile.ACC_PUBLIC)
+                        && !type.methods().get(key).has(ClassFile.ACC_STATIC))
+                .filter(type ->
+                        type.isPublic() || Relocation.packageOf(type.name()).equals(here))
                 .map(Type::name)
                 .filter(type -> hierarchy.isSubtype(type, owner) || hierarchy.isSubtype(owner, type))
                 .sorted()

@@ -10,9 +10,9 @@ import dev.assay.grader.weave.engine.MethodHook;
 import dev.assay.grader.weave.engine.MethodPlan;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.Instruction;
 import java.lang.classfile.Label;
 import java.lang.classfile.TypeKind;
-import java.lang.classfile.Instruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
@@ -128,7 +128,8 @@ public final class LoggedCalls implements MethodHook {
             return code;
         }
         Class<?> primitive = Class.forPrimitiveName(type.displayName());
-        ClassDesc box = ClassDesc.of(MethodType.methodType(primitive).wrap().returnType().getName());
+        ClassDesc box = ClassDesc.of(
+                MethodType.methodType(primitive).wrap().returnType().getName());
         return code.invokestatic(box, "valueOf", MethodTypeDesc.of(box, type));
     }
 }

@@ -42,10 +42,14 @@ public record PrintStreamCalls(MethodPlan plan) implements MethodHook {
     }
 
     private void construct(CodeBuilder code, InvokeInstruction call, Next next) {
-        SavedArguments others = SavedArguments.save(code, call.typeSymbol().dropParameterTypes(0, 1), plan.scratchSlot());
+        SavedArguments others =
+                SavedArguments.save(code, call.typeSymbol().dropParameterTypes(0, 1), plan.scratchSlot());
         code.invokestatic(TARGET, "around", MethodTypeDesc.of(STREAM, STREAM)).dup2();
         others.restore(code);
         next.write(code, call);
-        code.invokestatic(TARGET, "attach", MethodTypeDesc.of(ConstantDescs.CD_void, call.owner().asSymbol(), STREAM));
+        code.invokestatic(
+                TARGET,
+                "attach",
+                MethodTypeDesc.of(ConstantDescs.CD_void, call.owner().asSymbol(), STREAM));
     }
 }

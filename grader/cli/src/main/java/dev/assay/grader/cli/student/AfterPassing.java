@@ -50,7 +50,8 @@ record AfterPassing(LabManifest lab, Optional<Step> step, TerminalCard.Style sty
         }
         try (ZipFile jar = new ZipFile(publicJar.toFile())) {
             return Optional.ofNullable(jar.getEntry(lab.contract().replace('.', '/') + "/testbed/Plays.class"))
-                    .map(_ -> "Watch your solution run, message by message: " + style.runOn("").onProject("explore", ""));
+                    .map(_ -> "Watch your solution run, message by message: "
+                            + style.runOn("").onProject("explore", ""));
         }
     }
 

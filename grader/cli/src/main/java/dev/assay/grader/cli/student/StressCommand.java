@@ -162,7 +162,9 @@ public final class StressCommand extends LabCommand {
                                         "%s failed: %s\nSearching the earlier steps, whose code may be the cause."
                                                 .formatted(
                                                         bug.testId(),
-                                                        PrintableText.lines(Finished.withoutCalls(bug.message()), MAX_MESSAGE_CHARS))));
+                                                        PrintableText.lines(
+                                                                Finished.withoutCalls(bug.message()),
+                                                                MAX_MESSAGE_CHARS))));
                 line.clear();
                 return stop.isEmpty()
                         ? reportNothing(limit.allowed(runs), selected, named.path(), page)
@@ -266,7 +268,11 @@ public final class StressCommand extends LabCommand {
     private int explainUnfit(Installation program, Lab lab, SubmissionBuild.Failed failed) {
         var card = scorer(program, lab, lab.manifest())
                 .ungradable(failed.sources(), failed.diagnostics(), failed.refusals());
-        terminal.out().print(TerminalCard.render(card, style(), failed.sources().map(SubmittedSources::files).orElse(List.of())));
+        terminal.out()
+                .print(TerminalCard.render(
+                        card,
+                        style(),
+                        failed.sources().map(SubmittedSources::files).orElse(List.of())));
         return ExitCode.UNGRADABLE;
     }
 

@@ -23,7 +23,11 @@ record GuideAppendix(List<MarkdownDocument> guides) {
         for (String path : Stream.concat(HandoutSite.GUIDES.stream(), HandoutSite.CONTRACT_GUIDES.stream())
                 .toList()) {
             if (tree.find(path).isPresent()) {
-                guides.add(MarkdownDocument.read(tree, path, text -> LabRows.only(labId, example.map(own -> own.insertInto(text)).orElse(text))));
+                guides.add(MarkdownDocument.read(
+                        tree,
+                        path,
+                        text -> LabRows.only(
+                                labId, example.map(own -> own.insertInto(text)).orElse(text))));
             }
         }
         return new GuideAppendix(guides);

@@ -26,7 +26,9 @@ final class StepsSection {
                 .add(Element.of("table", "progress")
                         .with("aria-labelledby", "lab_steps")
                         .add(Element.of("thead").add(titles), rows))
-                .add(StepText.notes(card).stream().map(note -> Element.of("p", "quiet").text(note)).toList()));
+                .add(StepText.notes(card).stream()
+                        .map(note -> Element.of("p", "quiet").text(note))
+                        .toList()));
     }
 
     private static Element row(Scorecard card, StepProgress step) {

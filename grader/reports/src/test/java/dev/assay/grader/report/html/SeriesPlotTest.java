@@ -77,7 +77,12 @@ class SeriesPlotTest {
     @Test
     void eachCurveIsAPictureWithItsDeclaredStatistic() {
         String plot = drawn(
-                new Series(PASSED, "log", List.of(new Series.Point(1, 15)), "", Optional.of(new Series.Statistic(10, "at the peak"))),
+                new Series(
+                        PASSED,
+                        "log",
+                        List.of(new Series.Point(1, 15)),
+                        "",
+                        Optional.of(new Series.Statistic(10, "at the peak"))),
                 series(PASSED, "window", 0, 20));
         assertTrue(plot.contains("\"log: 10 at the peak\"") && plot.contains("\"window: rises to 20\""), plot);
     }

@@ -19,12 +19,29 @@ class ServiceTraceTest {
     private static final FailedRun RUN = new FailedRun(
             new FailedRun.Verdict("API", "It threw.", 0, OptionalInt.of(2)),
             List.of(new Lane(0, "a", LaneKind.NODE), new Lane(1, "counters", LaneKind.PUPPET)),
-            List.of(new FailedRun.Message(0, 0, 1, "add", List.of(new FailedRun.Field("of", "k".repeat(40) + " 7")),
-                    OptionalInt.of(0), 0, FailedRun.Fate.ARRIVED, false)),
+            List.of(new FailedRun.Message(
+                    0,
+                    0,
+                    1,
+                    "add",
+                    List.of(new FailedRun.Field("of", "k".repeat(40) + " 7")),
+                    OptionalInt.of(0),
+                    0,
+                    FailedRun.Fate.ARRIVED,
+                    false)),
             List.of(
                     request(0, Duration.ZERO, "calls #0 counters.add [s/Tick.java:3]", "settings: Config(limit=1)"),
-                    new Event(1, 1, OptionalInt.of(1), EventKind.RECEIVE, "", OptionalInt.of(0),
-                            List.of("answers 8", "WRONG VALUE: this wrote 8"), List.of(), List.of(), false),
+                    new Event(
+                            1,
+                            1,
+                            OptionalInt.of(1),
+                            EventKind.RECEIVE,
+                            "",
+                            OptionalInt.of(0),
+                            List.of("answers 8", "WRONG VALUE: this wrote 8"),
+                            List.of(),
+                            List.of(),
+                            false),
                     request(2, Duration.ofHours(76).plusSeconds(1))),
             0,
             Optional.empty());
@@ -32,14 +49,24 @@ class ServiceTraceTest {
     private final String page = new FailureSection("T", RUN).told(true).toString();
 
     private static Event request(int id, Duration time, String... journal) {
-        return new Event(id, time.toNanos(), OptionalInt.of(0), EventKind.REQUEST, "tick", OptionalInt.empty(),
-                List.of(journal), List.of(), List.of(), false);
+        return new Event(
+                id,
+                time.toNanos(),
+                OptionalInt.of(0),
+                EventKind.REQUEST,
+                "tick",
+                OptionalInt.empty(),
+                List.of(journal),
+                List.of(),
+                List.of(),
+                false);
     }
 
     @Test
     void theSettingsAndTheWrongWriteComeFirst() {
         String top = page.substring(0, page.indexOf("<svg"));
-        assertTrue(top.contains("Config(limit=1)") && top.contains("Step 2</a> of this trace wrote the wrong value"), top);
+        assertTrue(
+                top.contains("Config(limit=1)") && top.contains("Step 2</a> of this trace wrote the wrong value"), top);
         assertTrue(page.contains("<li class=\"wrong\">WRONG VALUE"), page);
     }
 

@@ -307,9 +307,9 @@ final class Browsers {
         for (LogEntry<LogEvent> entry : entrance.all()) {
             if (!(entry.value() instanceof Click click) || !valid.contains(click)) {
                 throw Violation.of(
-                        "logged",
-                        "The log has an entry that is not the click of a valid request.",
-                        "The log has " + entry.value() + ", which is not the click of a valid request.")
+                                "logged",
+                                "The log has an entry that is not the click of a valid request.",
+                                "The log has " + entry.value() + ", which is not the click of a valid request.")
                         .about(entry.value() instanceof Click wrong ? wrong.impressionId() : "");
             }
             Require.matches(

@@ -253,12 +253,14 @@ public final class Users {
         times.add(messenger.world().nowMillis());
         long last = phone.openedMillis();
         for (long time : times) {
-            Require.about(phone.name()).that(
-                    "heartbeat",
-                    time <= sinceMillis || time - Math.max(last, sinceMillis - interval / 2) <= interval + 1_000,
-                    "An online device did not send a heartbeat every beatMillis.",
-                    phone.name() + " was online and sent no heartbeat from " + last + " to " + time
-                            + " ms; beatMillis is " + interval + ".");
+            Require.about(phone.name())
+                    .that(
+                            "heartbeat",
+                            time <= sinceMillis
+                                    || time - Math.max(last, sinceMillis - interval / 2) <= interval + 1_000,
+                            "An online device did not send a heartbeat every beatMillis.",
+                            phone.name() + " was online and sent no heartbeat from " + last + " to " + time
+                                    + " ms; beatMillis is " + interval + ".");
             last = Math.max(last, time);
         }
     }

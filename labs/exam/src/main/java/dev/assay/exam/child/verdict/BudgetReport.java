@@ -30,8 +30,9 @@ public final class BudgetReport {
         // If one request made all the calls, its most expensive line is inside the loop, and worth showing.
         if (stall.isPresent() && Fuel.ending() != CostProfile.Ending.ONE_LONG_CALL) {
             return FaultAttribution.spent(Fuel.cause(), "")
-                    .saying(headline.formatted(limit) + " The budget went into very many short handlers or calls, so look for "
-                            + needlessCalls + "." + stall.get())
+                    .saying(headline.formatted(limit)
+                            + " The budget went into very many short handlers or calls, so look for " + needlessCalls
+                            + "." + stall.get())
                     .stating(text.formatted(""), "");
         }
         Optional<CostProfile.Hotspot> hotspot = Fuel.hotspot();
@@ -55,8 +56,9 @@ public final class BudgetReport {
                 && verdict.rule().equals(Exhausted.Kind.FUEL.name())
                 && budget < fullBudget;
         return isReduced
-                ? verdict.saying(verdict.message() + "\nThis test had a smaller budget than usual, because earlier tests"
-                        + " used up most of the budget that all tests share.")
+                ? verdict.saying(
+                        verdict.message() + "\nThis test had a smaller budget than usual, because earlier tests"
+                                + " used up most of the budget that all tests share.")
                 : verdict;
     }
 

@@ -16,11 +16,13 @@ final class Commute {
             STEP_SECONDS * 1_000L,
             Arrays.stream(KBPS).mapToLong(kbps -> kbps * 1_000L * STEP_SECONDS).toArray());
     private static final Plot BUFFER = Plot.curves("Buffered audio, in seconds", "time in seconds")
-            .summarizedBy("at the lowest after 50 s", (seconds, buffered) -> IntStream.range(0, seconds.length)
-                    .filter(i -> seconds[i] >= 2 * STEP_SECONDS)
-                    .mapToDouble(i -> buffered[i])
-                    .min()
-                    .orElseThrow());
+            .summarizedBy(
+                    "at the lowest after 50 s",
+                    (seconds, buffered) -> IntStream.range(0, seconds.length)
+                            .filter(i -> seconds[i] >= 2 * STEP_SECONDS)
+                            .mapToDouble(i -> buffered[i])
+                            .min()
+                            .orElseThrow());
     private static final Plot BIT_RATE = Plot.curves("Bit rate of the fetched segments, in kbit/s", "time in seconds")
             .against("the network's bandwidth", points -> {
                 for (int step = 0; step < KBPS.length; step++) {

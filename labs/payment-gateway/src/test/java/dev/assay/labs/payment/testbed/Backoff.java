@@ -36,14 +36,24 @@ public final class Backoff {
             String details =
                     "Attempt " + (n + 1) + " started " + wait + " ms after attempt " + n + ", which " + outcome;
             if (wait < least - CALLS_MILLIS) {
-                throw Violation.of("backoff",
-                    FixedText.of("After an attempt that ", outcome, ", the next came earlier than the backoff allows."),
-                    details + ". The backoff requires at least " + least + " ms.").at(times.get(n));
+                throw Violation.of(
+                                "backoff",
+                                FixedText.of(
+                                        "After an attempt that ",
+                                        outcome,
+                                        ", the next came earlier than the backoff allows."),
+                                details + ". The backoff requires at least " + least + " ms.")
+                        .at(times.get(n));
             }
             if (wait > most) {
-                throw Violation.of("backoff",
-                    FixedText.of("After an attempt that ", outcome, ", the next came later than the backoff allows."),
-                    details + ". The backoff allows at most " + most + " ms.").at(times.get(n));
+                throw Violation.of(
+                                "backoff",
+                                FixedText.of(
+                                        "After an attempt that ",
+                                        outcome,
+                                        ", the next came later than the backoff allows."),
+                                details + ". The backoff allows at most " + most + " ms.")
+                        .at(times.get(n));
             }
         }
     }

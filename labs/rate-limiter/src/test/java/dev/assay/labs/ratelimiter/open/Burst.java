@@ -23,7 +23,8 @@ final class Burst {
                 points.add(START_MS, 10);
                 points.add(END_MS, 10);
             })
-            .summarizedBy("at the peak", (_, passed) -> Arrays.stream(passed).max().orElseThrow());
+            .summarizedBy(
+                    "at the peak", (_, passed) -> Arrays.stream(passed).max().orElseThrow());
 
     private Burst() {}
 

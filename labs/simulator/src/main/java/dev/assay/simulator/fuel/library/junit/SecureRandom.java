@@ -45,7 +45,9 @@ public class SecureRandom extends Random {
         if (sha1 == null) {
             super.setSeed(seed ^ Chance.next());
         } else if (seed != 0) {
-            setSeed(ByteBuffer.allocate(Long.BYTES).putLong(Long.reverseBytes(seed)).array());
+            setSeed(ByteBuffer.allocate(Long.BYTES)
+                    .putLong(Long.reverseBytes(seed))
+                    .array());
         }
     }
 
