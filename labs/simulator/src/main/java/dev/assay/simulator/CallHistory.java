@@ -8,9 +8,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -25,7 +26,7 @@ public final class CallHistory {
 
     private final List<MethodCall> calls;
     private final int maxLines;
-    private final SortedSet<MethodCall> picked = new TreeSet<>(Comparator.comparingInt(MethodCall::number));
+    private final NavigableSet<MethodCall> picked = new TreeSet<>(Comparator.comparingInt(MethodCall::number));
 
     private CallHistory(List<MethodCall> calls, int maxLines) {
         this.calls = calls;
@@ -62,13 +63,17 @@ public final class CallHistory {
                 ? sameObject.and(call -> strings(call).anyMatch(strings::contains))
                 : call -> strings(call).anyMatch(subject::occursIn);
         return Stream.of(
-                        latest(related, 2),
+                        latest(related, 1).limit(3),
+                        latest(related.and(MethodCall::mayWrite), 2),
+                        latest(sameObject.and(MethodCall::mayWrite), 2),
+                        withNewMethods().filter(sameObject).limit(2),
+                        latest(sameObject.and(MethodCall::mayWrite), MAX_CALLS_PER_METHOD),
                         latest(sameObject, 1),
                         latest(_ -> true, 1),
                         withNewMethods(),
                         latest(related, MAX_CALLS_PER_METHOD),
-                        latest(sameObject, MAX_CALLS_PER_METHOD),
-                        latest(_ -> true, 3))
+                        latest(sameObject, 3),
+                        latest(call -> call.number() + 2 * MAX_CALLS_PER_METHOD > last.number(), 3))
                 .flatMap(some -> some);
     }
 
@@ -130,6 +135,12 @@ public final class CallHistory {
                             call.equals(calls.getLast())
                                     ? Math.max(MAX_VALUE_CHARS, maxLines * LINE_CHARS / 5)
                                     : MAX_VALUE_CHARS));
+            call.inputs().stream()
+                    .collect(Collectors.groupingBy(
+                            input -> input.type().getSimpleName() + "." + input.name(),
+                            TreeMap::new,
+                            Collectors.mapping(input -> Long.toString(input.number()), Collectors.joining(", "))))
+                    .forEach((source, numbers) -> lines.add(lines.removeLast() + "; " + source + " gave " + numbers));
             text.inner(
                             call.inner().stream().filter(latest::containsValue).toList(),
                             call.receiver().typeName())

@@ -64,7 +64,7 @@ final class HistoryEntries {
         }
         methods.of(picked, callers.named()).forEach((id, lines) -> {
             List<String> journal = entries.get(id).journal();
-            journal.addAll(starts[id] == id && id != entries.lastKey() ? 0 : journal.size(), lines);
+            journal.addAll(starts[id] == id && id < entries.lastKey() ? 0 : journal.size(), lines);
         });
         List<String> first = entries.firstEntry().getValue().journal();
         recording.settings.ifPresent(settings -> first.add("settings: " + settings));

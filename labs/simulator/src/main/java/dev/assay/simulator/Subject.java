@@ -16,7 +16,7 @@ record Subject(List<String> ids, Optional<String> wrongValue) {
     boolean occursIn(String text) {
         for (String id : ids) {
             for (int at = text.indexOf(id); at >= 0; at = text.indexOf(id, at + 1)) {
-                if (isBoundary(text, at) && isBoundary(text, at + id.length())) {
+                if (isBoundary(text, at) && isEnd(text, at + id.length())) {
                     return true;
                 }
             }
@@ -35,6 +35,11 @@ record Subject(List<String> ids, Optional<String> wrongValue) {
                 || occursIn(event.message() < 0 ? event.what() : recording.operation(event))
                 || event.written.stream().anyMatch(this::occursIn)
                 || event.shown.stream().anyMatch(this::occursIn);
+    }
+
+    /** Tests use similar ids on purpose, such as {@code book} and {@code book-}. */
+    private static boolean isEnd(String text, int at) {
+        return isBoundary(text, at) && !text.startsWith("-", at) && !text.startsWith("_", at);
     }
 
     private static boolean isBoundary(String text, int at) {

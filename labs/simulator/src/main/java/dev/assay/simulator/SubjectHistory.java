@@ -159,13 +159,16 @@ public final class SubjectHistory {
                         latest(distinct.stream().filter(inLatest).toList(), 1)
                                 .limit(TraceNotes.isAboutCost(violation) ? 8 : 1),
                         faults().limit(1),
+                        faults().limit(1).flatMap(this::writeBefore),
                         causes().limit(2),
                         latest(effects.stream().filter(ServiceCall::writes).toList(), 1)
                                 .limit(2),
                         latest(effects, 1).limit(2),
+                        latest(effects.stream().filter(ServiceCall::writes).toList(), 3)
+                                .limit(subject.ids().isEmpty() ? 0 : 4),
                         withNewMethods(),
                         latest(effects, 1),
-                        faults().limit(3),
+                        faults().limit(3).flatMap(fault -> Stream.concat(Stream.of(fault), writeBefore(fault))),
                         latest(distinct.stream().filter(inLatest).toList(), 1).limit(5),
                         latest(effects, 2),
                         latestRequests(1),
@@ -262,6 +265,16 @@ public final class SubjectHistory {
                                 && violation.hadHappened(event)
                                 && (event.kind() == Recording.Kind.CRASH || event.kind() == Recording.Kind.FAULT))
                 .map(Event::id);
+    }
+
+    /** The last write of the instance that a fault has hit. That is often what the code repeats afterwards. */
+    private Stream<Integer> writeBefore(int fault) {
+        int instance = recording.events.get(fault).node();
+        return calls.headMap(fault).reversed().values().stream()
+                .filter(call ->
+                        call.writes() && recording.events.get(call.request()).node() == instance)
+                .limit(1)
+                .map(call -> call.last().id());
     }
 
     /** Without a subject: the writes of the rows that the test has looked at. */

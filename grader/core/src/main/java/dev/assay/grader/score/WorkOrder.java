@@ -93,6 +93,16 @@ public final class WorkOrder {
         if (guidance.steps().isEmpty() || unwritten.hasStopped(outcome)) {
             return unwritten.reachedBy(outcome);
         }
+        return emptyStubOf(outcome).filter(stub -> isNext(stub, stepOf(outcome).orElseThrow()));
+    }
+
+    /** A method that every tick runs is not the one to write while an earlier task's method still throws. */
+    private boolean isNext(Stub stub, Step step) {
+        return wholeStubs(step.methods().subList(0, step.methods().indexOf(stub.name()))).stream()
+                .noneMatch(Stub::stopsTests);
+    }
+
+    private Optional<Stub> emptyStubOf(Outcome outcome) {
         return stepOf(outcome)
                 .filter(step -> !isUntouched(step))
                 .flatMap(step -> new UnwrittenCode(wholeStubs(guidance.newMethods(step)), true).reachedBy(outcome));
@@ -185,7 +195,7 @@ public final class WorkOrder {
 
     /** Whether a test ran through a stub, while a test that its step lists earlier has not passed either. */
     private boolean isOfLaterTask(Outcome outcome, ExaminationResult.Outcomes outcomes) {
-        return stubOf(outcome).isPresent()
+        return emptyStubOf(outcome).isPresent()
                 && stepOf(outcome).map(Step::tests).filter(ids -> ids.contains(outcome.testId())).stream()
                         .flatMap(List::stream)
                         .takeWhile(id -> !id.equals(outcome.testId()))

@@ -60,9 +60,9 @@ import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Runs the tests of an order in their order, each with fresh static fields and fresh fuel. */
 final class Examination {
-    private static final int MAX_CALL_LINES = 30;
+    private static final int MAX_CALL_LINES = 36;
     /** A grade reports many failures at once. */
-    private static final int MAX_GRADED_CALL_LINES = 12;
+    private static final int MAX_GRADED_CALL_LINES = 20;
 
     private final ExaminationOrder order;
     private final Channel channel;

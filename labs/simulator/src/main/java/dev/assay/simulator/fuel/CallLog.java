@@ -60,12 +60,12 @@ public final class CallLog {
     }
 
     /** Called by rewritten code when a method begins. The receiver is null in a static method or a constructor. */
-    public static void enter(Class<?> owner, String name, Object receiver, Object[] arguments) {
+    public static void enter(Class<?> owner, String name, Object receiver, Object[] arguments, boolean mayWrite) {
         log.values.requireIdle();
         if (++log.allCalls + log.values.count() > MAX_WORK) {
             stop();
         } else if (isSubmitted(owner)) {
-            log.push(owner, name, receiver, arguments);
+            log.push(owner, name, receiver, arguments, mayWrite);
         }
     }
 
@@ -85,12 +85,20 @@ public final class CallLog {
         pop(owner, thrown instanceof Exception ? MethodCall.Ending.THREW : MethodCall.Ending.RUNNING, thrown);
     }
 
+    /** Called by rewritten code when a method of the lab has returned a number. A trace has its own record of that. */
+    public static void received(long number, Class<?> labType, String name, Class<?> owner) {
+        Deque<MethodCall> stack = log.stacks.get(Thread.currentThread().threadId());
+        if (isSubmitted(owner) && stack != null && !stack.isEmpty() && log.event.get() == null) {
+            stack.getFirst().receive(new MethodCall.Input(labType, name, number));
+        }
+    }
+
     /** The reference solution is rewritten too, but students must not see its methods. */
     private static boolean isSubmitted(Class<?> owner) {
         return "submission".equals(owner.getClassLoader().getName());
     }
 
-    private void push(Class<?> owner, String name, Object receiver, Object[] arguments) {
+    private void push(Class<?> owner, String name, Object receiver, Object[] arguments, boolean mayWrite) {
         Deque<MethodCall> stack = stacks.computeIfAbsent(Thread.currentThread().threadId(), _ -> new ArrayDeque<>());
         List<LoggedValue> copies = new ArrayList<>(arguments.length);
         for (Object argument : arguments) {
@@ -107,6 +115,7 @@ public final class CallLog {
             stack.getFirst().add(call);
         }
         stack.addLast(call);
+        stack.getFirst().mayWrite |= mayWrite;
     }
 
     private static void pop(Class<?> owner, MethodCall.Ending ending, Object result) {

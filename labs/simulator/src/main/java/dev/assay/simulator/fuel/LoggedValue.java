@@ -5,14 +5,14 @@ import java.util.stream.Stream;
 
 /** An argument or a result as it was at the time of a call. Internal: not part of the supported API. */
 public sealed interface LoggedValue {
-    /** A value that was not copied. */
-    LoggedValue OMITTED = new Opaque("...");
-
     /** Null, a string, a box or another immutable value of the JDK, or an enum constant. */
     record Scalar(Object value) implements LoggedValue {}
 
     /** Something of which only a description is kept. */
-    record Opaque(String text) implements LoggedValue {}
+    record Opaque(String text) implements LoggedValue {
+        /** A value that was not copied. */
+        static final Opaque OMITTED = new Opaque("...");
+    }
 
     /** A record of the lab, or a map entry if the type is empty. */
     record Composite(String type, List<String> names, List<LoggedValue> values) implements LoggedValue {}

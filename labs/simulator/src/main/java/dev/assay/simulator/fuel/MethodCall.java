@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 /** One entry of the {@link CallLog}. Internal: not part of the supported API. */
 public final class MethodCall {
+    private static final int MAX_INPUTS = 6;
     private static final int MAX_INNER_CALLS = 2_000;
 
     /** How a call has ended. */
@@ -20,6 +21,9 @@ public final class MethodCall {
         THREW
     }
 
+    /** A number that a method of the lab has returned to the solution. */
+    public record Input(Class<?> type, String name, long number) {}
+
     private record Site(Class<?> owner, String name) {}
 
     private final int number;
@@ -30,9 +34,11 @@ public final class MethodCall {
     private final List<MethodCall> inEarlierEvents = new ArrayList<>();
     private final Map<Site, MethodCall> inLatestEvent = new LinkedHashMap<>();
     private Object latestEvent;
+    private final List<Input> inputs = new ArrayList<>();
+    boolean mayWrite;
     private String method;
     private Ending ending = Ending.RUNNING;
-    private LoggedValue result = LoggedValue.OMITTED;
+    private LoggedValue result = LoggedValue.Opaque.OMITTED;
 
     MethodCall(int number, LoggedValue.Instance receiver, String name, List<LoggedValue> arguments, Object event) {
         this.number = number;
@@ -54,6 +60,22 @@ public final class MethodCall {
             latestEvent = call.event;
         }
         inLatestEvent.put(new Site(call.receiver.type(), call.name), call);
+    }
+
+    void receive(Input input) {
+        if (inputs.size() <= MAX_INPUTS) {
+            inputs.add(input);
+        }
+    }
+
+    /** What the lab has returned during the call; nothing if that is too much to read. */
+    public List<Input> inputs() {
+        return inputs.size() <= MAX_INPUTS ? List.copyOf(inputs) : List.of();
+    }
+
+    /** Whether the call has no result, or ran a method that can assign a field or change a map. */
+    public boolean mayWrite() {
+        return mayWrite || ending == Ending.ENDED;
     }
 
     void end(Ending how, LoggedValue value) {

@@ -72,7 +72,7 @@ final class ValueCopier {
             return copy(value, 0);
         }
         if (!isDeep || Fuel.tripped()) {
-            return LoggedValue.OMITTED;
+            return Opaque.OMITTED;
         }
         long[] counters = Fuel.pause();
         isCopying = true;
@@ -107,7 +107,7 @@ final class ValueCopier {
                                 ? ""
                                 : " " + HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, MAX_SHOWN_BYTES)))
                         + (bytes.length > MAX_SHOWN_BYTES ? "..." : ""));
-            case Object _ when depth > MAX_DEPTH -> LoggedValue.OMITTED;
+            case Object _ when depth > MAX_DEPTH -> Opaque.OMITTED;
             case Object _
             when type.isArray() ->
                 first(
@@ -117,17 +117,17 @@ final class ValueCopier {
                         Array.getLength(value),
                         depth);
             // The number in its name depends on what the process has run before.
-            case Proxy _ -> LoggedValue.OMITTED;
+            case Proxy _ -> Opaque.OMITTED;
             case Object _ when StudentLine.isStudents(type) -> new LoggedValue.Instance(type, value);
             case Record _ -> components(value, shape.fields(), depth);
-            case Object _ when !shape.isReadable() -> LoggedValue.OMITTED;
+            case Object _ when !shape.isReadable() -> Opaque.OMITTED;
             case Optional<?> optional -> optional.isPresent() ? copy(optional.get(), depth + 1) : new Opaque("empty");
             case Collection<?> all -> elements(all, depth);
             case Map<?, ?> map -> elements(map.entrySet(), depth);
             case Map.Entry<?, ?> entry ->
                 new Composite(
                         "", List.of(), List.of(copy(entry.getKey(), depth + 1), copy(entry.getValue(), depth + 1)));
-            default -> LoggedValue.OMITTED;
+            default -> Opaque.OMITTED;
         };
     }
 

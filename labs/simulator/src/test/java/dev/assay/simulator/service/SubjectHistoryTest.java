@@ -73,6 +73,7 @@ class SubjectHistoryTest {
         setAll("NEW");
         request("cancel o1", () -> "ignored");
         request("cancel o12", () -> "unrelated");
+        request("cancel o1-", () -> "unrelated");
 
         String text = entries(violation.about("o1")).toString();
 

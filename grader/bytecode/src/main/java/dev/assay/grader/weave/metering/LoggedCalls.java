@@ -10,14 +10,18 @@ import dev.assay.grader.weave.engine.MethodHook;
 import dev.assay.grader.weave.engine.MethodPlan;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.Label;
+import java.lang.classfile.Opcode;
 import java.lang.classfile.TypeKind;
+import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.invoke.MethodType;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Reports a method's arguments and result to the simulator's {@code CallLog}, whenever that is switched on. */
 public final class LoggedCalls implements MethodHook {
@@ -27,6 +31,8 @@ public final class LoggedCalls implements MethodHook {
     private static final int MAX_ELEMENTS = 1_500;
 
     private static final Set<String> UNINTERESTING = Set.of("equals", "hashCode", "toString", "<clinit>");
+
+    private static final Pattern JDK_WRITE = Pattern.compile("(put|remove|poll|compute|offer).*|merge|clear|addLast");
 
     private final MethodPlan plan;
     private final MethodTypeDesc type;
@@ -79,13 +85,42 @@ public final class LoggedCalls implements MethodHook {
             box(code, type.parameterType(i));
             code.aastore();
         }
-        code.invokestatic(
-                LOG, "enter", MethodTypeDesc.of(CD_void, CD_Class, CD_String, CD_Object, CD_Object.arrayType()));
+        code.loadConstant(!isConstructor && mayWrite() ? 1 : 0)
+                .invokestatic(
+                        LOG,
+                        "enter",
+                        MethodTypeDesc.of(CD_void, CD_Class, CD_String, CD_Object, CD_Object.arrayType(), CD_boolean));
         if (isConstructor) {
             // No handler may cover the call of super(), so only a constructor's beginning is logged.
             report(code, "ended", CD_Class);
         }
         code.labelBinding(body);
+    }
+
+    /** This only ranks calls for a short explanation. Adding to a list does not count, because queries do that too. */
+    private boolean mayWrite() {
+        return plan.elements().stream()
+                .anyMatch(element -> element instanceof InvokeInstruction call
+                        ? call.owner().asInternalName().startsWith("java/util/")
+                                && JDK_WRITE.matcher(call.name().stringValue()).matches()
+                        : element instanceof Instruction instruction && instruction.opcode() == Opcode.PUTFIELD);
+    }
+
+    /** A number that the lab returns, such as a hash or the time, is an input too. */
+    @Override
+    public void write(CodeBuilder code, CodeElement element, Next next) {
+        next.write(code, element);
+        if (element instanceof InvokeInstruction call
+                && call.opcode() == Opcode.INVOKEINTERFACE
+                && call.typeSymbol().returnType().equals(ConstantDescs.CD_long)
+                && plan.ownership().isLab(call.owner().asInternalName())) {
+            Label skip = skipUnlessOn(code);
+            code.dup2()
+                    .loadConstant(call.owner().asSymbol())
+                    .loadConstant(call.name().stringValue());
+            report(code, "received", ConstantDescs.CD_long, CD_Class, CD_String, CD_Class);
+            code.labelBinding(skip);
+        }
     }
 
     @Override

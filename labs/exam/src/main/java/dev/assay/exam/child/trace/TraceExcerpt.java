@@ -100,6 +100,8 @@ public record TraceExcerpt(Recording recording, Trace trace, TraceNotes notes, M
                 .forEach(one -> parts.add(one.locate(cut(one.text(), MOST_CHARS / 2))));
         if (!event.shownChanges().isEmpty()) {
             parts.add("now " + text(event.shownChanges()));
+        } else if (!entries.isEmpty() && !event.written().isEmpty()) {
+            parts.add("now " + text(event.written()));
         }
         return "%d ms %s: %s".formatted(event.timeNanos() / 1_000_000,
                 event.node() < 0 ? "fault" : recording.name(event.node()), String.join("; ", parts));
