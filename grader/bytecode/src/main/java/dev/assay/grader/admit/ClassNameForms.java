@@ -32,6 +32,6 @@ final class ClassNameForms {
 
     /** For people: {@code java.util.Map.Entry}. */
     static String shown(String binary) {
-        return binary.replace('$', '.');
+        return binary.replaceAll("\\$\\d+(?=\\$|$)", ".<anonymous class>").replaceAll("\\$\\d*", ".");
     }
 }

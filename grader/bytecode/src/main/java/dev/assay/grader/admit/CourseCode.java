@@ -76,6 +76,19 @@ final class CourseCode {
         return has(name) && setup.allows(name) && (isUnmodified || bundled.classFile(name) == null);
     }
 
+    /** A list with the types of the JDK that student code needs to call the lab's libraries. */
+    AllowList extend(AllowList list) {
+        return allowsReflectivePackage(setup, library) ? list.and("allow-list-libraries.txt") : list;
+    }
+
+    /** Whether a package that uses reflection is allowed as a whole. An import does that only for a whole library. */
+    static boolean allowsReflectivePackage(JUnitSetup setup, Map<String, byte[]> library) {
+        return library.keySet().stream()
+                .filter(name -> setup.allows(name.replaceFirst("[^/]*$", "*")))
+                .flatMap(name -> ClassReferences.of(library.get(name)).stream())
+                .anyMatch(name -> name.matches("java/lang/reflect/(Field|Method|Constructor)"));
+    }
+
     /** A library class as student code sees it, or null. */
     private byte[] visible(String name) {
         byte[] framework = TestLibraries.FRAMEWORK_CLASS.matcher(name).matches() ? bundled.classFile(name) : null;

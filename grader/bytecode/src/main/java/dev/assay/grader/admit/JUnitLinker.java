@@ -134,7 +134,7 @@ public final class JUnitLinker {
 
     /** Only the metered runtimes replace {@code System.exit}, and only in submissions. */
     AllowList allowedToSubmissions() {
-        return setup.has(Capability.CONSOLE_PROGRAM) ? allowed.and("allow-list-exit.txt") : allowed;
+        return course.extend(setup.has(Capability.CONSOLE_PROGRAM) ? allowed.and("allow-list-exit.txt") : allowed);
     }
 
     JUnitRuntime runtime() {

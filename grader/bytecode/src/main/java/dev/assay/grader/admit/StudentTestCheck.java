@@ -48,7 +48,7 @@ public final class StudentTestCheck {
         this.programs = AdmissionCheck.of(linker);
         this.compiler = compiler;
         this.release = lab.manifest().setup().release();
-        this.allowed = AllowList.of(linker.runtime()).and("allow-list-tests.txt");
+        this.allowed = linker.course().extend(AllowList.of(linker.runtime())).and("allow-list-tests.txt");
         this.replacements = Replacements.of(linker.runtime());
         this.libraries = VisibleClasses.forTests(linker.course()::anyClassFile);
         // Only what every package of the lab has, so that the tests compile in all of them or in none.

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -72,6 +73,13 @@ class AllowListTest {
     void members_that_lead_out_are_not_on_it(String member) {
         assertFalse(AllowList.forContractLabs().admits(
                 member.substring(0, member.indexOf('#')), member.substring(member.indexOf('#') + 1)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Int", "Long", "Double"})
+    void the_advice_for_a_random_stream_has_its_type(String type) {
+        String member = type.toLowerCase(Locale.ROOT) + "s";
+        assertEquals("%sStream.generate(random::next%s)".formatted(type, type), Replacements.forContractLabs().insteadOfMember("java.util.SplittableRandom", member).instead());
     }
 
     @Test
