@@ -34,6 +34,11 @@
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
     </dependency>
+    <!-- Finds the code in their statements. -->
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark</artifactId>
+    </dependency>
     <!-- Tests run what they have rewritten. -->
     <dependency>
       <groupId>dev.assay</groupId>

@@ -304,12 +304,9 @@ public final class ProjectFiles {
         }
     }
 
-    /** Leaves out the jury's comments, and the places for samples, which students get as public cases. */
     private Instructions statement(Path file) throws IOException {
         String text = Setting.fill(JUnitSources.text(file, pathOf(file)), description.all(Field.CONSTANTS));
-        String markdown = file.toString().endsWith(".tex")
-                ? "````latex\n" + text.replaceAll("(?<!\\\\)%.*", "").strip() + "\n````"
-                : text.replaceAll("(?s)<!--.*?-->|\\{\\{(nextsample|remainingsamples)}}", "");
+        String markdown = file.toString().endsWith(".tex") ? Statements.ofLatex(text) : Statements.ofMarkdown(text);
         return new Instructions(pathOf(file), markdown.strip(), file.getParent());
     }
 

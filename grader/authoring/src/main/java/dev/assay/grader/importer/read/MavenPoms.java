@@ -11,6 +11,8 @@ import dev.assay.grader.importer.description.Surefire;
 import dev.assay.grader.importer.description.Unresolved;
 import dev.assay.grader.importer.files.FileTree;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.maven.model.Build;
@@ -32,12 +35,14 @@ import org.apache.maven.model.Profile;
 import org.apache.maven.model.Resource;
 import org.apache.maven.model.building.ModelBuildingResult;
 import org.apache.maven.model.building.ModelProblem;
+import org.codehaus.plexus.util.SelectorUtils;
 import org.codehaus.plexus.util.xml.Xpp3Dom;
 
 /** Describes a Maven project from its effective pom. None of its plugins is run. */
 final class MavenPoms {
     private static final String SUREFIRE = "maven-surefire-plugin";
     private static final String CHECKSTYLE = "maven-checkstyle-plugin";
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{[\\w.-]+}|@[\\w.-]+@");
     private static final Pattern DEFINITION = Pattern.compile("-D([^\\s=]+)(?:=(\"[^\"]*\"|\\S*))?");
 
     /** Surefire's settings that the import applies, and those that cannot change a result. */
@@ -65,6 +70,7 @@ final class MavenPoms {
         reader.readLibraries();
         reader.readCompiler();
         reader.readSurefire();
+        reader.reportResources();
         return reader.folders().plus(reader.found.build());
     }
 
@@ -90,9 +96,11 @@ final class MavenPoms {
                 if (active.contains(profile.getId()) || !origin.endsWith(".xml")) {
                     continue;
                 }
-                String unread = "%s: the dependency %s of the inactive profile %s (edit \"dependencies\")";
                 for (Dependency one : profile.getDependencies()) {
-                    found.add(Field.UNREAD, unread.formatted(origin, coordinates(one), profile.getId()));
+                    found.add(
+                            Field.UNREAD,
+                            "%s: the dependency %s of the inactive profile %s (edit \"dependencies\")"
+                                    .formatted(origin, coordinates(one), profile.getId()));
                 }
                 plugin(SUREFIRE, profile.getBuild()).ifPresent(_ -> ignore("Surefire's settings in inactive profiles"));
                 builds.add(profile.getBuild());
@@ -181,6 +189,47 @@ final class MavenPoms {
             }
         }
         return folders.describe();
+    }
+
+    /** A lab gets whole resource folders, unchanged. Reports where Maven would do something else. */
+    private void reportResources() throws IOException {
+        List<Resource> all = new ArrayList<>(pom.getBuild().getResources());
+        all.addAll(pom.getBuild().getTestResources());
+        all.removeIf(one -> one.getDirectory() == null);
+        for (Resource one : all) {
+            Path folder = path(one.getDirectory());
+            if (one.getTargetPath() != null) {
+                unapplied("<targetPath>", folder, "move its files into a subfolder " + one.getTargetPath());
+            }
+            for (Path file : FileTree.files(folder)) {
+                if (all.stream().noneMatch(other -> selects(other, file))) {
+                    unapplied("<includes> or <excludes>", folder, "keep only the selected files in a resource folder");
+                } else if (one.isFiltering() && selects(one, file) && hasPlaceholder(file)) {
+                    unapplied("<filtering>", file, "replace its placeholders with their values");
+                }
+            }
+        }
+    }
+
+    private void unapplied(String setting, Path place, String remedy) {
+        found.add(
+                Field.UNREAD, "pom.xml: %s of ./%s (%s)".formatted(setting, FileTree.relative(project, place), remedy));
+    }
+
+    private boolean selects(Resource resource, Path file) {
+        Path folder = path(resource.getDirectory());
+        Predicate<String> matches = pattern ->
+                SelectorUtils.matchPath(pattern.replaceFirst("/$", "/**"), FileTree.relative(folder, file), "/", true);
+        return file.startsWith(folder)
+                && (resource.getIncludes().isEmpty()
+                        || resource.getIncludes().stream().anyMatch(matches))
+                && resource.getExcludes().stream().noneMatch(matches);
+    }
+
+    private static boolean hasPlaceholder(Path file) throws IOException {
+        try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
+            return lines.takeWhile(line -> !line.contains("\0")).anyMatch(PLACEHOLDER.asPredicate());
+        }
     }
 
     private List<Path> paths(List<Resource> resources) {

@@ -38,13 +38,15 @@ final class PomParser extends DefaultModelReader {
         }
         // Maven demands this of a parent, and an import packages nothing.
         pom.setPackaging("pom");
-        if (pom.getParent() instanceof Parent parent) {
+        Parent parent = pom.getParent();
+        if (parent != null) {
             parent.setGroupId(Objects.toString(parent.getGroupId(), ""));
             parent.setArtifactId(Objects.toString(parent.getArtifactId(), ""));
             parent.setVersion(Objects.toString(parent.getVersion(), ""));
         }
         for (Profile profile : pom.getProfiles()) {
-            if (profile.getActivation() instanceof Activation condition && dependsOnMachine(condition)) {
+            Activation condition = profile.getActivation();
+            if (condition != null && dependsOnMachine(condition)) {
                 profile.setActivation(new Activation());
                 profile.getActivation().setActiveByDefault(condition.isActiveByDefault());
             }

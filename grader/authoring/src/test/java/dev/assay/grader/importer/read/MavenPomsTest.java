@@ -9,6 +9,7 @@ import dev.assay.grader.importer.description.ProjectDescription;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -111,6 +112,32 @@ class MavenPomsTest {
         pom(".", id("c:course:1") + uses("g:a:1"));
         pom("lab", parent(name));
         assertEquals("[g:a:1]", lab().all(Field.DEPENDENCIES).toString());
+    }
+
+    @Test
+    void settingsOfResourcesAreReportedWhereTheyMatter() throws IOException {
+        pom("lab", """
+                <build><resources>
+                  <resource><directory>conf</directory><targetPath>cfg/</targetPath></resource>
+                  <resource><directory>texts</directory><includes><include>*.txt</include></includes></resource>
+                  <resource><directory>src/main/resources</directory><filtering>true</filtering>
+                    <excludes><exclude>old/</exclude></excludes></resource>
+                </resources></build>""");
+        for (String name : List.of("conf/a.txt", "texts/b.txt", "src/main/resources/c", "src/main/resources/old/d")) {
+            Path file = folder.resolve("lab").resolve(name);
+            Files.createDirectories(file.getParent());
+            Files.writeString(file, "${value}");
+        }
+        Files.writeString(folder.resolve("lab/src/main/resources/plain"), "text");
+        assertEquals(
+                List.of(
+                        "<filtering> of ./src/main/resources/c",
+                        "<includes> or <excludes> of ./src/main/resources",
+                        "<targetPath> of ./conf"),
+                lab().all(Field.UNREAD).stream()
+                        .map(line -> line.replaceAll("pom.xml: | \\(.*", ""))
+                        .sorted()
+                        .toList());
     }
 
     private ProjectDescription lab() throws IOException {
