@@ -33,6 +33,7 @@ public record Field<T>(String name, Class<T> type, Function<T, ?> key, Merge mer
     /** The folders on the tests' class path. Of two files with one name, the later one counts. */
     public static final Field<Path> RESOURCES = new Field<>("resources", Path.class, path -> path, Merge.LAST);
 
+    public static final Field<ResourceRule> RESOURCE_RULES = list("resourceRules", ResourceRule.class);
     public static final Field<Path> SOLUTION = single("solution", Path.class);
     public static final Field<Path> STARTER = single("starter", Path.class);
 

@@ -3,6 +3,7 @@ package dev.assay.grader.importer.files;
 import dev.assay.grader.importer.description.Field;
 import dev.assay.grader.importer.description.Jar;
 import dev.assay.grader.importer.description.ProjectDescription;
+import dev.assay.grader.importer.description.ResourceRule;
 import dev.assay.grader.importer.description.Setting;
 import dev.assay.grader.pack.JUnitSources;
 import dev.assay.grader.pack.PackFiles;
@@ -224,19 +225,15 @@ public final class ProjectFiles {
     public SortedMap<String, Path> resources(Predicate<String> isRead) {
         SortedMap<String, Path> resources = new TreeMap<>();
         // A part of the build that was not understood may put one of the usual folders on the class path.
-        RESOURCE_FOLDERS.forEach(folder -> resources.putAll(below(folder + "/")));
+        RESOURCE_FOLDERS.forEach(folder -> resources.putAll(resourcesIn(root.resolve(folder))));
         resources.keySet().removeIf(isRead.negate());
         for (Path folder : description.all(Field.RESOURCES)) {
-            for (Path file : outerResources.getOrDefault(folder, List.of())) {
-                // Any other folder outside the project may have files that belong to other assignments.
-                if (folder.endsWith("src/main/resources") || isRead.test(FileTree.relative(folder, file))) {
-                    resources.put(FileTree.relative(folder, file), file);
-                }
-            }
+            // Any other folder outside the project may have files that belong to other assignments.
+            boolean isOwn = folder.startsWith(root) || folder.endsWith("src/main/resources");
             // A source folder may be a resource folder too.
             boolean hasOnlyResources = RESOURCE_FOLDERS.contains(FileTree.relative(root, folder));
-            below(FileTree.relative(root, folder) + "/").forEach((path, file) -> {
-                if (hasOnlyResources || !path.endsWith(".java")) {
+            resourcesIn(folder).forEach((path, file) -> {
+                if ((isOwn || isRead.test(path)) && (hasOnlyResources || !path.endsWith(".java"))) {
                     resources.put(path, file);
                 }
             });
@@ -249,6 +246,22 @@ public final class ProjectFiles {
                         resources.put(path, file);
                     }
                 });
+            }
+        }
+        return resources;
+    }
+
+    private Map<String, Path> resourcesIn(Path folder) {
+        List<ResourceRule> rules = description.all(Field.RESOURCE_RULES).stream()
+                .filter(rule -> rule.folder().equals(folder))
+                .toList();
+        Map<String, Path> resources = new HashMap<>();
+        for (ResourceRule rule : rules.isEmpty() ? List.of(ResourceRule.copying(folder)) : rules) {
+            // The project's own folder contributes only files that a rule selects.
+            String prefix = folder.equals(root) && !rule.includes().isEmpty() ? "" : pathOf(folder) + "/";
+            for (Path file : outerResources.getOrDefault(
+                    folder, List.copyOf(below(prefix).values()))) {
+                rule.nameOf(file).ifPresent(name -> resources.put(name, file));
             }
         }
         return resources;

@@ -35,6 +35,7 @@ final class GradleTopics {
             Map.entry("\\bplatform *\\(|mavenBom|plugin.*spring", edit(Field.PLATFORMS)),
             Map.entry("dependenc|configurations|javafx|versionCatalogs", edit(Field.DEPENDENCIES)),
             Map.entry("repositories", edit(Field.REPOSITORIES)),
+            Map.entry("[rR]esources.*\\b(include|exclude|into)\\b", edit(Field.RESOURCE_RULES)),
             Map.entry("resources", edit(Field.RESOURCES)),
             Map.entry("test.*(in|ex)clude|test.*filter", edit(Field.SELECTION)),
             Map.entry("sourceSets\\W+(\\w+\\W+)?main", edit(Field.MAIN_SOURCES)),

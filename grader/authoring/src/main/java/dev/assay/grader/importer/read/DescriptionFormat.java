@@ -4,6 +4,7 @@ import dev.assay.grader.importer.description.CaseOptions;
 import dev.assay.grader.importer.description.Coordinates;
 import dev.assay.grader.importer.description.Field;
 import dev.assay.grader.importer.description.Jar;
+import dev.assay.grader.importer.description.ResourceRule;
 import dev.assay.grader.importer.description.Setting;
 import dev.assay.grader.importer.description.Surefire;
 import dev.assay.grader.importer.files.FileTree;
@@ -52,6 +53,7 @@ record DescriptionFormat(Path root) {
                 folders(Field.OTHER_SOURCES),
                 folders(Field.SHARED),
                 folders(Field.RESOURCES),
+                list(Field.RESOURCE_RULES, this::rule, this::ruleJson),
                 one(Field.SOLUTION, this::folder, this::relative),
                 one(Field.STARTER, this::folder, this::relative),
                 texts(Field.TESTS),
@@ -144,6 +146,27 @@ record DescriptionFormat(Path root) {
             json.expected("a valid path");
             return root;
         }
+    }
+
+    private ResourceRule rule(JsonValue json) {
+        json.only("folder", "targetPath", "includes", "excludes");
+        String target = text(json, "targetPath").orElse("");
+        if (!ResourceRule.isTarget(target)) {
+            json.get("targetPath").expected("a relative path inside the class path");
+        }
+        return new ResourceRule(
+                folder(json.get("folder")),
+                target,
+                items(json, "includes", DescriptionFormat::pattern),
+                items(json, "excludes", DescriptionFormat::pattern));
+    }
+
+    private Object ruleJson(ResourceRule rule) {
+        Map<String, Object> json = new LinkedHashMap<>(Map.of("folder", relative(rule.folder())));
+        json.put("targetPath", rule.targetPath());
+        json.put("includes", rule.includes());
+        json.put("excludes", rule.excludes());
+        return json;
     }
 
     private Jar jar(JsonValue json) {

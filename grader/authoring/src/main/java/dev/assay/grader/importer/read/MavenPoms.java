@@ -5,6 +5,7 @@ import dev.assay.grader.importer.description.Field;
 import dev.assay.grader.importer.description.Jar;
 import dev.assay.grader.importer.description.PomRepository;
 import dev.assay.grader.importer.description.ProjectDescription;
+import dev.assay.grader.importer.description.ResourceRule;
 import dev.assay.grader.importer.description.Setting;
 import dev.assay.grader.importer.description.SourceSets;
 import dev.assay.grader.importer.description.Surefire;
@@ -21,7 +22,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.maven.model.Build;
@@ -35,7 +35,6 @@ import org.apache.maven.model.Profile;
 import org.apache.maven.model.Resource;
 import org.apache.maven.model.building.ModelBuildingResult;
 import org.apache.maven.model.building.ModelProblem;
-import org.codehaus.plexus.util.SelectorUtils;
 import org.codehaus.plexus.util.xml.Xpp3Dom;
 
 /** Describes a Maven project from its effective pom. None of its plugins is run. */
@@ -70,7 +69,7 @@ final class MavenPoms {
         reader.readLibraries();
         reader.readCompiler();
         reader.readSurefire();
-        reader.reportResources();
+        reader.readResources();
         return reader.folders().plus(reader.found.build());
     }
 
@@ -191,39 +190,33 @@ final class MavenPoms {
         return folders.describe();
     }
 
-    /** A lab gets whole resource folders, unchanged. Reports where Maven would do something else. */
-    private void reportResources() throws IOException {
+    private void readResources() throws IOException {
+        List<ResourceRule> rules = new ArrayList<>();
         List<Resource> all = new ArrayList<>(pom.getBuild().getResources());
         all.addAll(pom.getBuild().getTestResources());
-        all.removeIf(one -> one.getDirectory() == null);
+        all.removeIf(one -> one.getDirectory() == null || !Files.isDirectory(path(one.getDirectory())));
         for (Resource one : all) {
-            Path folder = path(one.getDirectory());
-            if (one.getTargetPath() != null) {
-                unapplied("<targetPath>", folder, "move its files into a subfolder " + one.getTargetPath());
+            String target = text(one.getTargetPath())
+                    .replace(pom.getBuild().getOutputDirectory(), ".")
+                    .replace(pom.getBuild().getTestOutputDirectory(), ".");
+            if (!ResourceRule.isTarget(target)) {
+                found.add(Field.UNREAD, "pom.xml: <targetPath> %s (edit \"resourceRules\")".formatted(target));
+                target = "";
             }
-            for (Path file : FileTree.files(folder)) {
-                if (all.stream().noneMatch(other -> selects(other, file))) {
-                    unapplied("<includes> or <excludes>", folder, "keep only the selected files in a resource folder");
-                } else if (one.isFiltering() && selects(one, file) && hasPlaceholder(file)) {
-                    unapplied("<filtering>", file, "replace its placeholders with their values");
+            var rule = new ResourceRule(path(one.getDirectory()), target, one.getIncludes(), one.getExcludes());
+            rules.add(rule);
+            for (Path file : one.isFiltering() ? FileTree.files(rule.folder()) : List.<Path>of()) {
+                if (rule.nameOf(file).isPresent() && hasPlaceholder(file)) {
+                    found.add(
+                            Field.UNREAD,
+                            "pom.xml: <filtering> of %s (replace the file's placeholders with their values)"
+                                    .formatted(FileTree.relative(project, file)));
                 }
             }
         }
-    }
-
-    private void unapplied(String setting, Path place, String remedy) {
-        found.add(
-                Field.UNREAD, "pom.xml: %s of ./%s (%s)".formatted(setting, FileTree.relative(project, place), remedy));
-    }
-
-    private boolean selects(Resource resource, Path file) {
-        Path folder = path(resource.getDirectory());
-        Predicate<String> matches = pattern ->
-                SelectorUtils.matchPath(pattern.replaceFirst("/$", "/**"), FileTree.relative(folder, file), "/", true);
-        return file.startsWith(folder)
-                && (resource.getIncludes().isEmpty()
-                        || resource.getIncludes().stream().anyMatch(matches))
-                && resource.getExcludes().stream().noneMatch(matches);
+        if (!rules.stream().allMatch(rule -> rule.equals(ResourceRule.copying(rule.folder())))) {
+            found.from("the effective pom").addAll(Field.RESOURCE_RULES, rules);
+        }
     }
 
     private static boolean hasPlaceholder(Path file) throws IOException {

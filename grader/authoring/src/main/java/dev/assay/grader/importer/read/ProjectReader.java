@@ -28,6 +28,7 @@ public final class ProjectReader {
             Unresolved.EXPORTED,
             Unresolved.EXPORTED_RESOURCES,
             Unresolved.MIN_VERSIONS,
+            Field.RESOURCE_RULES,
             Field.REPOSITORIES,
             Field.PLATFORMS,
             Field.PROCESSORS,

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.assay.grader.importer.description.Coordinates;
 import dev.assay.grader.importer.description.Field;
 import dev.assay.grader.importer.description.ProjectDescription;
+import dev.assay.grader.importer.files.ProjectFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -115,29 +116,29 @@ class MavenPomsTest {
     }
 
     @Test
-    void settingsOfResourcesAreReportedWhereTheyMatter() throws IOException {
+    void resourcesAreSelectedAndMovedAndFilteringIsReported() throws IOException {
         pom("lab", """
                 <build><resources>
                   <resource><directory>conf</directory><targetPath>cfg/</targetPath></resource>
-                  <resource><directory>texts</directory><includes><include>*.txt</include></includes></resource>
+                  <resource><directory>.</directory><includes><include>*.txt</include></includes></resource>
                   <resource><directory>src/main/resources</directory><filtering>true</filtering>
                     <excludes><exclude>old/</exclude></excludes></resource>
                 </resources></build>""");
-        for (String name : List.of("conf/a.txt", "texts/b.txt", "src/main/resources/c", "src/main/resources/old/d")) {
+        for (String name : List.of("conf/a.txt", "b.txt", "src/main/resources/c", "src/main/resources/old/d")) {
             Path file = folder.resolve("lab").resolve(name);
             Files.createDirectories(file.getParent());
             Files.writeString(file, "${value}");
         }
+        Files.createDirectories(folder.resolve("lab/src/main/java"));
+        Files.createDirectories(folder.resolve("lab/src/test/java"));
         Files.writeString(folder.resolve("lab/src/main/resources/plain"), "text");
+        DescriptionFile.write(lab(), folder.resolve("saved.json"));
+        var files = new ProjectFiles(DescriptionFile.read(folder.resolve("saved.json")));
         assertEquals(
-                List.of(
-                        "<filtering> of ./src/main/resources/c",
-                        "<includes> or <excludes> of ./src/main/resources",
-                        "<targetPath> of ./conf"),
-                lab().all(Field.UNREAD).stream()
-                        .map(line -> line.replaceAll("pom.xml: | \\(.*", ""))
-                        .sorted()
-                        .toList());
+                "[b.txt, c, cfg/a.txt, plain]",
+                files.resources(_ -> true).keySet().toString());
+        assertEquals(1, lab().all(Field.UNREAD).size());
+        assertTrue(lab().all(Field.UNREAD).getFirst().contains("<filtering> of src/main/resources/c"));
     }
 
     private ProjectDescription lab() throws IOException {
