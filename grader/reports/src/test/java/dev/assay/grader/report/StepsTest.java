@@ -443,7 +443,7 @@ class StepsTest {
                 failedIn("A2", "owner", "X3", ""));
         String advice = Advice.of(Audience.STUDENT.of(ScoreJson.read(ScoreJson.bytes(card)), withStress()))
                 .orElseThrow();
-        assertTrue(advice.contains("a rule of step 1") && advice.contains("`./assay stress --test X3`"), advice);
+        assertTrue(advice.contains("points to step 1") && advice.contains("`./assay stress --test X3`"), advice);
     }
 
     @Test

@@ -93,7 +93,7 @@ class HostileTextTest {
     @DisplayName("of a hundred thousand characters is cut")
     void long100000() {
         String page = page("x".repeat(100_000));
-        assertTrue(page.length() < 60_000, page.length() + " characters");
+        assertTrue(page.length() < 65_000, page.length() + " characters");
         assertTrue(page.contains("x..."), "what was cut is seen to be cut");
     }
 

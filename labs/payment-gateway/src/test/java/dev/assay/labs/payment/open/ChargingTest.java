@@ -55,11 +55,7 @@ final class ChargingTest {
     }
 
     @Test
-    @Check(
-            id = "P25",
-            title = "The provider's response makes an order FAILED, PENDING or NEEDS_REVIEW",
-            hint = "In drive, pass the provider's response to finish, which stores the status that it implies.",
-            hintFor = "")
+    @Check(id = "P25", title = "The provider's response makes an order FAILED, PENDING or NEEDS_REVIEW")
     void responses(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Shop shop = shop(solution, schedule);

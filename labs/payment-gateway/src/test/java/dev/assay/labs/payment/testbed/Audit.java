@@ -461,7 +461,8 @@ public final class Audit {
                     "An order was still NOT_STARTED or EXECUTING long after the last fault.",
                     "Order " + name + " is still " + status + " long after the last fault. It must become SUCCESS,"
                             + " FAILED, PENDING or NEEDS_REVIEW.").about(name).inPart("D")
-                    .withHint("tick must find and continue every unfinished order. Keep an order in the index of due"
+                    .withHint("Record each response of the provider in its order."
+                            + " After a failure, tick must find and continue every unfinished order. Keep an order in the index of due"
                             + " work from the transaction that stores it until the one that records its result or"
                             + " gives it up.");
         }
