@@ -44,6 +44,18 @@ class AllowedPageTest {
     }
 
     @Test
+    void the_pages_exclude_the_concurrent_operations_that_are_refused() {
+        assertEquals(
+                !AllowList.forContractLabs().admits("java.util.stream.Collectors", "toConcurrentMap"),
+                AllowedPage.markdown().contains("except concurrent ones"));
+        for (JUnitRuntime runtime : JUnitRuntime.values()) {
+            assertEquals(
+                    !AllowList.of(runtime).admits("java.util.stream.Gatherers", "mapConcurrent"),
+                    AllowedPage.markdown(runtime).contains("except `mapConcurrent`"));
+        }
+    }
+
+    @Test
     void every_line_of_a_table_has_as_many_cells_as_its_head() {
         int cells = 0;
         for (String line : AllowedPage.markdown().lines().toList()) {

@@ -28,6 +28,12 @@ class WholeLibraryTest {
     @CsvSource({
         "Type, getTypeName, true",
         "Field, getName, true",
+        "Field, getAnnotation, true",
+        "Field, getModifiers, true",
+        "Modifier, isStatic, true",
+        "AccessibleObject, isAnnotationPresent, true",
+        "AccessibleObject, setAccessible, false",
+        "AccessibleObject, trySetAccessible, false",
         "Field, get, false",
         "Field, setAccessible, false",
         "Method, invoke, false",

@@ -41,6 +41,7 @@ import org.apache.maven.model.validation.ModelValidator;
 @SuppressWarnings("deprecation") // ModelResolver is declared with ModelSource.
 final class EffectivePoms extends DefaultModelBuilderFactory implements ModelResolver {
     private final PomRepository remote;
+    private final PomRepository boms;
     private final ProjectDescription.Builder found;
     private final Map<String, String> repositories = new LinkedHashMap<>();
 
@@ -48,8 +49,10 @@ final class EffectivePoms extends DefaultModelBuilderFactory implements ModelRes
     private final Map<Path, Model> modules = new LinkedHashMap<>();
 
     /** Finds the modules around a project. Poms that are not read are added to {@code found} as platforms. */
-    EffectivePoms(Path project, PomRepository remote, ProjectDescription.Builder found) throws IOException {
+    EffectivePoms(Path project, PomRepository remote, PomRepository boms, ProjectDescription.Builder found)
+            throws IOException {
         this.remote = remote;
+        this.boms = boms;
         this.found = found;
         for (Path at = project; at != null && Files.isRegularFile(at.resolve("pom.xml")); at = at.getParent()) {
             addModule(at);
@@ -121,13 +124,9 @@ final class EffectivePoms extends DefaultModelBuilderFactory implements ModelRes
     public ModelSource resolveModel(Parent parent) {
         var pom = new Coordinates(
                 parent.getGroupId(), parent.getArtifactId(), parent.getVersion(), "pom", "", List.of(), false);
-        try {
-            Optional<String> text = pom.isComplete() ? remote.find(pom, repositories) : Optional.empty();
-            if (text.isPresent()) {
-                return new StringModelSource(text.get(), pom.toString());
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(pom + " cannot be downloaded", e);
+        Optional<ModelSource> published = download(remote, pom);
+        if (published.isPresent()) {
+            return published.get();
         }
         String child = parent.getLocation("").getSource().getLocation();
         Optional<Path> local = named(pom.artifact())
@@ -146,10 +145,21 @@ final class EffectivePoms extends DefaultModelBuilderFactory implements ModelRes
         return resolveModel(bom.getGroupId(), bom.getArtifactId(), bom.getVersion());
     }
 
-    /** Maven applies a published bill of materials later, when it downloads the libraries. */
+    /** Maven applies a bill of materials that {@code boms} lacks later, when it downloads the libraries. */
     @Override
     public ModelSource resolveModel(String group, String artifact, String version) {
-        return source(module(group, artifact), new Coordinates(group, artifact, version));
+        var pom = new Coordinates(group, artifact, version, "pom", "", List.of(), false);
+        Optional<Path> local = module(group, artifact);
+        return local.isPresent() ? source(local, pom) : download(boms, pom).orElseGet(() -> source(local, pom));
+    }
+
+    private Optional<ModelSource> download(PomRepository from, Coordinates pom) {
+        try {
+            Optional<String> text = pom.isComplete() ? from.find(pom, repositories) : Optional.empty();
+            return text.map(xml -> new StringModelSource(xml, pom.toString()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(pom + " cannot be downloaded", e);
+        }
     }
 
     private ModelSource source(Optional<Path> file, Coordinates pom) {

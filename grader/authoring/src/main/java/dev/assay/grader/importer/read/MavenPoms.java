@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -54,23 +55,53 @@ final class MavenPoms {
     private final ModelBuildingResult built;
     private final Model pom;
 
-    private MavenPoms(Path project, PomRepository remote) throws IOException {
+    private MavenPoms(Path project, PomRepository remote, PomRepository boms) throws IOException {
         this.project = project;
         found = new ProjectDescription.Builder(project, "pom.xml");
-        poms = new EffectivePoms(project, remote, found);
+        poms = new EffectivePoms(project, remote, boms, found);
         built = poms.build(project.resolve("pom.xml"), false);
         pom = built.getEffectiveModel();
     }
 
-    /** Throws {@link InvalidLab} if a pom is not well-formed. */
-    static ProjectDescription read(Path project, PomRepository remote) throws IOException {
-        MavenPoms reader = new MavenPoms(project, remote);
-        reader.reportUnread();
+    /** Skips the profiles of the poms in {@code seen}, and adds to it. Throws {@link InvalidLab} for a malformed pom. */
+    static ProjectDescription read(Path project, Set<Path> seen, PomRepository remote) throws IOException {
+        MavenPoms reader = new MavenPoms(project, remote, PomRepository.NONE);
+        reader.reportUnread(seen);
         reader.readLibraries();
         reader.readCompiler();
         reader.readSurefire();
         reader.readResources();
         return reader.folders().plus(reader.found.build());
+    }
+
+    /** Gives the libraries of a project's modules the versions that the project manages, because they are indirect. */
+    static ProjectDescription manageIndirect(ProjectDescription all, PomRepository remote) throws IOException {
+        var own = new MavenPoms(all.root(), remote, PomRepository.NONE);
+        List<Coordinates> indirect = new ArrayList<>(all.all(Field.DEPENDENCIES));
+        own.pom
+                .getDependencies()
+                .forEach(direct -> indirect.removeIf(
+                        one -> one.key().equals(coordinates(direct).key())));
+        // Each published bill of materials costs a run of Maven, so they are read only if they can change a version.
+        boolean needsBoms = indirect.stream()
+                .anyMatch(one -> one.isComplete() && own.managed(one).isEmpty());
+        MavenPoms reader = needsBoms ? new MavenPoms(all.root(), remote, remote) : own;
+        var found = new ProjectDescription.Builder(all.root(), "pom.xml");
+        for (var entry : all.entries(Field.DEPENDENCIES)) {
+            Optional<Coordinates> managed =
+                    Optional.of(entry.value()).filter(indirect::contains).flatMap(reader::managed);
+            found.from(entry.origin() + (managed.isPresent() ? ", managed by pom.xml" : ""))
+                    .add(Field.DEPENDENCIES, managed.orElse(entry.value()));
+        }
+        return all.overriddenBy(found.build());
+    }
+
+    private Optional<Coordinates> managed(Coordinates library) {
+        return Stream.ofNullable(pom.getDependencyManagement())
+                .flatMap(managed -> managed.getDependencies().stream().map(MavenPoms::coordinates))
+                .filter(one -> one.isComplete() && one.key().equals(library.key()))
+                .map(one -> library.with(one.version(), library.isForMain()))
+                .findFirst();
     }
 
     /** The path of a local pom, or the coordinates of a downloaded one. */
@@ -82,12 +113,16 @@ final class MavenPoms {
         return place.startsWith(project.getRoot().toString()) ? FileTree.relative(project, Path.of(place)) : place;
     }
 
-    private void reportUnread() {
+    private void reportUnread(Set<Path> seen) {
         built.getProblems().stream()
                 .filter(problem -> problem.getSeverity() != ModelProblem.Severity.WARNING)
                 .forEach(problem -> found.add(Field.UNREAD, "pom.xml: " + problem.getMessage()));
         List<PluginContainer> builds = new ArrayList<>(List.of(pom.getBuild()));
         for (String id : built.getModelIds()) {
+            var file = built.getRawModel(id).getPomFile();
+            if (file != null && !seen.add(file.toPath().normalize())) {
+                continue;
+            }
             List<String> active =
                     built.getActivePomProfiles(id).stream().map(Profile::getId).toList();
             for (Profile profile : built.getRawModel(id).getProfiles()) {

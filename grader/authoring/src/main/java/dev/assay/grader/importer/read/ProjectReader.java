@@ -62,7 +62,7 @@ public final class ProjectReader {
 
     static ProjectDescription build(Path root, PomRepository poms) throws IOException {
         ProjectDescription all = withModules(root, new HashSet<>(Set.of(root)), poms);
-        all = Files.exists(root.resolve("pom.xml")) ? all : GradleVersions.resolve(all);
+        all = Files.exists(root.resolve("pom.xml")) ? MavenPoms.manageIndirect(all, poms) : GradleVersions.resolve(all);
         var found = new ProjectDescription.Builder(root, "the build");
         all.all(Field.JARS).stream()
                 .map(Jar::path)
@@ -91,7 +91,7 @@ public final class ProjectReader {
     }
 
     private static ProjectDescription withModules(Path project, Set<Path> seen, PomRepository poms) throws IOException {
-        ProjectDescription own = declared(project, poms);
+        ProjectDescription own = declared(project, seen, poms);
         ProjectDescription all = own.filter(entry -> !entry.field().equals(Unresolved.MODULES));
         for (Path module : own.all(Unresolved.MODULES)) {
             if (Files.isDirectory(module) && seen.add(module)) {
@@ -102,9 +102,9 @@ public final class ProjectReader {
         return all;
     }
 
-    private static ProjectDescription declared(Path project, PomRepository poms) throws IOException {
+    private static ProjectDescription declared(Path project, Set<Path> seen, PomRepository poms) throws IOException {
         if (Files.exists(project.resolve("pom.xml"))) {
-            return MavenPoms.read(project, poms);
+            return MavenPoms.read(project, seen, poms);
         }
         ProjectDescription gradle = GradleBuild.read(project);
         // An IDE's files only mirror a build that declares libraries, and may be out of date.

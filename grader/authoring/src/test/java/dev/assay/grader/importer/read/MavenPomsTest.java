@@ -40,6 +40,37 @@ class MavenPomsTest {
                 lab().overriddenBy(option.build()).all(Field.DEPENDENCIES).getFirst());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "c:bom:1", "far:published:1"})
+    void managedVersionsOverrideThoseOfModulesButNotDirectOnes(String bom) throws IOException {
+        String managed = "<dependencyManagement>%s</dependencyManagement>";
+        String versions = managed.formatted(uses("g:a:2", "g:direct:2"));
+        pom(".", "<modules><module>bom</module><module>core</module></modules>");
+        pom("bom", id("c:bom:1") + versions);
+        pom("core", id("c:core:1") + uses("g:a:1", "g:b:1", "g:direct:1"));
+        String stated = bom.isEmpty()
+                ? versions
+                : managed.formatted(uses(bom).replace("</version>", "</version><type>pom</type><scope>import</scope>"));
+        pom("lab", stated + uses("c:core:1", "g:direct:3"));
+        String published = "<project>" + id("far:published:1") + versions + "</project>";
+        ProjectDescription lab = ProjectReader.build(folder.resolve("lab"), (_, _) -> Optional.of(published));
+        assertEquals("[g:direct:3, g:a:2, g:b:1]", lab.all(Field.DEPENDENCIES).toString());
+    }
+
+    @Test
+    void aProfileThatIsInactiveOnlyForAModuleIsNotReported() throws IOException {
+        pom(
+                ".",
+                id("c:course:1") + "<modules><module>core</module></modules><profiles><profile><id>c</id>"
+                        + "<activation><file><exists>checks</exists></file></activation>" + uses("g:a:1")
+                        + "</profile></profiles>");
+        pom("core", parent("c:course:1") + "<artifactId>core</artifactId>");
+        pom("lab", parent("c:course:1") + uses("c:core:1"));
+        assertEquals(1, lab().all(Field.UNREAD).size());
+        Files.createDirectory(folder.resolve("lab/checks"));
+        assertEquals("[]", lab().all(Field.UNREAD).toString());
+    }
+
     @Test
     void aPublishedParentIsInheritedOrReported() throws IOException {
         pom("lab", parent("c:course:1") + "<properties><v>2</v></properties>" + uses("g:own:1"));

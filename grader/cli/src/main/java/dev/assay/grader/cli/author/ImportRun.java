@@ -51,7 +51,7 @@ record ImportRun(Installation program, Terminal terminal, CompilerPool compilers
         try (Compiler compiler = compilers.compiler(caches)) {
             Consumer<String> progress = progress(line);
             ProjectImport.Result result;
-            Optional<String> saved = Optional.empty();
+            Optional<Path> saved = Optional.empty();
             try {
                 ProjectDescription description = ProjectReader.read(options, MavenDependencies.poms(program));
                 saved = Optional.of(save(description, options.project(), start.id()));
@@ -59,14 +59,14 @@ record ImportRun(Installation program, Terminal terminal, CompilerPool compilers
             } catch (InvalidLab e) {
                 line.clear();
                 terminal.err().println(e.getMessage());
-                saved.ifPresent(text -> terminal.err().println("\n" + text));
+                saved.ifPresent(file -> terminal.err().println(advice(file, pack, start.id())));
                 terminal.say("%s was not imported, and nothing was written to the lab".formatted(options.project()));
                 return ExitCode.DOES_NOT_HOLD;
             }
             line.clear();
             result.written().forEach(terminal.out()::println);
             result.notes().forEach(note -> terminal.out().println("\n" + note.replace("\n", "\n  ")));
-            saved.ifPresent(text -> terminal.out().println("\n" + text + " --update"));
+            saved.ifPresent(file -> terminal.out().println(advice(file, pack, start.id())));
             terminal.out().println();
             terminal.out().flush();
             progress.accept("verifying " + start.id());
@@ -77,8 +77,8 @@ record ImportRun(Installation program, Terminal terminal, CompilerPool compilers
         }
     }
 
-    /** Saves the description, unless it was read from its own file, and returns how to use it. */
-    private String save(ProjectDescription description, Path source, String id) throws IOException {
+    /** Saves the description, unless it was read from its own file, and returns that file. */
+    private Path save(ProjectDescription description, Path source, String id) throws IOException {
         Path file = DescriptionFile.in(pack, id);
         if (!Files.exists(file) || !Files.isSameFile(source, file)) {
             DescriptionFile.write(description, file)
@@ -86,8 +86,14 @@ record ImportRun(Installation program, Terminal terminal, CompilerPool compilers
                             "warning: this import does not use your edits of %s. They are now in %s; to use them, name that file with --from"
                                     .formatted(file, edited)));
         }
-        return "The project description is in %s. To correct it, edit that file and import with --from %1$s"
-                .formatted(file);
+        return file;
+    }
+
+    /** How to import a saved description, which needs {@code --update} once the pack has the lab. */
+    static String advice(Path file, Path pack, String id) {
+        boolean exists = Files.exists(pack.resolve("labs").resolve(id).resolve(Lab.MANIFEST));
+        return "\nThe project description is in %1$s. To correct it, edit that file and import with --from %1$s%2$s"
+                .formatted(file, exists ? " --update" : "");
     }
 
     /** Where no terminal shows the current step, a long import prints it now and then. */
