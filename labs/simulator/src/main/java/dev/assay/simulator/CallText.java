@@ -81,11 +81,21 @@ final class CallText {
         if (call.name().equals("new")) {
             return "new " + call.receiver().typeName();
         }
+        String name = namesClass ? call.method() : call.name();
+        // One of several results would look like the only one.
+        if (call.ending() == MethodCall.Ending.RETURNED && call.results().size() > 1) {
+            String results = call.results().stream()
+                    .map(one -> value(one, FORMS.getLast()))
+                    .collect(Collectors.joining(" or "));
+            return call.results().size() < MethodCall.MAX_RESULTS && results.length() <= maxChars + 20
+                    ? name + " = " + results
+                    : name;
+        }
         boolean hasArguments = call.arguments().stream().anyMatch(LoggedValue.Scalar.class::isInstance);
         String arguments = values(call.arguments(), MAX_INNER_CHARS);
         String ending = hasValue(call) ? ending(call, MAX_INNER_CHARS) : "";
         boolean isLong = call.ending() == MethodCall.Ending.RETURNED && ending.length() > Math.max(maxChars, 24);
-        return (namesClass ? call.method() : call.name())
+        return name
                 + (hasArguments && arguments.length() <= maxChars ? "(" + arguments + ")" : "")
                 + (isLong ? "" : ending);
     }

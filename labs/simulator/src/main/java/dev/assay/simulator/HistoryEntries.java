@@ -56,7 +56,10 @@ final class HistoryEntries {
             ServiceCall call = calls.get(id);
             List<String> journal = new ArrayList<>(call == null ? journal(event, picked) : journal(call));
             journal.addAll(remarks.getOrDefault(id, List.of()));
-            if (call != null || showsItsCall(event, picked)) {
+            if (event.sleepNanos > 0) {
+                journal.add("sleeps %d ms".formatted(event.sleepNanos / 1_000_000));
+            }
+            if (call != null || event.sleepNanos > 0 || showsItsCall(event, picked)) {
                 callers.next(starts[id], call == null ? event.callers : callers(call))
                         .ifPresent(journal::add);
             }
@@ -186,11 +189,13 @@ final class HistoryEntries {
         return lines.stream();
     }
 
-    /** The last call usually has the values that the test saw, so it gets more room. */
+    /** The last call usually has the values that the test saw, so it gets more room. So does a short history. */
     private String cut(Event event, String text) {
         return CallText.cut(
                 SubjectHistory.withShortIds(text),
-                !calls.isEmpty() && event.id() == calls.lastKey() ? 2 * MAX_VALUE_CHARS : MAX_VALUE_CHARS);
+                calls.size() <= 2
+                        ? 4 * MAX_VALUE_CHARS
+                        : event.id() == calls.lastKey() ? 2 * MAX_VALUE_CHARS : MAX_VALUE_CHARS);
     }
 
     private static String cut(String text) {

@@ -179,7 +179,9 @@ public final class Recording {
         int continued = NOTHING;
         boolean unanswered;
         boolean beginsTransaction;
-        /** The student's frames of the port call that it makes. */
+        /** How long it then sleeps; 0 if it does not. */
+        long sleepNanos;
+        /** The student's frames of the port call that it makes, or of its sleep. */
         List<Caller> callers = List.of();
         List<Field> changes = List.of();
         List<Field> shownChanges = List.of();

@@ -239,6 +239,18 @@ public final class ServiceRecording {
         }
     }
 
+    /** Notes that a request begins to sleep in this event; -1 stands for none. Runs are not compared by that. */
+    public void sleeps(int event, long nanos) {
+        if (event >= 0 && recorder.recording().isSummarized) {
+            Recording.Event at = recorder.recording().events.get(event);
+            // After a port call has left, it is the service that takes its time.
+            if (at.callers.isEmpty()) {
+                at.sleepNanos = nanos;
+                at.callers = Caller.ofThisCall();
+            }
+        }
+    }
+
     /** Lets the trace of a failure be a summary. Runs are not compared by that. */
     public void summarized() {
         recorder.recording().isSummarized = true;

@@ -160,6 +160,9 @@ public final class SubjectHistory {
                                 .limit(TraceNotes.isAboutCost(violation) ? 8 : 1),
                         faults().limit(1),
                         faults().limit(1).flatMap(this::writeBefore),
+                        sleeps().limit(1),
+                        faults().filter(id -> recording.events.get(id).isUnanswered())
+                                .limit(1),
                         causes().limit(2),
                         latest(effects.stream().filter(ServiceCall::writes).toList(), 1)
                                 .limit(2),
@@ -176,7 +179,9 @@ public final class SubjectHistory {
                         latestRequests(MAX_LINES),
                         latest(distinct, 2)
                                 .filter(id -> !recording.events.get(id).shown.isEmpty()),
-                        faults())
+                        latest(effects, 1).limit(1).flatMap(this::readsBefore),
+                        sleeps(),
+                        faults().limit(6))
                 .flatMap(some -> some)
                 .filter(event -> !picked.contains(event))
                 .distinct()
@@ -255,15 +260,37 @@ public final class SubjectHistory {
         });
     }
 
+    /** Faults that survive shrinking usually matter, also in other requests. A test may end by stopping its servers. */
     private Stream<Integer> faults() {
         Set<Integer> relevant = relevantRequests();
         int first = relevant.stream().min(Integer::compare).orElseThrow();
         return recording.events.reversed().stream()
+                .dropWhile(event -> event.kind() == Recording.Kind.CRASH)
                 .filter(event -> event.isUnanswered()
-                        ? relevant.contains(starts[event.id()])
-                        : event.id() > first
-                                && violation.hadHappened(event)
-                                && (event.kind() == Recording.Kind.CRASH || event.kind() == Recording.Kind.FAULT))
+                        || event.kind() == Recording.Kind.CRASH
+                        || event.kind() == Recording.Kind.FAULT)
+                .filter(event -> event.id() > first && violation.hadHappened(recording.events.get(starts[event.id()])))
+                .sorted(Comparator.comparing(
+                        event -> event.kind() != Recording.Kind.CRASH && !relevant.contains(starts[event.id()])))
+                .map(Event::id);
+    }
+
+    /** The latest sleep at each of the student's lines. */
+    private Stream<Integer> sleeps() {
+        Set<Integer> relevant = relevantRequests();
+        List<Event> all = recording.events.stream()
+                .filter(event ->
+                        event.sleepNanos > 0 && !event.callers.isEmpty() && relevant.contains(starts[event.id()]))
+                .toList();
+        return Recency.byTurns(all, event -> event.callers.getFirst(), 1).map(Event::id);
+    }
+
+    /** The calls that preceded a write in its request. They have its input, even if they do not name the subject. */
+    private Stream<Integer> readsBefore(int write) {
+        return recording.events.subList(starts[write], write).reversed().stream()
+                .filter(event -> starts[event.id()] == starts[write] && recording.isOutside(event.node()))
+                .filter(event -> !recording.operation(event).startsWith("tx "))
+                .limit(4)
                 .map(Event::id);
     }
 

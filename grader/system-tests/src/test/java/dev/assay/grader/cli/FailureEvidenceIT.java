@@ -38,7 +38,7 @@ class FailureEvidenceIT {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             payment-gateway | BooksSumOverflows           | X8 | Books.post(JournalEntry(
-            payment-gateway | PayoutWaitsWhateverIsAgreed | X6 | backoff(
+            leaderboard     | PublishesSlowly             | X15 | sleeps
             file-storage    | RefusesChunksOfOneByte      | X1 | Solution.fixedChunker(1) threw IllegalArgumentException
             music-streaming | NotThereIsAnError           | X9 | Edge.get
             """)

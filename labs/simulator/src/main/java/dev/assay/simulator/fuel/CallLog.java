@@ -88,7 +88,8 @@ public final class CallLog {
     /** Called by rewritten code when a method of the lab has returned a number. A trace has its own record of that. */
     public static void received(long number, Class<?> labType, String name, Class<?> owner) {
         Deque<MethodCall> stack = log.stacks.get(Thread.currentThread().threadId());
-        if (isSubmitted(owner) && stack != null && !stack.isEmpty() && log.event.get() == null) {
+        // A sealed type is data, which the arguments show.
+        if (isSubmitted(owner) && stack != null && !stack.isEmpty() && log.event.get() == null && !labType.isSealed()) {
             stack.getFirst().receive(new MethodCall.Input(labType, name, number));
         }
     }

@@ -14,7 +14,7 @@ public sealed interface LoggedValue {
         static final Opaque OMITTED = new Opaque("...");
     }
 
-    /** A record of the lab, or a map entry if the type is empty. */
+    /** A record, or a map entry if the type is empty. */
     record Composite(String type, List<String> names, List<LoggedValue> values) implements LoggedValue {}
 
     /** The first elements of a collection or an array, and how many it has. */

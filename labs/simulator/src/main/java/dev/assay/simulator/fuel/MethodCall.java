@@ -9,6 +9,9 @@ import java.util.stream.Stream;
 
 /** One entry of the {@link CallLog}. Internal: not part of the supported API. */
 public final class MethodCall {
+    /** A method with this many results may have had more. */
+    public static final int MAX_RESULTS = 5;
+
     private static final int MAX_INPUTS = 6;
     private static final int MAX_INNER_CALLS = 2_000;
 
@@ -36,6 +39,7 @@ public final class MethodCall {
     private Object latestEvent;
     private final List<Input> inputs = new ArrayList<>();
     boolean mayWrite;
+    private List<LoggedValue> earlierResults = List.of();
     private String method;
     private Ending ending = Ending.RUNNING;
     private LoggedValue result = LoggedValue.Opaque.OMITTED;
@@ -59,7 +63,10 @@ public final class MethodCall {
             inLatestEvent.clear();
             latestEvent = call.event;
         }
-        inLatestEvent.put(new Site(call.receiver.type(), call.name), call);
+        MethodCall earlier = inLatestEvent.put(new Site(call.receiver.type(), call.name), call);
+        if (earlier != null) {
+            call.earlierResults = earlier.results();
+        }
     }
 
     void receive(Input input) {
@@ -122,6 +129,15 @@ public final class MethodCall {
 
     public Ending ending() {
         return ending;
+    }
+
+    /** The different scalars that this inner call and those that it replaces have returned; at most {@link #MAX_RESULTS}. */
+    public List<LoggedValue> results() {
+        return result instanceof LoggedValue.Scalar
+                        && earlierResults.size() < MAX_RESULTS
+                        && !earlierResults.contains(result)
+                ? Stream.concat(earlierResults.stream(), Stream.of(result)).toList()
+                : earlierResults;
     }
 
     /** What was returned or thrown. */

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 
 /** Copies arguments and results for the {@link CallLog}, without running the solution's methods or using its fuel. */
 final class ValueCopier {
+    private static final int MAX_VALUES = 5_000;
     private static final int MAX_DEPTH = 5;
     private static final int MAX_ELEMENTS = 12;
     private static final int MAX_NESTED_ELEMENTS = 4;
@@ -36,23 +37,26 @@ final class ValueCopier {
             + "|(Linked)?Hash(Set|Map)|Tree(Set|Map)|(Immutable)?Collections|KeyValueHolder|Optional"
             + "|MeteredViews\\$ListView)(\\$.*)?");
 
-    private record Shape(boolean isScalar, boolean isReadable, List<Field> fields) {}
+    private record Shape(String name, boolean isScalar, boolean isReadable, List<Field> fields) {}
 
     private static final ClassValue<Shape> SHAPES = new ClassValue<>() {
         @Override
         protected Shape computeValue(Class<?> type) {
-            boolean isLabs = type.isRecord() && !type.getModule().isNamed() && !StudentLine.isStudents(type);
+            boolean isRecord = type.isRecord() && !type.getModule().isNamed();
             return new Shape(
+                    type.getName().replaceFirst(".*[.$]", ""),
                     IMMUTABLE.matcher(type.getName()).matches(),
                     READABLE.matcher(type.getName()).matches(),
-                    Stream.of(isLabs ? type.getDeclaredFields() : new Field[0])
+                    Stream.of(isRecord ? type.getDeclaredFields() : new Field[0])
                             .filter(field -> !Modifier.isStatic(field.getModifiers()) && field.trySetAccessible())
+                            .filter(field -> !field.getName().contains("$"))
                             .toList());
         }
     };
 
     private boolean isCopying;
     private int count;
+    private int maxCount;
 
     /** How many values have been copied in depth. */
     int count() {
@@ -76,6 +80,7 @@ final class ValueCopier {
         }
         long[] counters = Fuel.pause();
         isCopying = true;
+        maxCount = count + MAX_VALUES;
         try {
             return copy(value, 0);
         } catch (RuntimeException unreadable) {
@@ -94,6 +99,9 @@ final class ValueCopier {
 
     private LoggedValue copy(Object value, int depth) {
         count += Math.min(depth, 1);
+        if (depth > 0 && count > maxCount) {
+            throw new IllegalStateException("the value is too large");
+        }
         if (isScalar(value)) {
             return new Scalar(value instanceof Enum<?> constant ? new Opaque(constant.name()) : value);
         }
@@ -118,6 +126,11 @@ final class ValueCopier {
                         depth);
             // The number in its name depends on what the process has run before.
             case Proxy _ -> Opaque.OMITTED;
+            // A student's record that implements no interface of the lab is data, such as a snapshot.
+            case Record _
+            when Stream.of(type.getInterfaces())
+                    .allMatch(one -> one == Identified.class || StudentLine.isStudents(one)) ->
+                components(value, shape.fields(), depth);
             case Object _ when StudentLine.isStudents(type) -> new LoggedValue.Instance(type, value);
             case Record _ -> components(value, shape.fields(), depth);
             case Object _ when !shape.isReadable() -> Opaque.OMITTED;
@@ -164,6 +177,6 @@ final class ValueCopier {
                 throw new LinkageError(field + " was made accessible", e);
             }
         }
-        return new Composite(row.getClass().getSimpleName(), names, copies);
+        return new Composite(SHAPES.get(row.getClass()).name(), names, copies);
     }
 }

@@ -260,6 +260,12 @@ final class Chronicle {
         }
     }
 
+    void sleeps(Task task, long nanos) {
+        if (!isOff()) {
+            recording.sleeps(task.event, nanos);
+        }
+    }
+
     void summarizes() {
         if (!isOff()) {
             recording.summarized();

@@ -120,6 +120,15 @@ class SubjectHistoryTest {
     }
 
     @Test
+    void aWriteThatChangesNothingIsShown() {
+        List.of("NEW", "NEW").forEach(this::setAll);
+
+        assertEquals(
+                List.of(new Recording.Field("orders/o1", "written, but unchanged")),
+                entries(violation.about("o1")).getLast().changes());
+    }
+
+    @Test
     void thereIsNoHistoryWithoutADeclaredSubjectOrACallAboutIt() {
         setAll("NEW");
         assertEquals(Optional.empty(), SubjectHistory.of(trial.recording(), violation));
