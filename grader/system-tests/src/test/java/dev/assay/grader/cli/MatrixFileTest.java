@@ -1,6 +1,7 @@
 package dev.assay.grader.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.assay.grader.lab.KillMatrix;
 import dev.assay.grader.lab.LabManifest;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +39,16 @@ final class MatrixFileTest {
     @ParameterizedTest
     @MethodSource("dev.assay.grader.cli.PapersTest#labs")
     void noBuiltInMatrixIsStale(String lab) throws IOException {
+        State state = new MatrixFile(Checkout.root(), manifest(lab)).state();
+        assertTrue(state == State.CURRENT || state == State.UNKNOWN, "run: ./assay verify " + lab + " --matrix");
+    }
+
+    /** A matrix without digests is waiting to be recomputed. {@code verify} warns of it, and no release may have one. */
+    @Tag("slow")
+    @Tag("nightly")
+    @ParameterizedTest
+    @MethodSource("dev.assay.grader.cli.PapersTest#labs")
+    void everyBuiltInMatrixIsCurrent(String lab) throws IOException {
         assertEquals(
                 State.CURRENT,
                 new MatrixFile(Checkout.root(), manifest(lab)).state(),
