@@ -128,7 +128,9 @@ class PipelineIT {
                     List.of(name + "/labs/no-labs.txt"),
                     zip.stream()
                             .map(ZipEntry::getName)
-                            .filter(path -> path.matches("[^/]+/(share/)?(labs/(?!kit/)|solutions/|skeletons/).*[^/]"))
+                            .filter(
+                                    path -> path.matches(
+                                            "[^/]+/(share/)?(labs/(?!kit/|(exam|simulator)/src/main/)|solutions/|skeletons/).*[^/]"))
                             .toList());
         }
         String assay = "../" + name + "/bin/assay ";
