@@ -5,6 +5,7 @@ import dev.assay.kit.Node;
 import dev.assay.simulator.EventQueue.Event;
 import dev.assay.simulator.fuel.Chance;
 import dev.assay.simulator.play.Situation;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -212,11 +213,20 @@ public final class Cluster<M, N extends Node<M, C>, C extends Context<M>> {
      * now on the earliest event is next.
      */
     public void calm() {
+        endFaults();
+        bootAll();
+    }
+
+    /** Like {@link #calm}, but nodes that are down stay down. */
+    public void endFaults() {
         network.heal();
         nodes.forgetPlannedCrashes();
         timeline.keepOrderOfTime();
         releaseAllTimers();
-        bootAll();
+    }
+
+    List<String> runningTimers(int id) {
+        return nodes.machine(id).runningTimers();
     }
 
     /**

@@ -136,6 +136,10 @@ public final class Machine<M> {
                 .toList();
     }
 
+    List<String> runningTimers() {
+        return Arrays.stream(timers, 0, timerCount).filter(Timer::isRunning).map(timer -> timer.name).toList();
+    }
+
     Timer findOrAdd(String name) {
         Timer timer = find(name);
         if (timer == null) {

@@ -5,6 +5,8 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The messages that were sent in a cluster since {@link Cluster#keepMessages}, including those that never arrived. A
@@ -58,6 +60,23 @@ public final class SentMessages<M> {
         return byReceiverAndType.get(id).values().stream()
                 .map(Collections::unmodifiableList)
                 .toList();
+    }
+
+    /**
+     * For each receiver, sender and class, one of the messages sent so far: the latest in half of the draws. Call it before
+     * a change of leader, and {@linkplain #deliverAgain deliver} the result afterwards. It is in a random order.
+     */
+    public List<Sent<M>> oldOfEachType(RandomStream random) {
+        List<Sent<M>> chosen = new ArrayList<>();
+        for (int id = 0; id < cluster.size(); id++) {
+            for (List<Sent<M>> ofType : byType(id)) {
+                ofType.stream()
+                        .collect(Collectors.groupingBy(Sent::from, TreeMap::new, Collectors.toList()))
+                        .values()
+                        .forEach(sent -> chosen.add(random.chance(500) ? Draw.from(random, sent) : sent.getLast()));
+            }
+        }
+        return Draw.shuffled(random, chosen);
     }
 
     /**

@@ -1,11 +1,13 @@
 package dev.assay.simulator.service;
 
+import dev.assay.simulator.Draw;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.SituationLog;
 import dev.assay.simulator.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -42,15 +44,14 @@ public final class Explorer {
      * @return how many runs it were
      */
     public int everyCall(List<Fault> faults, Scenario scenario) {
-        int runs = 1;
+        List<Runnable> runs = new ArrayList<>();
         List<PortCall> calls = calls(scenario);
         for (int number = 0; number < calls.size(); number++) {
             for (Fault fault : faults) {
-                tryOne(setup.withFaults(Faults.at(Map.of(number, fault))), fault.inWords(calls.get(number)), scenario);
-                runs++;
+                runs.add(planned(Faults.at(Map.of(number, fault)), fault.inWords(calls.get(number)), scenario));
             }
         }
-        return runs;
+        return tryAll(runs);
     }
 
     /**
@@ -60,16 +61,15 @@ public final class Explorer {
      * @return how many runs it were
      */
     public int everyCallOf(Predicate<PortCall> which, List<Fault> faults, Scenario scenario) {
-        int runs = 1;
+        List<Runnable> runs = new ArrayList<>();
         for (PortCall tried : calls(scenario).stream().filter(which).toList()) {
             for (Fault fault : faults) {
                 Faults one = call ->
                         call.index() == tried.index() && call.instance().equals(tried.instance()) ? fault : Faults.NONE;
-                tryOne(setup.withFaults(one), fault.inWords(tried), scenario);
-                runs++;
+                runs.add(planned(one, fault.inWords(tried), scenario));
             }
         }
-        return runs;
+        return tryAll(runs);
     }
 
     /**
@@ -80,22 +80,23 @@ public final class Explorer {
      * @return how many runs it were
      */
     public int everyTwoCalls(int mostRuns, List<Fault> faults, Scenario scenario) {
-        int runs = 1;
+        List<Runnable> runs = new ArrayList<>();
         List<PortCall> calls = calls(scenario);
         for (int first = 0; first < calls.size(); first++) {
             for (int second = first + 1; second <= calls.size(); second++) {
                 for (Fault one : faults) {
                     for (Fault other : faults) {
-                        if (runs++ == mostRuns) {
+                        if (runs.size() + 1 == mostRuns) {
+                            runs.forEach(run -> tryOne(setup.schedule(), run));
                             return mostRuns;
                         }
-                        tryOne(setup.withFaults(Faults.at(Map.of(first, one, second, other))),
-                                one.inWords(calls.get(first)) + "; then " + inWords(other, second), scenario);
+                        runs.add(planned(Faults.at(Map.of(first, one, second, other)),
+                                one.inWords(calls.get(first)) + "; then " + inWords(other, second), scenario));
                     }
                 }
             }
         }
-        return runs;
+        return tryAll(runs);
     }
 
     /**
@@ -109,18 +110,48 @@ public final class Explorer {
      */
     public int pauseAtEvery(String frozen, Function<World, Request<?>> other, long mostMillis, Scenario scenario) {
         List<PortCall> calls = calls(scenario).stream().filter(call -> call.instance().equals(frozen)).toList();
+        List<Runnable> runs = new ArrayList<>();
         for (int k = 0; k < calls.size(); k++) {
             int index = k;
             World[] now = new World[1];
             Supplier<Request<?>> start = () -> other.apply(now[0]);
             Fault pause = new Fault.PauseFor(start, mostMillis);
             Faults faults = call -> call.instance().equals(frozen) && call.index() == index ? pause : Faults.NONE;
-            tryOne(setup.withFaults(faults), pause.inWords(calls.get(k)), world -> {
+            runs.add(planned(faults, pause.inWords(calls.get(k)), world -> {
                 now[0] = world;
                 scenario.run(world);
-            });
+                now[0] = null;
+            }));
         }
-        return calls.size() + 1;
+        return tryAll(runs);
+    }
+
+    /**
+     * Begins each outage at each selected call in turn. Let the same client work before and after it, and add the longest
+     * outage to the scenario's deadlines. The scenario must also pass without an outage.
+     *
+     * @param maxRuns at least 2; if more are needed, the schedule draws a sample
+     * @return the number of runs
+     */
+    public int outageAtEvery(int maxRuns, Predicate<PortCall> which, List<Outage> outages, Scenario scenario) {
+        if (maxRuns < 2) {
+            throw new IllegalArgumentException("maxRuns is %d; it must be at least 2".formatted(maxRuns));
+        }
+        List<Runnable> runs = new ArrayList<>();
+        for (PortCall first : calls(scenario).stream().filter(which).toList()) {
+            Predicate<PortCall> isFirst = call -> call.index() == first.index() && call.instance().equals(first.instance());
+            for (Outage outage : outages) {
+                runs.add(planned(setup.faults(), outage.inWords(first), world -> {
+                    world.outages().beginAt(isFirst, outage);
+                    scenario.run(world);
+                }));
+            }
+        }
+        if (runs.size() < maxRuns) {
+            return tryAll(runs);
+        }
+        Draw.shuffled(setup.schedule().fixedStream("outages"), runs).subList(1, maxRuns).forEach(run -> tryOne(setup.schedule(), run));
+        return maxRuns;
     }
 
     /**
@@ -149,13 +180,16 @@ public final class Explorer {
      */
     public int everyOrder(int mostRuns, Scenario scenario) {
         Enumeration choices = new Enumeration();
-        int runs = 0;
-        do {
-            runs++;
-            SituationLog.exhaustively(
-                    () -> run(setup.withChooser(choices), "in one of the possible orders of the requests", scenario));
-        } while (runs < mostRuns && choices.next());
-        return runs;
+        int[] runs = {0};
+        SituationLog.search(() -> {
+            boolean hasMore;
+            do {
+                run(setup.withChooser(choices), "in one of the possible orders of the requests", scenario);
+                hasMore = choices.next();
+            } while (++runs[0] < mostRuns && hasMore);
+            return !hasMore && runs[0] > 1;
+        });
+        return runs[0];
     }
 
     /** One run for each of a test's schedules, with faults by chance. */
@@ -186,12 +220,26 @@ public final class Explorer {
      */
     public static void tryOne(Schedule schedule, Runnable run) {
         if (schedule.trial().entersWorld()) {
-            SituationLog.exhaustively(run);
+            run.run();
         }
     }
 
-    private void tryOne(World.Setup one, String what, Scenario scenario) {
-        tryOne(one.schedule(), () -> run(one, what, scenario));
+    /**
+     * {@link #tryOne} for each case of a test's own enumeration. With two or more cases, this is an exhaustive search for
+     * the count of dangerous situations, so do not pass a random sample.
+     */
+    public static <T> void everyCase(Schedule schedule, List<T> cases, Consumer<T> run) {
+        SituationLog.everyCase(cases, one -> tryOne(schedule, () -> run.accept(one)));
+    }
+
+    private Runnable planned(Faults faults, String what, Scenario scenario) {
+        return () -> run(setup.withFaults(faults), what, scenario);
+    }
+
+    /** Returns the number of runs, including the one that counted the calls. */
+    private int tryAll(List<Runnable> runs) {
+        everyCase(setup.schedule(), runs, Runnable::run);
+        return runs.size() + 1;
     }
 
     private void run(World.Setup one, String what, Scenario scenario) {

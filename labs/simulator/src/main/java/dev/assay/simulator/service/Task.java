@@ -4,15 +4,20 @@ import dev.assay.simulator.Lease;
 import dev.assay.simulator.fiber.Fiber;
 import dev.assay.simulator.fuel.CallPath;
 import dev.assay.simulator.fuel.Statics;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** One request while it runs on a fiber. It ends when its instance crashes. */
 final class Task {
+    private static final int KEPT_CALLS = 4;
+
     private final Instance instance;
     private final int life;
     private final Request<?> request;
     private final Lease lease;
+    private final ArrayDeque<PortCall> latestCalls = new ArrayDeque<>(KEPT_CALLS);
+    private long lastCallNanos;
     Fiber fiber;
     int depth;
     /** Its port calls and sleeps so far. */
@@ -64,6 +69,24 @@ final class Task {
 
     String inWords() {
         return instance.name() + " (" + request.what() + ")";
+    }
+
+    void called(PortCall call, long nowNanos) {
+        if (latestCalls.size() == KEPT_CALLS) {
+            latestCalls.removeFirst();
+        }
+        latestCalls.addLast(call);
+        lastCallNanos = nowNanos;
+    }
+
+    /** One line of {@link World#waiting}. */
+    String waiting(long nowNanos) {
+        List<String> latest = latestCalls.stream().map(call -> "%s.%.70s".formatted(call.port(), call.operation())).distinct().toList();
+        return inWords() + " has been running for " + (nowNanos - request.beganNanos()) / 1_000_000 + " ms"
+                + places().stream().findFirst().map(place -> ", and waits at " + place).orElse("")
+                + (latest.isEmpty()
+                        ? ". It has made no call."
+                        : ". Its latest calls, until " + (nowNanos - lastCallNanos) / 1_000_000 + " ms ago: " + String.join("; ", latest) + ".");
     }
 
     /** The student's calls that led to where it waits. */
