@@ -139,6 +139,11 @@ public final class JsonValue {
         return isString(json) ? json.getAsString() : placeholder("", "a string in quotes");
     }
 
+    /** Returns this string, or the digits of this number, for ids that may be written without quotes. */
+    public String stringOrNumber() {
+        return number() != null ? number().toString() : string();
+    }
+
     /** Returns this string, which must match a pattern that {@code expectation} describes. */
     public String string(Pattern form, String expectation) {
         return isString(json) && form.matcher(json.getAsString()).matches()

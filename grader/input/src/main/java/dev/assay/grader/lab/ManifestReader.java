@@ -61,7 +61,7 @@ final class ManifestReader {
                     .forEach((id, weight) -> weights.put(id, points(weight))));
             return new Overrides(
                     lab, weights, new TreeSet<>(optionalList(json.get("off"), JsonValue::string)),
-                    json.get("steps").ifPresent().map(steps -> steps.list(JsonValue::string)),
+                    json.get("steps").ifPresent().map(steps -> steps.list(JsonValue::stringOrNumber)),
                     json.get("notes").ifPresent().map(notes -> fileBeside(file, notes)));
         });
     }

@@ -1,10 +1,12 @@
 package dev.assay.grader.lab;
 
+import com.google.gson.Gson;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -60,12 +62,36 @@ public record Overrides(
         } catch (IOException e) {
             throw new InvalidLab(List.of("%s: cannot be read as text; check that the file exists".formatted(file)));
         }
-        Overrides overrides = ManifestReader.overrides(file, text, lab);
-        List<String> problems = overrides.problems(file.toString());
+        return ManifestReader.overrides(file, text, lab).checked(file.toString());
+    }
+
+    /**
+     * Adds the steps and notes of an entry in a course file.
+     *
+     * @throws InvalidLab if these overrides have them already, or the steps do not fit; messages start with {@code place}
+     */
+    public Overrides with(Optional<List<String>> entrySteps, Optional<Path> entryNotes, String place) {
+        boolean hasStepsTwice = steps.isPresent() && entrySteps.isPresent();
+        if (hasStepsTwice || (notes.isPresent() && entryNotes.isPresent())) {
+            throw new InvalidLab(List.of("%s: \"%s\" is also in its overrides file; remove one of the two"
+                    .formatted(place, hasStepsTwice ? "steps" : "notes")));
+        }
+        return new Overrides(stated, parts, off, steps.or(() -> entrySteps), notes.or(() -> entryNotes)).checked(place);
+    }
+
+    /** The text of an overrides file that gives the same scores. It has no notes. */
+    public String json() {
+        Map<String, Object> fields = new TreeMap<>(Map.of("schema", SCHEMA, "lab", stated.id(), "parts", parts, "off", off));
+        steps.ifPresent(ids -> fields.put("steps", ids));
+        return new Gson().toJson(fields) + "\n";
+    }
+
+    private Overrides checked(String place) {
+        List<String> problems = problems(place);
         if (!problems.isEmpty()) {
             throw new InvalidLab(problems);
         }
-        return overrides;
+        return this;
     }
 
     private List<String> problems(String place) {

@@ -51,7 +51,7 @@ final class InstructorNotes {
     private String read() {
         if (!Files.isRegularFile(file)) {
             throw invalid(
-                    "the notes file does not exist; create it, or correct \"notes\", which is a path from the folder of the overrides file");
+                    "the notes file does not exist; create it, or correct \"notes\", which is a path from the folder of the file that has this field");
         }
         try {
             String text = TextFile.read(file).text();

@@ -9,7 +9,6 @@ import dev.assay.grader.lab.Installation;
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
-import dev.assay.grader.lab.Overrides;
 import dev.assay.grader.publish.AssignedHandout;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.ProgramFiles;
@@ -80,10 +79,7 @@ final class CourseSite {
             throw new InvalidLab(List.of(message));
         });
         List<String> names = arguments.stream()
-                .flatMap(one ->
-                        file.labs().containsKey(one) || file.assignmentsOf(one).isEmpty()
-                                ? Stream.of(one)
-                                : file.assignmentsOf(one).stream())
+                .flatMap(one -> file.select(one).isEmpty() ? Stream.of(one) : file.select(one).stream())
                 .distinct()
                 .toList();
         LabNames.meant(labs, names.stream().map(file::labOf).toList());
@@ -92,12 +88,7 @@ final class CourseSite {
 
     /** An assignment's lab with its overrides. The course key is never read. */
     Lab lab(String name) {
-        Lab stated = program.labFolders().lab(file.labOf(name));
-        return file.labs()
-                .get(name)
-                .overrides()
-                .map(path -> stated.with(Overrides.read(path, stated.manifest())))
-                .orElse(stated);
+        return file.assigned(name, program.labFolders());
     }
 
     /** What students may see of an entry of a course file, whose lab already has its overrides. */

@@ -126,7 +126,7 @@ final class GradescopeCommand extends LabCommand {
             Path zip = out.resolve("gradescope-%s.zip".formatted(name));
             try {
                 Bundle bundle = new GradescopePackage(program, java, isSingleUseContainer)
-                        .of(lab, gradeOptions, overrides.file(name));
+                        .of(lab, gradeOptions);
                 selfTest.run(new PackageSelfTest(program, bundle).with(java), List.of(lab), terminal);
                 key.ifPresent(bytes -> bundle.add("assay/course.key", bytes));
                 bundle.writeZip(zip, "");

@@ -13,7 +13,6 @@ import dev.assay.grader.course.model.GitHubSettings;
 import dev.assay.grader.course.read.CourseJson;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
-import dev.assay.grader.lab.Overrides;
 import dev.assay.grader.lab.TextFile;
 import dev.assay.grader.publish.AssignedHandout;
 import dev.assay.grader.publish.Bundle;
@@ -28,10 +27,13 @@ import java.util.TreeMap;
 
 /** The course file of a grading repository while it is being written, with copies of the files that it names. */
 final class GradingCourseFile {
+    private static final List<String> LAB_CHANGES = List.of("overrides", "steps", "notes");
+
     private final Path file;
     private final JsonObject json;
     private final Map<String, byte[]> copies = new TreeMap<>();
     private final Map<String, Path> originalOverrides = new TreeMap<>();
+    private final Map<String, Path> originalNotes = new TreeMap<>();
 
     /** Starts from {@code source}, or else from the repository's own course file, which the instructor may have edited. */
     GradingCourseFile(Path repository, Optional<Path> source) throws IOException, UnusableDataException {
@@ -64,7 +66,11 @@ final class GradingCourseFile {
             lab(id).remove("worksheet");
             copy(lab(id), "groups", id + "/groups", settings.groups());
             copy(lab(id), "rubric", id + "/rubric", settings.rubric());
-            settings.overrides().ifPresent(path -> setOverrides(id, path));
+            settings.overrides().ifPresent(path -> copyOverrides(id, path));
+            settings.notes().ifPresent(path -> {
+                originalNotes.put(id, path);
+                lab(id).addProperty("notes", "files/%s/notes.md".formatted(id));
+            });
         }
     }
 
@@ -83,11 +89,12 @@ final class GradingCourseFile {
         JsonObject oldLabs =
                 object(JsonParser.parseString(TextFile.read(file).text()).getAsJsonObject(), "labs");
         published.courseKey().ifPresent(_ -> useKey());
-        for (String id : published.labs().keySet()) {
-            if (published.labs().get(id).github().isEmpty()) {
+        for (String publishedName : published.labs().keySet()) {
+            if (published.labs().get(publishedName).github().isEmpty()) {
                 continue;
             }
-            JsonObject old = object(oldLabs, id);
+            JsonObject old = object(oldLabs, publishedName);
+            String id = parsed().currentName(publishedName);
             boolean isOther = !publishing.contains(id);
             if (isOther && !object(json, "labs").has(id)) {
                 object(json, "labs").add(id, old);
@@ -95,8 +102,10 @@ final class GradingCourseFile {
             if (!(lab(id).get("github") instanceof JsonNull)) {
                 JsonObject github = object(old, "github");
                 addMissing(github, object(lab(id), "github"), List.copyOf(github.keySet()));
-                addMissing(
-                        old, lab(id), isOther ? List.of("repositoryPrefix", "overrides") : List.of("repositoryPrefix"));
+                addMissing(old, lab(id), List.of("repositoryPrefix"));
+                if (isOther && LAB_CHANGES.stream().noneMatch(lab(id)::has)) {
+                    addMissing(old, lab(id), LAB_CHANGES);
+                }
                 if (isOther) {
                     kept.add(id);
                 }
@@ -122,24 +131,28 @@ final class GradingCourseFile {
         }
     }
 
+    /** Replaces an assignment's overrides, steps and notes. */
     void setOverrides(String name, Path overrides) {
+        LAB_CHANGES.forEach(lab(name)::remove);
+        originalNotes.remove(name);
+        copyOverrides(name, overrides);
+    }
+
+    private void copyOverrides(String name, Path overrides) {
         originalOverrides.put(name, overrides);
         lab(name).addProperty("overrides", "files/%s/overrides.json".formatted(name));
     }
 
     /** Each assignment's lab with its overrides, by name. This validates the overrides, so call it before {@link #files}. */
     Map<String, Lab> assignedLabs(LabFolders labs) throws UnusableDataException {
-        CourseFile course = parsed();
+        // The copies have not been written yet.
+        JsonObject withOriginals = json.deepCopy();
+        Map.of("overrides", originalOverrides, "notes", originalNotes)
+                .forEach((field, paths) -> paths.forEach((name, path) -> object(object(withOriginals, "labs"), name)
+                        .addProperty(field, path.toAbsolutePath().toString())));
+        CourseFile course = CourseJson.parse(file, withOriginals.toString());
         Map<String, Lab> assigned = new TreeMap<>();
-        course.labs().forEach((name, settings) -> {
-            Lab stated = labs.lab(course.labOf(name));
-            assigned.put(
-                    name,
-                    settings.overrides()
-                            .map(copy -> stated.with(
-                                    Overrides.read(originalOverrides.getOrDefault(name, copy), stated.manifest())))
-                            .orElse(stated));
-        });
+        course.labs().keySet().forEach(name -> assigned.put(name, course.assigned(name, labs)));
         return assigned;
     }
 
@@ -194,6 +207,8 @@ final class GradingCourseFile {
     Bundle files() throws IOException {
         Bundle bundle = new Bundle().add(CourseFile.SCHEMA_FILE, CourseJson.schema());
         copies.forEach(bundle::add);
+        originalNotes.forEach((name, notes) -> AssignedHandout.copyOfNotes(notes, "notes.md")
+                .forEach((path, bytes) -> bundle.add("files/%s/%s".formatted(name, path), bytes)));
         for (Map.Entry<String, Path> entry : originalOverrides.entrySet()) {
             addOverrides(bundle, "files/%s/".formatted(entry.getKey()), entry.getValue());
         }

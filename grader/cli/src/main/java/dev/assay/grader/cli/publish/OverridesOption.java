@@ -62,12 +62,6 @@ final class OverridesOption implements LabPacks.OfCourse {
         return course().map(CourseFile::packs).orElse(List.of());
     }
 
-    /** An assignment's overrides. The option replaces those of the course. */
-    Optional<Path> file(String name) {
-        return Optional.ofNullable(file)
-                .or(() -> course().flatMap(one -> one.lab(name)).flatMap(CourseFile.LabSettings::overrides));
-    }
-
     /** The labs with their overrides, by assignment. Call it before anything is written, because it rejects unusable files. */
     Map<String, Lab> labs(LabFolders folders, List<String> ids, Terminal terminal) {
         Optional<CourseFile> course = course();
@@ -81,9 +75,9 @@ final class OverridesOption implements LabPacks.OfCourse {
             try {
                 labs.put(
                         name,
-                        file(name)
-                                .map(path -> stock.with(Overrides.read(path, stock.manifest())))
-                                .orElse(stock));
+                        file != null
+                                ? stock.with(Overrides.read(file, stock.manifest()))
+                                : course.map(one -> one.assigned(name, folders)).orElse(stock));
                 announce(name, labs.get(name), terminal);
             } catch (InvalidLab invalid) {
                 throw usage(invalid.getMessage());
@@ -95,8 +89,8 @@ final class OverridesOption implements LabPacks.OfCourse {
     private List<String> namesIn(CourseFile course, LabFolders folders, List<String> ids) {
         List<String> all = List.copyOf(course.labs().keySet());
         for (String id : ids) {
-            if (!all.contains(id) && course.assignmentsOf(id).isEmpty()) {
-                throw usage("%s is not in %s; add it there, or choose from %s".formatted(id, course.file(), all));
+            if (course.select(id).isEmpty()) {
+                throw usage(course.unknownName(id).orElse("%s is not in %s; add it there".formatted(id, course.file())));
             }
         }
         try {
@@ -116,7 +110,7 @@ final class OverridesOption implements LabPacks.OfCourse {
                         throw usage("%s is an assignment in course.json; add --course course.json".formatted(name));
                     }
                     if (file == null
-                            && entry.overrides().isPresent()
+                            && entry.changesLab()
                             && (ids.isEmpty() || ids.contains(nearby.labOf(name)))) {
                         terminal.say(
                                 "warning: the overrides of %s are not used; add --course course.json".formatted(name));

@@ -65,7 +65,7 @@ final class PrairieLearnCommand extends LabCommand {
         List<Lab> labs = PrairieLearnCourse.distinctLabs(assigned).stream().map(this::announced).toList();
         Optional<byte[]> key = overrides.key(terminal);
         OutputFolder.asked(spec, out);
-        Bundle bundle = new PrairieLearnCourse(program).of(assigned, feedback.gradeOptions(), overrides::file);
+        Bundle bundle = new PrairieLearnCourse(program).of(assigned, feedback.gradeOptions());
         selfTest.run(new PackageSelfTest(program, bundle, PrairieLearnCourse.SHARED), labs, terminal);
         PrairieLearnCourse.write(bundle, out);
         if (key.isPresent()) {

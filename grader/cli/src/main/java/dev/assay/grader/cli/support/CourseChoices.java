@@ -81,14 +81,11 @@ public final class CourseChoices {
      * @throws ParameterException if a file cannot be used, or an assignment is named after another lab
      */
     public Lab assigned(LabFolders labs, String name, Optional<CourseFile> course) {
-        return course.isEmpty() ? on(labs.lab(name)) : on(FromCourseFile.lab(spec, labs, name, course), name, course);
-    }
-
-    private Lab on(Lab lab, String name, Optional<CourseFile> course) {
-        return on(
-                lab,
-                FromCourseFile.key(keyFile(), course),
-                FromCourseFile.overrides(Optional.ofNullable(overrides), course, name));
+        if (course.isEmpty()) {
+            return on(labs.lab(name));
+        }
+        Lab lab = FromCourseFile.lab(spec, labs, name, course, hasOverrides());
+        return on(lab, FromCourseFile.key(keyFile(), course), Optional.ofNullable(overrides));
     }
 
     private Lab on(Lab lab, Optional<Path> key, Optional<Path> wanted) {
@@ -102,21 +99,21 @@ public final class CourseChoices {
 
     /** Apart, because picocli loads every type in the outer class's methods, and student packages have no course module. */
     private static final class FromCourseFile {
-        static Lab lab(CommandSpec spec, LabFolders labs, String name, Optional<CourseFile> course) {
+        static Lab lab(CommandSpec spec, LabFolders labs, String name, Optional<CourseFile> course, boolean isReplaced) {
             CourseFile file = course.orElseThrow();
             file.nameCollision(labs.ids()).ifPresent(message -> {
                 throw new ParameterException(spec.commandLine(), message);
             });
-            return labs.lab(file.labOf(name));
+            Lab stock = labs.lab(file.labOf(name));
+            try {
+                return isReplaced ? stock : file.assigned(name, labs);
+            } catch (InvalidLab unfit) {
+                throw new ParameterException(spec.commandLine(), unfit.getMessage(), unfit);
+            }
         }
 
         static Optional<Path> key(Optional<Path> given, Optional<CourseFile> course) {
             return given.or(() -> course.flatMap(CourseFile::courseKey));
-        }
-
-        static Optional<Path> overrides(Optional<Path> given, Optional<CourseFile> course, String name) {
-            return given.or(() -> course.flatMap(file -> file.lab(name))
-                    .flatMap(CourseFile.LabSettings::overrides));
         }
     }
 }

@@ -18,9 +18,6 @@ class OverridesOptionTest {
         OverridesOption option = new OverridesOption();
         CommandLine command = new CommandLine(CommandLine.Model.CommandSpec.create()).addMixin("course", option);
         command.parseArgs("--course", folder.toString());
-        assertEquals(folder.resolve("a.json"), option.file("a").orElseThrow());
         assertEquals(List.of(folder.resolve("p")), option.coursePacks());
-        command.parseArgs("--course", folder.toString(), "--overrides", "b.json");
-        assertEquals(Path.of("b.json"), option.file("a").orElseThrow());
     }
 }

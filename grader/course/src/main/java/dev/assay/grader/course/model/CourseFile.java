@@ -1,6 +1,9 @@
 package dev.assay.grader.course.model;
 
+import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.Overrides;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
@@ -11,6 +14,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The settings of a course (schema {@code assay/course/v1}). Paths in the file are relative to its folder; here they
@@ -63,6 +68,10 @@ public record CourseFile(
      * The settings of one lab. Its deadline is part of the policy.
      *
      * @param lab the id of the lab that is assigned; empty if that is the entry's name
+     * @param title what students and the gradebook call the assignment; no record depends on it
+     * @param formerly its earlier names, whose records it keeps
+     * @param steps the assigned steps; see {@link CourseFile#assigned}
+     * @param notes a Markdown file for the top of the handout
      * @param sectionDue the deadlines that replace the policy's, by section of the class list
      * @param groups lists of the lab's groups
      * @param testPoints what a full score is worth, in hundredths of a point
@@ -77,6 +86,10 @@ public record CourseFile(
      */
     public record LabSettings(
             Optional<String> lab,
+            Optional<String> title,
+            List<String> formerly,
+            Optional<List<String>> steps,
+            Optional<Path> notes,
             Map<String, ZonedDateTime> sectionDue,
             Optional<Path> overrides,
             List<Path> groups,
@@ -93,6 +106,10 @@ public record CourseFile(
         /** For a lab that no course file lists. */
         public static final LabSettings DEFAULT = new LabSettings(
                 Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
                 Map.of(),
                 Optional.empty(),
                 List.of(),
@@ -106,6 +123,20 @@ public record CourseFile(
                 List.of(),
                 Optional.empty(),
                 false);
+
+        /** Whether the entry changes its lab's steps, points or handout. */
+        public boolean changesLab() {
+            return overrides.isPresent() || steps.isPresent() || notes.isPresent();
+        }
+
+        private Lab applyTo(Lab stock, String place) {
+            return !changesLab()
+                    ? stock
+                    : stock.with(overrides
+                            .map(path -> Overrides.read(path, stock.manifest()))
+                            .orElseGet(() -> new Overrides(stock.manifest(), new TreeMap<>(), new TreeSet<>()))
+                            .with(steps, notes, place));
+        }
 
         /** Whether {@code class update} has a place to read submissions from. */
         public boolean namesSubmissions() {
@@ -147,6 +178,41 @@ public record CourseFile(
     /** The id of the lab that an assignment uses. It is the name itself unless the entry has the field {@code lab}. */
     public String labOf(String name) {
         return lab(name).flatMap(LabSettings::lab).orElse(name);
+    }
+
+    /**
+     * An assignment's lab with its overrides, steps and notes, but without the course key.
+     *
+     * @throws dev.assay.grader.lab.InvalidLab if they do not fit the lab
+     */
+    public Lab assigned(String name, LabFolders installed) {
+        return lab(name).orElse(LabSettings.DEFAULT).applyTo(installed.lab(labOf(name)), file + ": labs." + name);
+    }
+
+    /** The assignments that a command's argument selects: the one of that name, or else all of the lab with that id. */
+    public List<String> select(String text) {
+        return labs.containsKey(text) ? List.of(text) : assignmentsOf(text);
+    }
+
+    /** The name of the assignment that lists this one in {@code formerly}, or else the name itself. */
+    public String currentName(String name) {
+        return labs.keySet().stream()
+                .filter(one -> labs.get(one).formerly().contains(name))
+                .findFirst()
+                .orElse(name);
+    }
+
+    /** A message with the remedy if the course lists assignments, and none has this name; else empty. */
+    public Optional<String> unknownName(String text) {
+        if (labs.isEmpty() || labs.containsKey(text)) {
+            return Optional.empty();
+        }
+        List<String> meant = select(currentName(text));
+        return Optional.of(
+                meant.isEmpty()
+                        ? "%s is not in %s; add it there, or choose from %s".formatted(text, file, labs.keySet())
+                        : "the course assigns %s as %s; pass an assignment's name"
+                                .formatted(text, String.join(" and ", meant)));
     }
 
     /** The names of a lab's assignments, earliest deadline first. */

@@ -38,6 +38,7 @@ public final class CourseJson {
     private static final Pattern REPOSITORY = Pattern.compile("[\\w.*-]+");
     private static final Pattern ASSIGNMENT = Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}");
     private static final Pattern NOT_BLANK = Pattern.compile("(?s).*\\S.*");
+    private static final Pattern ONE_LINE = Pattern.compile("(?=.*\\S)\\P{Cc}+");
     private static final int MAX_HUNDREDTHS = 100_000;
 
     private CourseJson() {}
@@ -163,6 +164,10 @@ public final class CourseJson {
     private static CourseFile.LabSettings settings(Path file, JsonValue lab, Optional<ZoneId> zone) {
         lab.only(
                 "lab",
+                "title",
+                "formerly",
+                "steps",
+                "notes",
                 "due",
                 "sectionDue",
                 "release",
@@ -204,8 +209,13 @@ public final class CourseJson {
         List<RubricItem> items = items(lab);
         Optional<String> labId = lab.get("lab").optional().map(json -> json.string(NOT_BLANK, "a lab's id"));
         Map<String, ZonedDateTime> sectionDue = sectionDue(lab, zone);
+        Optional<List<String>> steps = lab.get("steps").optional().map(json -> json.list(JsonValue::stringOrNumber));
         return new CourseFile.LabSettings(
                 labId,
+                lab.get("title").optional().map(json -> json.string(ONE_LINE, "one line of text").strip()),
+                texts(lab, "formerly"),
+                steps,
+                text(lab, "notes").map(path -> file.resolveSibling(path.replace('\\', '/'))),
                 sectionDue,
                 text(lab, "overrides").map(file::resolveSibling),
                 paths(file, lab, "groups"),
@@ -220,6 +230,7 @@ public final class CourseJson {
                 github,
                 maxPoints.isPresent()
                         || labId.isPresent()
+                        || steps.isPresent()
                         || !sectionDue.isEmpty()
                         || !submissions.isEmpty()
                         || !rubric.isEmpty()

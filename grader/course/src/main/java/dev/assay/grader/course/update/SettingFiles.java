@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,6 +24,7 @@ public record SettingFiles(CourseFolder folder, CourseFile course, String labId,
     private static final String LAB_FOLDER = "lab folder";
     private static final String LAB_FILES = "the lab's files";
     private static final String OVERRIDES_FILE = "overrides file";
+    private static final String STEPS = "steps";
     private static final Pattern HIDDEN = Pattern.compile("(?i)/(?:\\.|(?:thumbs\\.db|desktop\\.ini)$)");
 
     /**
@@ -50,6 +52,10 @@ public record SettingFiles(CourseFolder folder, CourseFile course, String labId,
                         .setting(labId, name)
                         .filter(old -> !old.equals(digest))
                         .ifPresent(_ -> changed.add(name)));
+        if (book.history().setting(labId, GradingSettings.OVERRIDES).isPresent()
+                && !book.history().setting(labId, STEPS).orElse("").equals(steps())) {
+            changed.add(STEPS);
+        }
         if (changed.contains(LAB_FILES)
                 && book.history()
                         .setting(labId, LAB_FILES)
@@ -82,6 +88,7 @@ public record SettingFiles(CourseFolder folder, CourseFile course, String labId,
                                 .map(Path::toString)
                                 .orElse(""));
         digests(sources).forEach((name, digest) -> book.history().record(labId, name, digest));
+        book.history().record(labId, STEPS, steps());
         folder.recordProblem(labId, ProblemType.OTHER_SETTINGS, "");
         folder.recordProblem(labId, ProblemType.LAB_NOT_FOUND, "");
     }
@@ -98,7 +105,12 @@ public record SettingFiles(CourseFolder folder, CourseFile course, String labId,
         return Optional.of("overrides")
                 .filter(_ -> now.overrides().isEmpty()
                         && !before.overrides().isEmpty()
+                        && ledger.setting(labId, STEPS).isEmpty()
                         && ledger.setting(labId, OVERRIDES_FILE).isEmpty());
+    }
+
+    private String steps() {
+        return String.join(" ", new TreeSet<>(course.labs().get(labId).steps().orElse(List.of())));
     }
 
     /** Leaves out a file that cannot be read: a colleague who only exports need not have the key. */

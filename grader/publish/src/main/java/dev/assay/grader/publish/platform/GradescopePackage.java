@@ -6,10 +6,7 @@ import dev.assay.grader.lab.Lab;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.skeleton.Skeleton;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * A lab's autograder for Gradescope, to be uploaded as a zip. {@code setup.sh} runs once, when the platform builds its
@@ -36,13 +33,10 @@ public final class GradescopePackage {
      * The files of the zip. Hidden tests are among them.
      *
      * @param gradeOptions further options for {@code assay grade}: plain words, which the shell takes as they are
-     * @param overrides a checked file of overrides, with which every submission is graded
      */
-    public Bundle of(Lab lab, List<String> gradeOptions, Optional<Path> overrides) throws IOException {
+    public Bundle of(Lab lab, List<String> gradeOptions) throws IOException {
         Bundle bundle = new Bundle();
-        if (overrides.isPresent()) {
-            bundle.add("overrides.json", Files.readAllBytes(overrides.get()));
-        }
+        lab.overrides().ifPresent(overrides -> bundle.add("overrides.json", overrides.json()));
         new BuiltProgram(installation).addTo(bundle, BuiltProgram.FOLDER, List.of(lab)).addWhole(lab);
         java.addTo(bundle, BuiltProgram.FOLDER + "jdk/", lab.manifest().has(Capability.LINKED_TESTS));
         if (lab.manifest().has(Capability.IMPORTED_MATERIALS)) {

@@ -11,9 +11,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Function;
 
 /**
  * Questions for a PrairieLearn course, one a lab, and the grader that they share: files to be laid over the course's
@@ -55,10 +53,8 @@ public final class PrairieLearnCourse {
      * The questions and their grader. Hidden tests are among the files; students never see these folders.
      *
      * @param gradeOptions further options for {@code assay grade}: plain words, which the shell takes as they are
-     * @param overrides the checked overrides file of an assignment, by its name
      */
-    public Bundle of(Map<String, Lab> assigned, List<String> gradeOptions, Function<String, Optional<Path>> overrides)
-            throws IOException {
+    public Bundle of(Map<String, Lab> assigned, List<String> gradeOptions) throws IOException {
         List<Lab> labs = distinctLabs(assigned);
         Bundle bundle = new Bundle();
         ProgramFiles program = new BuiltProgram(installation).addTo(bundle, SHARED, labs);
@@ -77,10 +73,7 @@ public final class PrairieLearnCourse {
             bundle.add(question + "info.json", info.replace("@uuid@", uuid.toString()));
             bundle.add(question + "question.html", PackageTemplate.text("prairielearn-question.html", lab.manifest()));
             bundle.add(question + "tests/lab", lab.manifest().id() + "\n");
-            Optional<Path> file = overrides.apply(id);
-            if (file.isPresent()) {
-                bundle.add(question + "tests/" + OVERRIDES, Files.readAllBytes(file.get()));
-            }
+            assigned.get(id).overrides().ifPresent(own -> bundle.add(question + "tests/" + OVERRIDES, own.json()));
         }
         return bundle;
     }
