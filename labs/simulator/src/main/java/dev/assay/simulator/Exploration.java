@@ -36,10 +36,14 @@ public final class Exploration {
             int end = first + stretch.count();
             if (stretch.strategy() instanceof Strategy.Exhaustive exhaustive) {
                 Search search = new Search(seeds.applyAsLong(first), exhaustive);
-                for (int index = first; index < end && !search.isDone(); index++) {
-                    begin.test(index);
-                    SituationLog.exhaustively(() -> search.runNext(body));
-                }
+                int start = first;
+                SituationLog.search(() -> {
+                    for (int index = start; index < end && !search.isDone(); index++) {
+                        begin.test(index);
+                        search.runNext(body);
+                    }
+                    return search.isDone() && search.executions() > 1;
+                });
             } else {
                 for (int index = first; index < end; index++) {
                     if (begin.test(index)) {

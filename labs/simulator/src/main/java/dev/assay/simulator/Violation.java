@@ -1,6 +1,7 @@
 package dev.assay.simulator;
 
 import dev.assay.simulator.fuel.CallPath;
+import dev.assay.simulator.fuel.Uncatchable;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
  * <p>It has two texts. The <em>statement</em> is {@linkplain FixedText fixed text} without values, and is what a student
  * reads when a hidden test fails. The <em>sentence</em> has the values, and is shown for public tests and to instructors.
  */
-public final class Violation extends AssertionError {
+public final class Violation extends AssertionError implements Uncatchable {
     private static final long serialVersionUID = 1;
 
     private final String rule;

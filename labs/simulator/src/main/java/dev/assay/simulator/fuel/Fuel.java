@@ -184,6 +184,9 @@ public final class Fuel {
         if (thrown instanceof OutOfMemoryError) {
             throw trip(OUT_OF_MEMORY);
         }
+        if (thrown instanceof AssertionError verdict && Uncatchable.skipsHandler(verdict)) {
+            throw verdict;
+        }
         boolean saysBounds =
                 thrown instanceof IndexOutOfBoundsException && !(thrown instanceof ArrayIndexOutOfBoundsException);
         charge(

@@ -1,6 +1,7 @@
 package dev.assay.simulator.service;
 
 import dev.assay.simulator.Lease;
+import dev.assay.simulator.Violation;
 import dev.assay.simulator.fiber.Fiber;
 import dev.assay.simulator.fuel.CallPath;
 import dev.assay.simulator.fuel.Statics;
@@ -26,6 +27,8 @@ final class Task {
     Statics statics;
 
     boolean isWithin;
+    /** What a port has found during this request, or null. Under plain JUnit, the solution can catch it. */
+    Violation violation;
     /** What it is doing, in the recording. */
     int event = Chronicle.NOTHING;
     /** Which event at a service its last call is, in the recording. */
