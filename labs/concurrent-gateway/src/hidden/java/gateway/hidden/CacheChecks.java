@@ -13,6 +13,7 @@ import gateway.open.Origin;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Part B. */
@@ -29,6 +30,7 @@ final class CacheChecks {
         cache.invalidate("p");
         assertEquals(1, cache.size(), "size after invalidate");
         assertEquals("p2", cache.get("p"), "Result of get after invalidate");
+        new LongHistories().ofCaches();
     }
 
     @Test
@@ -111,5 +113,11 @@ final class CacheChecks {
                         InterruptedException.class, waiter::result, "A get that is interrupted while it waits"));
         assertEquals("slow1", cache.get("slow"), "Result of get after a waiter was interrupted");
         assertEquals("slow1", loading.result(), "Result of the loading get after a waiter was interrupted");
+        Scenario.oneIn(4, () -> new SharedLoads(origin).inCache());
+    }
+
+    @AfterEach
+    void checkCallbacks() {
+        origin.callbacks().assertNoViolation();
     }
 }

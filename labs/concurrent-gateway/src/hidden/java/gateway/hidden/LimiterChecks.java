@@ -31,6 +31,7 @@ final class LimiterChecks {
         }
         clock.set(100L << 33);
         assertEquals(3, limiter.available("u"), "available after a very long time");
+        new LongHistories().ofLimiters();
     }
 
     @Test

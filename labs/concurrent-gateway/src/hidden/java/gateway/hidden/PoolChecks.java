@@ -17,6 +17,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Part C. */
@@ -49,13 +50,14 @@ final class PoolChecks {
         for (int i = 0; i < 4; i++) {
             pool.execute(() -> {
                 done.add("begun");
-                pause(1_000);
+                workers.callbacks().pause(1_000);
             });
         }
         settle();
         assertEquals(3, done.size(), "Tasks that run at once, with more tasks than workers");
         pool.close();
         assertEquals(4, done.size(), "Tasks that have run when close returns");
+        Scenario.oneIn(4, () -> new PoolWaits(workers).longWaits());
     }
 
     @Test
@@ -73,8 +75,8 @@ final class PoolChecks {
         };
         Call.together(producer, producer, producer);
         finished.await();
-        pool.execute(() -> pause(1_000));
-        pool.execute(() -> pause(1_000));
+        pool.execute(() -> workers.callbacks().pause(1_000));
+        pool.execute(() -> workers.callbacks().pause(1_000));
         assertTakes(1_000, Call.run(pool::close)::result);
         assertEquals(6, done.size(), "Tasks of several producers that have run");
     }
@@ -103,6 +105,7 @@ final class PoolChecks {
                 List.of("admitted"),
                 done,
                 "Tasks that have run, after one was canceled and one execute was interrupted");
+        new PoolWaits(workers).interruptAroundSignal();
     }
 
     @Test
@@ -111,7 +114,7 @@ final class PoolChecks {
         Runnable task = () -> done.add("ran");
         pool.execute(task);
         List<Boolean> canceled = Call.together(() -> pool.cancel(task), () -> pool.cancel(task));
-        pool.execute(() -> pause(1_000));
+        pool.execute(() -> workers.callbacks().pause(1_000));
         pause(200);
         assertEquals(
                 1,
@@ -123,6 +126,7 @@ final class PoolChecks {
                 Collections.frequency(Call.together(offer, offer), true),
                 "Concurrent calls of tryExecute that got the last place");
         pool.close();
+        Scenario.oneIn(6, () -> new PoolWaits(workers).longQueue());
     }
 
     @Test
@@ -148,6 +152,7 @@ final class PoolChecks {
                 done.size(),
                 "Tasks that have run, compared with those accepted during close");
         assertFalse(blocking.call(), "execute must throw RejectedExecutionException after close.");
+        Scenario.oneIn(8, () -> new PoolWaits(workers).interruptedClose());
     }
 
     @Test
@@ -164,5 +169,10 @@ final class PoolChecks {
         assertTakes(0, producers::result);
         closing.result();
         assertEquals(List.of("queued"), done, "Tasks that have run when close returns");
+    }
+
+    @AfterEach
+    void checkCallbacks() {
+        workers.callbacks().assertNoViolation();
     }
 }

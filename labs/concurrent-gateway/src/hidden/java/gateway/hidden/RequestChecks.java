@@ -16,6 +16,7 @@ import gateway.open.Workers;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Part D. */
@@ -92,6 +93,7 @@ final class RequestChecks {
                 List.of(1L, 1L, 2L),
                 List.of(gateway.count(200), gateway.count(503), gateway.count(504)),
                 "count(200), count(503) and count(504) after 4 responses and an interrupted request");
+        new SharedLoads(origin).inGateway(workers);
     }
 
     @Test
@@ -108,5 +110,11 @@ final class RequestChecks {
                 racing.result().status(),
                 "Status of a request during close: 200 if its key was loaded, and otherwise 503");
         assertEquals(503, gateway.handle("u", "q", 5_000).status(), "Status from handle after close");
+    }
+
+    @AfterEach
+    void checkCallbacks() {
+        origin.callbacks().assertNoViolation();
+        workers.callbacks().assertNoViolation();
     }
 }

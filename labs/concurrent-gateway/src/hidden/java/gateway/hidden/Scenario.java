@@ -1,10 +1,12 @@
 package gateway.hidden;
 
 import gateway.open.Call;
+import gateway.open.Callbacks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -78,10 +80,27 @@ final class Scenario {
     private final List<Completed> calls = new ArrayList<>();
     private final List<Work> works = new ArrayList<>();
     private final List<Line> interrupts = new ArrayList<>();
+    private final Callbacks callbacks = new Callbacks();
 
     Scenario(SplittableRandom random, Supplier<String> setup) {
         this.random = random;
         this.setup = setup;
+    }
+
+    /** Runs a longer scenario in some schedules. Call it last in a test, so that older traces of the test still replay. */
+    static void oneIn(int schedules, Call.Action scenario) throws Exception {
+        if (new Random().nextInt(schedules) == 0) {
+            scenario.run();
+        }
+    }
+
+    /** A second, or sometimes 11, to outlast a made-up timeout. More would exhaust the budget of code that polls. */
+    static long longWaitMillis(Random random) {
+        return random.nextInt(4) == 0 ? 11_000 : 1_000;
+    }
+
+    Callbacks callbacks() {
+        return callbacks;
     }
 
     long now() {
@@ -155,6 +174,7 @@ final class Scenario {
 
     /** Passes every call to its check, once no thread is running. */
     void checkCalls() {
+        callbacks.assertNoViolation();
         for (Completed call : calls) {
             if (call.result() instanceof InterruptedException) {
                 require(

@@ -41,12 +41,12 @@ final class Work implements Runnable {
     public void run() {
         long start = scenario.now();
         if (hasBegun.getAndSet(true)) {
-            throw new AssertionError("The " + this + " ran twice, but it was requested only once.");
+            throw scenario.callbacks().violation("The " + this + " ran twice, but it was requested only once.");
         }
         try {
             scenario.sleepUntil(start / Scenario.SLOT_NANOS + slots);
         } catch (InterruptedException e) {
-            throw new AssertionError("The " + this + " was interrupted while it ran.", e);
+            throw scenario.callbacks().violation("The " + this + " was interrupted while it ran.");
         }
         span = new Span(Thread.currentThread().getName(), start, scenario.now());
         if (fails) {

@@ -10,6 +10,7 @@ import gateway.RateLimiter;
 import gateway.WorkerPool;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Examples for part D. */
@@ -48,5 +49,11 @@ final class GatewayTest {
         gateway.close();
         assertEquals(new Response(503, ""), gateway.handle("ann", "a", 300), "Result of handle after close");
         assertEquals(1, gateway.count(503), "count(503) after one response with that status");
+    }
+
+    @AfterEach
+    void checkCallbacks() {
+        origin.callbacks().assertNoViolation();
+        workers.callbacks().assertNoViolation();
     }
 }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import gateway.LoadingCache;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Examples for part B. */
@@ -52,5 +53,10 @@ final class LoadingCacheTest {
         assertThrows(ExecutionException.class, () -> cache.get("bad"), "get of a key whose load fails");
         assertThrows(ExecutionException.class, () -> cache.get("bad"), "A second get of that key");
         assertEquals(2, origin.loads("bad"), "Loads after two gets that failed; a failure must not be cached");
+    }
+
+    @AfterEach
+    void checkCallbacks() {
+        origin.callbacks().assertNoViolation();
     }
 }

@@ -10,7 +10,7 @@ public final class Time {
 
     private Time() {}
 
-    /** Sleeps. The code under test must not interrupt the thread. */
+    /** Sleeps. Inside a task or a load, prefer {@link Callbacks#pause}. */
     public static void pause(long millis) {
         try {
             Thread.sleep(millis);

@@ -1,7 +1,6 @@
 package gateway.open;
 
 import static gateway.open.Time.assertTakes;
-import static gateway.open.Time.pause;
 import static gateway.open.Time.settle;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -12,6 +11,7 @@ import gateway.WorkerPool;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Examples for part C. */
@@ -48,8 +48,8 @@ final class WorkerPoolTest {
     void runsInParallel() throws Exception {
         WorkerPool pool = new WorkerPool(2, 2, workers);
         settle();
-        pool.execute(() -> pause(500));
-        pool.execute(() -> pause(500));
+        pool.execute(() -> workers.callbacks().pause(500));
+        pool.execute(() -> workers.callbacks().pause(500));
         assertTakes("close, while two workers each have a task of 500 ms,", 500, Call.run(pool::close)::result);
         assertFalse(pool.tryExecute(() -> {}), "tryExecute after close");
         assertThrows(RejectedExecutionException.class, () -> pool.execute(() -> {}), "execute after close");
@@ -65,5 +65,10 @@ final class WorkerPoolTest {
         pool.execute(() -> done.add("next"));
         pool.close();
         assertEquals(List.of("fails", "next"), done, "Tasks that one worker has run when close returns, in order");
+    }
+
+    @AfterEach
+    void checkCallbacks() {
+        workers.callbacks().assertNoViolation();
     }
 }

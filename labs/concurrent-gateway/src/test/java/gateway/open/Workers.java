@@ -1,6 +1,5 @@
 package gateway.open;
 
-import static gateway.open.Time.pause;
 import static gateway.open.Time.settle;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -12,6 +11,12 @@ import java.util.concurrent.ThreadFactory;
 /** Creates the threads of a pool, and keeps track of them. */
 public final class Workers implements ThreadFactory {
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
+    private final Callbacks callbacks = new Callbacks();
+
+    /** The violations inside the pool's tasks. */
+    public Callbacks callbacks() {
+        return callbacks;
+    }
 
     @Override
     public Thread newThread(Runnable work) {
@@ -24,7 +29,7 @@ public final class Workers implements ThreadFactory {
     /** A pool whose only worker has just begun a task of one second. */
     public WorkerPool busyPool(int queueCapacity) throws InterruptedException {
         WorkerPool pool = new WorkerPool(1, queueCapacity, this);
-        pool.execute(() -> pause(1_000));
+        pool.execute(() -> callbacks.pause(1_000));
         settle();
         return pool;
     }

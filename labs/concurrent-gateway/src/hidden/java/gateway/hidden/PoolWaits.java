@@ -1,0 +1,136 @@
+package gateway.hidden;
+
+import static gateway.open.Time.pause;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import gateway.WorkerPool;
+import gateway.open.Call;
+import gateway.open.Workers;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+
+/** Scenarios of part C in which tasks and callers wait, with a random size, duration and order of events. */
+final class PoolWaits {
+    private final Random random = new Random();
+    private final List<Integer> ran = new CopyOnWriteArrayList<>();
+    private final Workers workers;
+
+    PoolWaits(Workers workers) {
+        this.workers = workers;
+    }
+
+    /** Any blocked producer is interrupted just as a place becomes free. No later event makes up for a lost signal. */
+    void interruptAroundSignal() throws Exception {
+        WorkerPool pool = workers.busyPool(1);
+        Runnable queued = () -> workers.callbacks().pause(400);
+        pool.execute(queued);
+        List<Call<Boolean>> producers = new ArrayList<>();
+        for (int id : List.of(0, 1)) {
+            producers.add(Call.start(() -> completes(() -> pool.execute(() -> ran.add(id)))));
+            pause(1);
+        }
+        Call<Boolean> victim = producers.get(random.nextInt(3) / 2);
+        List<Runnable> events = new ArrayList<>(List.of(() -> pool.cancel(queued), victim::interrupt));
+        Collections.shuffle(events, random);
+        events.forEach(Runnable::run);
+        pause(150);
+        assertTrue(victim.isDone(), "An interrupted execute must stop waiting.");
+        assertTrue(
+                victim.result() || producers.stream().allMatch(Call::isDone),
+                "A producer still waits although the queue has room. Another one was interrupted as the place became free.");
+        List<Integer> accepted = new ArrayList<>();
+        for (int id : List.of(0, 1)) {
+            if (producers.get(id).result()) {
+                accepted.add(id);
+            }
+        }
+        pool.close();
+        assertEquals(accepted, ran.stream().sorted().toList(), "Tasks that have run, compared with those accepted");
+    }
+
+    /** A long queue is filled, thinned out and drained twice. Some tasks fail, and one is accepted twice. */
+    void longQueue() throws Exception {
+        int capacity = 3 + random.nextInt(2 << random.nextInt(5));
+        WorkerPool pool = new WorkerPool(1, capacity, workers);
+        List<Integer> expected = new ArrayList<>();
+        for (int round = 0; round < 2; round++) {
+            pool.execute(() -> workers.callbacks().pause(300));
+            pause(100);
+            List<Runnable> tasks = IntStream.range(0, capacity).mapToObj(this::task).toList();
+            tasks.forEach(task -> assertTrue(pool.tryExecute(task), "tryExecute with room in a long queue"));
+            int canceled = random.nextInt(capacity);
+            int repeated = (canceled + 1) % capacity;
+            assertTrue(pool.cancel(tasks.get(canceled)), "cancel of a task in a long queue");
+            assertTrue(pool.tryExecute(tasks.get(repeated)), "tryExecute of a task that is already queued");
+            assertFalse(pool.tryExecute(() -> {}), "tryExecute with a full queue");
+            IntStream.range(0, capacity).filter(id -> id != canceled).forEach(expected::add);
+            expected.add(repeated);
+            pause(300 + 50L * capacity);
+            assertEquals(expected, ran, "Tasks of a long queue that have run, in order, with failing tasks among them");
+        }
+        pool.close();
+    }
+
+    private Runnable task(int id) {
+        return () -> {
+            ran.add(id);
+            if (id % 3 == 1) {
+                throw new Work.Failure("a task, as planned");
+            }
+        };
+    }
+
+    /** After a long idle time, all workers run again. A producer and close then wait for slow tasks. */
+    void longWaits() throws Exception {
+        long millis = Scenario.longWaitMillis(random);
+        int threads = millis > 1_000 ? 1 : random.nextInt(2, 7);
+        WorkerPool pool = new WorkerPool(threads, 1, workers);
+        for (int id = 0; id < threads; id++) {
+            pool.execute(task(id));
+        }
+        pause(millis);
+        Runnable slow = () -> {
+            ran.add(-1);
+            workers.callbacks().pause(millis);
+        };
+        for (int id = 0; id <= threads; id++) {
+            pool.execute(slow);
+        }
+        pause(100);
+        assertEquals(threads, Collections.frequency(ran, -1), "Tasks that run at once after the pool was idle");
+        pool.execute(task(0));
+        pause(100);
+        assertEquals(threads + 1, Collections.frequency(ran, -1), "Slow tasks that had begun when execute returned");
+        pool.close();
+        workers.assertAllEnded();
+        assertEquals(2 * threads + 2, ran.size(), "Tasks that have run when close returns, with slow tasks among them");
+    }
+
+    /** One of two closing threads is interrupted. Whatever that call does, the tasks and the other call continue. */
+    void interruptedClose() throws Exception {
+        WorkerPool pool = workers.busyPool(1);
+        pool.execute(task(0));
+        Call<Boolean> first = Call.start(() -> completes(pool::close));
+        pause(100);
+        first.interrupt();
+        pool.close();
+        workers.assertAllEnded();
+        first.result();
+        assertEquals(List.of(0), ran, "Tasks that have run when close returns, after another close was interrupted");
+    }
+
+    private static boolean completes(Call.Action action) throws Exception {
+        try {
+            action.run();
+            return true;
+        } catch (InterruptedException e) {
+            return false;
+        }
+    }
+}
