@@ -225,7 +225,8 @@ public final class Cluster<M, N extends Node<M, C>, C extends Context<M>> {
         releaseAllTimers();
     }
 
-    List<String> runningTimers(int id) {
+    /** The names of a node's timers that are set, for the report of a stall. */
+    public List<String> runningTimers(int id) {
         return nodes.machine(id).runningTimers();
     }
 
