@@ -5,6 +5,9 @@ import dev.assay.exam.protocol.TestOutput;
 import dev.assay.grader.examine.Outcome;
 import dev.assay.grader.lab.Capability;
 import dev.assay.grader.lab.JUnitRuntime;
+import dev.assay.grader.lab.Overrides;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -84,6 +87,31 @@ public record Scorecard(
         return new Scorecard(
                 lab, grader, submission, status, score, max, parts, others, diagnostics, refusals,
                 others.stream().anyMatch(TestScore::notStarted) ? unwritten : List.of(), steps, missedLines);
+    }
+
+    /**
+     * The scorecard under an assignment's title and on its scale, for display only. Each score is rounded separately.
+     *
+     * @param points what a full score is worth; positive
+     */
+    public Scorecard asAssignment(String title, int points) {
+        Iterator<Integer> ofParts = Overrides.share(points, parts.stream().map(PartScore::max).toList()).iterator();
+        List<PartScore> newParts = new ArrayList<>();
+        List<TestScore> newTests = new ArrayList<>(tests);
+        for (PartScore part : parts) {
+            int partMax = ofParts.next();
+            newParts.add(new PartScore(part.id(), part.title(), rescaled(part.score(), part.max(), partMax), partMax));
+            Iterator<Integer> ofTests = Overrides.share(
+                    partMax, tests.stream().filter(test -> test.part().equals(part.id())).map(TestScore::max).toList()).iterator();
+            newTests.replaceAll(test -> test.part().equals(part.id()) ? test.outOf(ofTests.next()) : test);
+        }
+        return new Scorecard(
+                new LabName(lab.id(), title, lab.version(), lab.digest(), lab.overrides(), lab.runtime()), grader, submission,
+                status, Points.scaled(score, points), points, newParts, newTests, diagnostics, refusals, unwritten, steps, missedLines);
+    }
+
+    private static int rescaled(int score, int max, int newMax) {
+        return max == 0 ? 0 : (int) Math.round((double) score * newMax / max);
     }
 
     /** The step that a test belongs to, if any. */
@@ -304,6 +332,14 @@ public record Scorecard(
             return new TestScore(
                     id, part, title, isHidden, status, score, max, schedules, schedule, rule, message, file, line,
                     hint, Optional.empty(), needs, statement, startHere, notStarted, stub, measurement, output, cause);
+        }
+
+        /** The same share of another maximum. A test with points keeps some, so that it does not become a stretch goal. */
+        TestScore outOf(int points) {
+            int newMax = Math.max(1, points);
+            return max == 0 ? this : new TestScore(
+                    id, part, title, isHidden, status, rescaled(score, max, newMax), newMax, schedules, schedule, rule, message,
+                    file, line, hint, trace, needs, statement, startHere, notStarted, stub, measurement, output, cause);
         }
 
         /** The same result without counts. */

@@ -218,7 +218,7 @@ public record Overrides(
     }
 
     /** Divides a sum in proportion to weights, without loss. */
-    static List<Integer> share(int sum, List<Integer> weights) {
+    public static List<Integer> share(int sum, List<Integer> weights) {
         long all = weights.stream().mapToLong(Integer::longValue).sum();
         if (all == 0) {
             return Collections.nCopies(weights.size(), 0);

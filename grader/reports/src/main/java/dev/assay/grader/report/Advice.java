@@ -6,6 +6,7 @@ import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
 import dev.assay.grader.score.Scorecard.TestStatus;
 import dev.assay.grader.score.StepProgress;
+import java.util.List;
 import java.util.Optional;
 
 /** What to do after a grade or a check. */
@@ -23,6 +24,30 @@ public final class Advice {
 
     /** One to three sentences that say where to go on; none where no test has failed or there is no choice. */
     public static Optional<String> of(Scorecard card) {
+        Optional<String> points = aboutPoints(card);
+        return points.isPresent() && hasFullScore(card)
+                ? points
+                : next(card).map(advice -> points.map(text -> text + " " + advice).orElse(advice));
+    }
+
+    static boolean hasFullScore(Scorecard card) {
+        return card.max() > 0 && card.score() == card.max();
+    }
+
+    /** Says where points were lost if the first failure is elsewhere, such as in the step of an earlier checkpoint. */
+    static Optional<String> aboutPoints(Scorecard card) {
+        if (hasFullScore(card)) {
+            return start(card).map(_ -> "You have the full test score; the failed tests carry no points.");
+        }
+        List<String> lost = card.parts().stream().filter(part -> part.score() < part.max()).map(Scorecard.PartScore::id).toList();
+        return start(card).flatMap(card::stepOf)
+                .filter(_ -> card.lab().overrides().isPresent() && !lost.isEmpty())
+                .filter(step -> card.tests().stream().noneMatch(test -> test.max() > 0 && step.tests().contains(test.id())))
+                .map(step -> Sentences.line("You lost points in %s %s. Step %s has no points here, but later steps need it."
+                        .formatted(lost.size() == 1 ? "part" : "parts", String.join(", ", lost), step.id())));
+    }
+
+    private static Optional<String> next(Scorecard card) {
         Optional<String> ofStep = card.nextStep().flatMap(step -> ofStep(card, step));
         if (ofStep.isPresent()) {
             return ofStep;

@@ -2,6 +2,7 @@ package dev.assay.grader.report;
 
 import dev.assay.grader.score.Scorecard;
 import dev.assay.grader.score.Scorecard.TestScore;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,30 +29,33 @@ public final class FeedbackText {
      *
      * @param card the scorecard as the student may see it; recordings that it names lie beside the text
      * @param remarks what else there is to say about the points, a sentence or more each
+     * @param grade shown instead of the score
      * @param page what the file with the whole report is called
      */
-    public static String of(Scorecard card, List<String> remarks, String page) {
+    public static String of(Scorecard card, List<String> remarks, Optional<FinalGrade> grade, String page) {
         FeedbackText feedback = new FeedbackText(card);
-        feedback.write(remarks, page);
-        return feedback.text.toString();
-    }
-
-    /** The same for a student whose final grade differs from the score, so that the grade comes first. */
-    public static String afterGrade(Scorecard card, List<String> grade, String page) {
-        FeedbackText feedback = new FeedbackText(card);
-        grade.forEach(remark -> feedback.paragraph(Sentences.lines(remark)));
-        feedback.line("");
-        feedback.line("The automatic tests alone gave this result:");
-        feedback.write(List.of(), page);
-        return feedback.text.toString();
-    }
-
-    private void write(List<String> remarks, String page) {
-        paragraph("%s: %s".formatted(Sentences.line(card.lab().title()), Sentences.total(card)));
-        if (card.status() == Scorecard.Status.GRADED) {
-            paragraph(Sentences.passed(card));
+        String title = Sentences.line(card.lab().title());
+        if (!remarks.isEmpty()) {
+            feedback.text.append(ofGrade(title, remarks, grade)).append('\n');
         }
-        remarks.forEach(remark -> paragraph(Sentences.lines(remark)));
+        feedback.paragraph((remarks.isEmpty() ? title : "Test score") + ": " + Sentences.total(card));
+        feedback.write(page);
+        return feedback.text.toString();
+    }
+
+    /** Only the final grade with its explanation. */
+    public static String ofGrade(String title, List<String> remarks, Optional<FinalGrade> grade) {
+        List<String> lines = new ArrayList<>();
+        lines.add(title + grade.map(one -> ": " + Sentences.points(one.points(), one.max())).orElse(""));
+        remarks.forEach(remark -> lines.addAll(Cells.wrap(Sentences.lines(remark), WIDTH)));
+        grade.ifPresent(one -> one.forEachLine((reason, points) -> lines.add("%8s  %s".formatted(points, Sentences.lines(reason)))));
+        return String.join("\n", lines) + "\n";
+    }
+
+    private void write(String page) {
+        if (card.status() == Scorecard.Status.GRADED) {
+            paragraph(Sentences.passed(card) + Advice.aboutPoints(card).map(" "::concat).orElse(""));
+        }
         if (card.status() == Scorecard.Status.UNGRADABLE) {
             ungradable(page);
             return;
@@ -92,7 +96,8 @@ public final class FeedbackText {
 
     private void first(TestScore first, List<TestScore> failed) {
         line("");
-        paragraph("Start with %s: %s".formatted(Sentences.line(first.id()), Sentences.line(first.title())));
+        paragraph("%s %s: %s".formatted(
+                Advice.hasFullScore(card) ? "For practice, fix" : "Start with", Sentences.line(first.id()), Sentences.line(first.title())));
         indented(Sentences.verdict(first));
         Failures.placeBesides(first.message().orElse(""), first)
                 .ifPresent(place -> indented("at " + Sentences.line(place)));

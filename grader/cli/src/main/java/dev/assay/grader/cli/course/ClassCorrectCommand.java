@@ -3,11 +3,14 @@ package dev.assay.grader.cli.course;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.LabCommand;
 import dev.assay.grader.course.model.Attempt;
+import dev.assay.grader.course.model.Correction;
+import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.ReportedGrade;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.people.Person;
 import dev.assay.grader.course.update.Gradebook;
+import dev.assay.grader.score.Points;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
@@ -17,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,7 +44,7 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "  assay class correct student-1 --lab chat --test D2 --points 6 --reason \"Allowed by the handout.\"",
-            "  assay class correct student-1 --lab chat --points 80 --reason \"Shown to work in the oral exam.\"",
+            "  assay class correct student-1 --lab chat --points 15/20 --reason \"Shown to work in the oral exam.\"",
             "  assay class correct student-1 --lab chat --computed --reason \"Meant for another student.\""
         })
 final class ClassCorrectCommand extends LabCommand {
@@ -67,8 +71,9 @@ final class ClassCorrectCommand extends LabCommand {
                 names = "--points",
                 paramLabel = "N",
                 required = true,
-                description = "The new points, before any late penalty. The range is 0 to 100, or 0 to the test's"
-                        + " maximum if you pass --test. You must give either this option or --computed.")
+                description = "The new points, before any late penalty. Write 15/20 for 15 of 20 points. A bare number"
+                        + " is on the scale of score.json: 0 to 100, or 0 to the test's maximum if you pass --test. You"
+                        + " must give either this option or --computed.")
         private String points;
 
         @Option(
@@ -118,6 +123,7 @@ final class ClassCorrectCommand extends LabCommand {
                     .formatted(grades.correct(labId, one, Optional.ofNullable(testId), points, reason.strip()))));
             withSources(grades, meant, ids).forEach((id, after) -> terminal.out().println("%s, %s: %s -> %s points".formatted(
                     id, labId, points(before.get(id).points()), points(after.points()))));
+            grades.ledger().course().flatMap(course -> course.lab(labId)).ifPresent(lab -> warnOfScale(meant, lab));
             mentionOthers(grades, meant, own(grades), ids);
             effect.print(new ReportedGrade.Key(labId, student));
         }
@@ -177,16 +183,35 @@ final class ClassCorrectCommand extends LabCommand {
             return Optional.empty();
         }
         try {
-            int hundredths = new BigDecimal(worth.points.strip().replace(',', '.')).movePointRight(2).intValueExact();
-            if (hundredths >= 0 && hundredths <= most) {
+            List<Integer> numbers = Stream.of(worth.points.split("/", 2))
+                    .map(number -> new BigDecimal(number.strip().replace(',', '.')).movePointRight(2).intValueExact())
+                    .toList();
+            int hundredths = numbers.size() == 1
+                    ? numbers.getFirst()
+                    : Math.toIntExact(((long) numbers.getFirst() * most + numbers.getLast() / 2) / numbers.getLast());
+            if (numbers.getFirst() >= 0 && numbers.getFirst() <= numbers.getLast() && hundredths <= most) {
                 return Optional.of(hundredths);
             }
         } catch (ArithmeticException | NumberFormatException e) {
             // Said below.
         }
-        throw usage("--points is \"%s\"; %s is worth 0 to %s points, with at most two decimal places%s".formatted(
+        throw usage("--points is \"%s\"; %s is worth 0 to %s points, with at most two decimal places, or a share such as 15/20%s".formatted(
                 worth.points, testId == null ? "a submission" : "test " + testId, points(most),
                 testId == null ? ". To award more, use extraCredit in the course file or policy" : ""));
+    }
+
+    /** Says what the points become in an assignment with another scale. */
+    private void warnOfScale(Attempt attempt, CourseFile.LabSettings lab) {
+        if (worth.isComputed || lab.testPoints() == attempt.score().max()) {
+            return;
+        }
+        int max = Correction.testMaxIn(attempt.score(), Optional.ofNullable(testId)).orElse(attempt.score().max());
+        int given = points(attempt).orElseThrow();
+        int scale = Points.scaled(max, lab.testPoints());
+        String effect = "%s of %s counts as %s of %s points in %s".formatted(
+                points(given), points(max), points(Points.scaled(given, lab.testPoints())), points(scale), labId);
+        terminal.say(worth.points.contains("/") ? effect : "warning: %s; for the assignment's scale, write --points %s/%s"
+                .formatted(effect, given <= scale ? points(given) : "N", points(scale)));
     }
 
     /** Who has corrected one submission may have meant another one too. */

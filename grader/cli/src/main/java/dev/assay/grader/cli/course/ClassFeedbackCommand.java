@@ -18,6 +18,7 @@ import dev.assay.grader.publish.PublishedFolder;
 import dev.assay.grader.score.FeedbackLevel;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -96,6 +97,9 @@ final class ClassFeedbackCommand extends LabCommand {
             ClassFeedback feedback = ClassFeedback.of(grades.store(), lab.manifest(), all, packages, chosen.audience());
             folder.write(feedback.files());
             tell(feedback, all);
+            if (chosen == FeedbackLevel.FULL) {
+                ClassFeedback.openDeadlines(all, Instant.now()).ifPresent(terminal::say);
+            }
         } catch (UnusableDataException unfit) {
             throw usage("--submissions: " + unfit.getMessage());
         }

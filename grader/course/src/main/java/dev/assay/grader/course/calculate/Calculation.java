@@ -10,6 +10,7 @@ import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.intake.PrintableText;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.score.Points;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -187,7 +188,7 @@ public final class Calculation {
     }
 
     private int scaled(Candidate candidate) {
-        return (int) Math.round((double) candidate.points() * standing.lab().testPoints() / LabManifest.MAX_POINTS);
+        return Points.scaled(candidate.points(), standing.lab().testPoints());
     }
 
     private BinaryOperator<Candidate> choice() {
@@ -250,12 +251,12 @@ public final class Calculation {
         }
         for (Correction one : attempt.corrections()) {
             steps.add(new Step(
-                    "correction" + one.testId().map(id -> " of " + id).orElse(""),
+                    Step.CORRECTION + one.testId().map(id -> " of " + id).orElse(""),
                     StoredScore.points(one.points().orElseThrow()) + ", " + one.reason(),
                     Optional.of(attempt.points())
                             .filter(_ -> one.equals(attempt.corrections().getLast())),
                     "action " + one.number(),
-                    shortened(one.sentence(score))));
+                    shortened(one.sentence(score, standing.lab().testPoints()))));
         }
         total = Optional.of(chosen.points());
         if (chosen.penaltyPercent() > 0) {
@@ -269,7 +270,7 @@ public final class Calculation {
                     StoredScore.points(testPoints),
                     scaled,
                     CourseFile.NAME + ", labs." + labId,
-                    "Points for the tests%s: %s of %s."
+                    chosen.penaltyPercent() == 0 && standing.manualPoints().isEmpty() ? "" : "Points for the tests%s: %s of %s."
                             .formatted(
                                     chosen.penaltyPercent() > 0 ? ", after the late penalty" : "",
                                     StoredScore.points(scaled),

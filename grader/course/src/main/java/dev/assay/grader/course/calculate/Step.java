@@ -15,10 +15,11 @@ import java.util.Optional;
  */
 public record Step(String topic, String value, Optional<Integer> total, String source, String remark) {
     // Topics are stored with the reported grades, and GradeChanges looks these up there.
-    static final String ATTEMPT = "attempt";
-    static final String DEADLINE = "deadline";
-    static final String SCORE = "score";
-    static final String SCALE = "tests are worth";
+    public static final String ATTEMPT = "attempt";
+    public static final String DEADLINE = "deadline";
+    public static final String SCORE = "score";
+    public static final String SCALE = "tests are worth";
+    public static final String CORRECTION = "correction";
 
     /** A step that states a fact and needs no remark. */
     static Step fact(String topic, String value, String source) {
@@ -27,15 +28,11 @@ public record Step(String topic, String value, Optional<Integer> total, String s
 
     /** For example "late penalty: 20 % -> 80 (course.json, late)". */
     public String describe() {
-        return Wording.oneLine(describeForStudent() + (source.isEmpty() ? "" : " (" + source + ")"));
-    }
-
-    /** The same without the source, which names the staff's files and actions. */
-    public String describeForStudent() {
         return Wording.oneLine(topic + ": " + value
                 + total.map(StoredScore::points)
                         .filter(points -> !(topic.equals(SCORE) && points.equals(value)))
                         .map(" -> "::concat)
-                        .orElse(""));
+                        .orElse("")
+                + (source.isEmpty() ? "" : " (" + source + ")"));
     }
 }

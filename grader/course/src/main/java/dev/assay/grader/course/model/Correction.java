@@ -1,9 +1,12 @@
 package dev.assay.grader.course.model;
 
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.score.Points;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * What an instructor has decided about the points of a submission, with the reason. It belongs to the sources that a
@@ -60,13 +63,16 @@ public record Correction(
      * @param computed the grade without it
      */
     public String sentence(StoredScore computed) {
-        String from = testId.isPresent()
-                ? testId.flatMap(computed::test).map(test -> StoredScore.points(test.score())).orElse("")
-                : computed.isGraded() ? StoredScore.points(computed.score()) : "";
+        return sentence(computed, LabManifest.MAX_POINTS);
+    }
+
+    /** The same on the scale of an assignment whose tests are worth this many hundredths of a point. */
+    public String sentence(StoredScore computed, int testPoints) {
+        Function<Integer, String> words = hundredths -> Points.words(Points.scaled(hundredths, testPoints));
         return "%s%s %s: %s".formatted(
                 testId.map(id -> id + " corrected").orElse("Corrected"),
-                from.isEmpty() ? "" : " from " + from,
-                points.map(to -> "to %s points".formatted(StoredScore.points(to))).orElse("to the computed score"),
+                computedIn(computed, testId).filter(_ -> computed.isGraded()).map(words).map(" from "::concat).orElse(""),
+                points.map(words).map("to %s points"::formatted).orElse("to the computed score"),
                 reason);
     }
 }

@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -72,6 +73,9 @@ record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
         folder.write(feedback.files());
         Files.writeString(out.resolve(STAMP), stamp);
         say.accept("wrote %s for %s".formatted(out, Wording.count(feedback.students(), "student")));
+        if (course.isFullFeedback() && feedback.students() > 0) {
+            ClassFeedback.openDeadlines(marks, Instant.now()).ifPresent(say);
+        }
         if (!feedback.unreturned().isEmpty()) {
             say.accept("not in the upload zip, because the platform has no submission from them: "
                     + feedback.unreturned().stream().map(Student::label).collect(Collectors.joining(", ")));
@@ -86,6 +90,7 @@ record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
                             course.isFullFeedback(),
                             mark.student(),
                             mark.lab().maxPoints(),
+                            mark.lab().testPoints(),
                             mark.basis().isWithheld() ? mark.reportedAttempt().map(Attempt::digest) : mark.steps(),
                             mark.basis().standing().attempts().stream()
                                     .map(one -> one.grade().digest() + one.origin())

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -36,6 +37,7 @@ import java.util.stream.IntStream;
  */
 public record CanvasColumn(byte[] file, String column, List<String> notes) {
     private static final String ID = "id";
+    private static final String NUMBER = "\\s*\\(\\d+\\)";
     private static final String POINTS_POSSIBLE = "points possible";
     /** What a student can be told by; of equals that which Canvas itself looks at first. */
     private static final List<String> IDS = List.of(ID, "sis user id", "sis login id");
@@ -78,10 +80,16 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
         dropped.forEach(student -> students.computeIfAbsent(student, identifiers));
         CanvasRows rows = new CanvasRows(entries(export, table, columns), students);
         List<String> filled = new ArrayList<>();
+        List<String> unmatched = new ArrayList<>();
         List<String> notes = new ArrayList<>();
         for (Map.Entry<String, List<Mark>> lab : labs.entrySet()) {
             try {
-                int column = column(export, table.header(), lab.getKey());
+                List<Integer> found = columnsCalled(table.header(), lab.getKey());
+                if (found.size() != 1) {
+                    unmatched.add("%s \"%s\"".formatted(found.isEmpty() ? "no assignment" : "several assignments called", lab.getKey()));
+                    continue;
+                }
+                int column = found.getFirst();
                 String title = table.header().text(column);
                 new Filling(export, table, column, columns).with(lab.getValue(), rows, cells)
                         .forEach(note -> notes.add(labs.size() == 1 ? note : title + ": " + note));
@@ -93,8 +101,17 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
                 notes.add("a lab was skipped: " + e.getMessage());
             }
         }
+        if (!unmatched.isEmpty()) {
+            notes.add("%s%s has %s; %s one of: %s".formatted(
+                    filled.isEmpty() ? "" : "skipped, because ", export, String.join(", ", unmatched),
+                    labs.size() == 1 ? "set \"column\" in the course file, or use --lab and --column, with"
+                            : "set each assignment's \"column\" in the course file to",
+                    IntStream.range(0, table.header().cells().size()).mapToObj(table.header()::text)
+                            .filter(title -> letters(title).matches(".*" + NUMBER) && !filled.contains(title))
+                            .map("\"%s\""::formatted).reduce("%s, %s"::formatted).orElse("(none; create the assignment in Canvas)")));
+        }
         if (filled.isEmpty()) {
-            throw new UnusableDataException("%s has no column for any lab. %s".formatted(export, String.join("; ", notes)));
+            throw new UnusableDataException(String.join("; ", notes));
         }
         Filling.note(notes, "dropped, but in this gradebook, so the row is unchanged; if they have enrolled again, remove"
                 + " dropped from the course file, or undo the drop",
@@ -138,29 +155,19 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
                 .replaceAll("[\\p{Cf}\\p{Cc}]", "").strip().replaceAll("\\s+", " ").toLowerCase(Locale.ROOT);
     }
 
-    private static int column(Path export, CsvRow header, String title) throws UnusableDataException {
+    private static List<Integer> columnsCalled(CsvRow header, String title) {
         List<Integer> exact = new ArrayList<>();
         List<Integer> untold = new ArrayList<>();
-        List<String> assignments = new ArrayList<>();
         for (int i = 0; i < header.cells().size(); i++) {
             String name = letters(header.text(i));
             if (name.equals(letters(title)) && !ABOUT_STUDENTS.contains(name)) {
                 exact.add(i);
             }
-            if (name.matches(".*\\(\\d+\\)")) {
-                assignments.add("\"" + header.text(i) + "\"");
-                if (name.replaceAll("\\s*\\(\\d+\\)$", "").equals(letters(title))) {
-                    untold.add(i);
-                }
+            if (name.matches(Pattern.quote(letters(title)) + NUMBER)) {
+                untold.add(i);
             }
         }
-        List<Integer> found = exact.isEmpty() ? untold : exact;
-        if (found.size() == 1) {
-            return found.getFirst();
-        }
-        throw new UnusableDataException("%s has %s \"%s\"; use --column with one of: %s".formatted(
-                export, found.isEmpty() ? "no assignment" : "several assignments called", title,
-                String.join(", ", assignments)));
+        return exact.isEmpty() ? untold : exact;
     }
 
     /**

@@ -111,7 +111,7 @@ class CanvasColumnTest {
         refused("\"Points Possible\" for \"Raft (77)\" is \"0.00\"", EXPORT.replace("20.00", "0.00"));
         refused("\"Points Possible\" for \"Raft (77)\" is \"(read only)\"", EXPORT.replace("20.00", "(read only)"));
         refused("canvas.csv, line 3: \"Points Possible\" for \"Raft (77)\" is \"1.000\"", EXPORT.replace("20.00", "1.000"));
-        refused("several assignments called \"raft\"; use --column with one of: \"Raft (77)\", \"Raft (78)\"",
+        refused("several assignments called \"raft\"; set \"column\" in the course file, or use --lab and --column, with one of: \"Raft (77)\", \"Raft (78)\"",
                 EXPORT.replace("Essay", "Raft"));
         refused("has no assignment \"raft\"", EXPORT.replace("Raft", "Chat"));
         refused("it has no columns Student and ID", "a,b\n1,2\n");

@@ -2,6 +2,7 @@ package dev.assay.grader.report.html;
 
 import dev.assay.grader.intake.SourceFile;
 import dev.assay.grader.report.Advice;
+import dev.assay.grader.report.FinalGrade;
 import dev.assay.grader.report.PlotTable;
 import dev.assay.grader.report.TerminalCard;
 import dev.assay.grader.score.Points;
@@ -20,9 +21,6 @@ public final class HtmlReport {
             new HtmlPage(StyleSheet.of(StyleSheet.COLOURS, StyleSheet.REPORT, StyleSheet.DIAGRAM));
 
     private HtmlReport() {}
-
-    /** What the gradebook has for a submission, in hundredths of a point. */
-    public record FinalGrade(int points, int max) {}
 
     /**
      * The bytes of a report.html.

@@ -1,6 +1,7 @@
 package dev.assay.grader.report.html;
 
 import dev.assay.grader.report.Advice;
+import dev.assay.grader.report.FinalGrade;
 import dev.assay.grader.report.StressSummary;
 import dev.assay.grader.score.Points;
 import dev.assay.grader.score.Scorecard;
@@ -21,8 +22,8 @@ final class ReportHeader {
     }
 
     /** Lab, score and one or two sentences, with what else there is to say about the points. */
-    Element title(List<String> remarks, Optional<HtmlReport.FinalGrade> grade) {
-        HtmlReport.FinalGrade shown = grade.orElse(new HtmlReport.FinalGrade(card.score(), card.max()));
+    Element title(List<String> remarks, Optional<FinalGrade> grade) {
+        FinalGrade shown = grade.orElse(new FinalGrade(card.score(), card.max(), List.of()));
         Element score = grade.isEmpty() && card.status() == Scorecard.Status.UNGRADABLE
                 ? Element.of("p", "score none").text("not graded")
                 : Element.of("p", "score")
@@ -35,8 +36,14 @@ final class ReportHeader {
                 .add(Element.of("p", "summary").prose(summary()));
         card.lab().overrides().ifPresent(otherwise -> words.text("p", "summary", "In this course: " + otherwise + "."));
         remarks.forEach(remark -> words.add(Element.of("p", "summary").lines(remark)));
+        if (shown.rows().size() > 1) {
+            Element table = Element.of("table", "grade").with("aria-label", "How your grade was calculated");
+            shown.forEachLine((reason, points) -> table.add(
+                    Element.of("tr").add(Element.of("th").with("scope", "row").lines(reason)).text("td", "points", points)));
+            words.add(table);
+        }
         if (grade.isPresent() && card.status() == Scorecard.Status.GRADED) {
-            words.text("p", "summary", "The points below add up to the test score of %s.".formatted(scoreInWords(card)));
+            words.text("p", "summary", "The rest of this page shows the test score of %s.".formatted(scoreInWords(card)));
         }
         return Element.of("header", "masthead").add(words).add(score);
     }

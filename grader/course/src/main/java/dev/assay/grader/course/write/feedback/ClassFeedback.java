@@ -4,10 +4,12 @@ import dev.assay.grader.course.calculate.Mark;
 import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.store.ClassStore;
 import dev.assay.grader.course.write.CsvText;
+import dev.assay.grader.intake.Wording;
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.score.Audience;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -66,6 +68,15 @@ public record ClassFeedback(
                 files, table.size() - 1, List.copyOf(silent), packages.map(UploadPackages::canvas).orElse(0),
                 packages.map(UploadPackages::moodle).orElse(0),
                 packages.map(UploadPackages::unreturned).orElse(List.of()));
+    }
+
+    /** The warning to give with full feedback; empty if every student's deadline has passed. */
+    public static Optional<String> openDeadlines(List<Mark> marks, Instant now) {
+        List<Instant> open = marks.stream().filter(mark -> !mark.isExcused())
+                .flatMap(mark -> mark.basis().deadline().stream()).filter(now::isBefore).toList();
+        return open.stream().max(Instant::compareTo).map(last ->
+                "warning: %s: full feedback reveals hidden tests, and the deadline of %s is still open; return it after %s"
+                        .formatted(marks.getFirst().labId(), Wording.count(open.size(), "student"), last));
     }
 
     private static UploadPackages.Parcel parcel(StudentFeedback feedback) {

@@ -188,7 +188,7 @@ class ClassFeedbackTest {
                         Optional.of(40_00),
                         "Shown in the <oral> exam.");
         SortedMap<String, Bundle.Item> files = feedback(Optional.empty()).files().items();
-        String sentence = "Your final grade is 40 of 100 points. A1 corrected from 0 to 40 points: Shown in the ";
+        String sentence = "A1 corrected from 0 to 40 points: Shown in the ";
         assertTrue(text(files, "students/ann/feedback.txt").contains(sentence + "<oral> exam."));
         assertTrue(text(files, "students/ann/report.html").contains(sentence + "&lt;oral&gt; exam."));
         assertTrue(text(files, "students/ann/report.html").contains("<strong class=\"total\">40</strong>"));
