@@ -225,7 +225,9 @@ final class CompilerMain {
                 if (!found.isEmpty()) {
                     boolean isTooDeep = units.stream()
                             .anyMatch(unit -> Nesting.lineOfTooManyTrees(unit, positions).isPresent());
-                    return new Attempt(errors(found), isTooDeep ? Set.of() : SpareSources.in(units, order));
+                    return new Attempt(
+                            errors(EntryRule.ofOtherLab(units, order).map(List::of).orElse(found)),
+                            isTooDeep ? Set.of() : SpareSources.in(units, order));
                 }
                 task.analyze();
                 if (hasNoErrors(said) && order.compiled().isEmpty() && !order.isOfJUnitLab()) {

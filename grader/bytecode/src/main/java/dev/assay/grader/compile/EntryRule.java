@@ -12,6 +12,7 @@ import dev.assay.grader.intake.PrintableText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.Modifier;
@@ -47,6 +48,24 @@ final class EntryRule {
     /** What is wrong with the entry class of sources that compile; empty if nothing is. */
     static List<Diagnostic> flaws(JavacTask task, List<CompilationUnitTree> units, CompilerProtocol.Order order) {
         return new EntryRule(task, units, order).flaws();
+    }
+
+    /** The error for a project with an entry class, but with neither this lab's package nor a use of its solution interface. */
+    static Optional<Diagnostic> ofOtherLab(List<CompilationUnitTree> units, CompilerProtocol.Order order) {
+        if (order.isOfJUnitLab() || order.studentPackage().isEmpty() || !order.compiled().isEmpty()) {
+            return Optional.empty();
+        }
+        String contract = order.solution().replaceFirst("[^.]*$", "");
+        String solution = order.solution().substring(contract.length());
+        boolean isOfThisLab = order.files().stream().anyMatch(file -> file.text().contains(contract) && file.text().contains(solution))
+                || units.stream().anyMatch(unit -> (unit.getPackageName() + ".").startsWith(order.studentPackage() + "."));
+        return units.stream()
+                .filter(unit -> !isOfThisLab && unit.getPackageName() != null)
+                .filter(unit -> ("/" + unit.getSourceFile().getName()).endsWith(order.entry().replaceFirst(".*\\.", "/") + ".java"))
+                .findFirst()
+                .map(unit -> Diagnostic.error("", ("this looks like the project of another lab: it is in package %s and does not use %s;"
+                        + " submit the project with the class %s")
+                        .formatted(PrintableText.line(unit.getPackageName().toString(), 100), solution, order.entry())));
     }
 
     private List<Diagnostic> flaws() {

@@ -198,6 +198,14 @@ class CompilerTest {
         assertEquals(path + ":1: " + expected, only(diagnostics(compile(Map.of(path, source)))));
     }
 
+    @Test
+    void another_labs_project_is_told_from_a_renamed_package() {
+        String other = "package ring; class Solution implements dev.assay.labs.ring.RingSolution {}";
+        String renamed = other.replace("ring.Ring", "tiny.Tiny");
+        assertTrue(only(diagnostics(compile(Map.of("tiny/Solution.java", other)))).contains("project of another lab"));
+        assertTrue(only(diagnostics(compile(Map.of("tiny/Solution.java", renamed)))).contains("must be in package tiny"));
+    }
+
     static List<Object[]> code_outside_of_the_students_package_is_refused() {
         String wrong = "this file is in package %s; all files must be in package tiny or its subpackages";
         return List.of(

@@ -90,7 +90,7 @@ class ClassCorrectTest {
     @Test
     @DisplayName("gives points for what could not be graded")
     void ungradable() {
-        assertEquals(0, correct("ben", "--points", "40", "--reason", "A semicolon is missing.").exitCode());
+        assertEquals(0, correct("ben", "--points", "8/20", "--reason", "A semicolon is missing.").exitCode());
         String marks = run("export", "--lab", "raft-election").out();
         assertTrue(marks.contains("raft-election,40,40,0,0,Corrected to 40 points: A semicolon is missing."), marks);
     }
@@ -103,6 +103,9 @@ class ClassCorrectTest {
         refused("has no test \"Z9\"; its tests are: P1, ", "anna", "--test", "Z9", "--points", "6", "--reason", "x");
         refused("a submission is worth 0 to 100 points", "anna", "--points", "1.234", "--reason", "x");
         refused("could not be graded, so it has no test results", "ben", "--test", "A2", "--points", "5", "--reason", "x");
+        for (String share : List.of("21/20", "0/0", "-1/-2", "1/", "1/2/3")) {
+            refused("or a share such as 15/20", "anna", "--points=" + share, "--reason", "x");
+        }
         refused("dora has no submission", "dora", "--points", "5", "--reason", "x");
         refused("--reason must have 1 to 250", "anna", "--points", "5", "--reason", " ");
         refused("matches no submission", "anna", "--submission", "9", "--points", "5", "--reason", "x");

@@ -81,7 +81,7 @@ public final class FakeCourse implements AutoCloseable {
         this.book = new Gradebook(this.store);
     }
 
-    FakeCourse(Path folder) {
+    public FakeCourse(Path folder) {
         this(folder, folder.resolve("class.db").toString());
     }
 

@@ -144,7 +144,16 @@ public record Overrides(
 
     /** The lab with its new points, and still with all steps. */
     LabManifest weighted() {
-        List<Integer> points = share(LabManifest.MAX_POINTS, weights());
+        return weighted(LabManifest.MAX_POINTS);
+    }
+
+    /** A lab whose points add up to this many hundredths, for display only. With 0 it keeps its points. */
+    public static LabManifest scaled(LabManifest lab, int total) {
+        return total == 0 || total == LabManifest.MAX_POINTS ? lab : new Overrides(lab, new TreeMap<>(), new TreeSet<>()).weighted(total);
+    }
+
+    private LabManifest weighted(int total) {
+        List<Integer> points = share(total, weights());
         List<LabManifest.Part> theirParts = new ArrayList<>();
         SortedMap<String, Integer> worth = new TreeMap<>();
         for (int i = 0; i < points.size(); i++) {

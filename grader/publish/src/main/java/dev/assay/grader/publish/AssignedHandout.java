@@ -2,12 +2,15 @@ package dev.assay.grader.publish;
 
 import dev.assay.grader.lab.InvalidLab;
 import dev.assay.grader.lab.Lab;
+import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.Overrides;
 import dev.assay.grader.lab.RuleText;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.commonmark.node.Heading;
 import org.commonmark.node.Link;
@@ -26,14 +29,40 @@ public record AssignedHandout(String markdown, Map<String, byte[]> images) {
      * @throws InvalidLab if the notes are missing or cannot be published
      */
     public static AssignedHandout of(Lab lab, String source, String courseDetails) {
+        return of(lab, source, LabManifest.MAX_POINTS, Optional.empty()).with(Optional.empty(), courseDetails);
+    }
+
+    /** The same for an assignment whose tests are worth this many hundredths of a point. */
+    public static AssignedHandout of(Lab lab, String source, int testPoints, Optional<Continuation> continuation) {
         Map<String, byte[]> images = new TreeMap<>();
         String notes = lab.notes()
                 .map(file -> new InstructorNotes(file, images).markdown())
                 .orElse("");
         String whole = source.isEmpty() ? "# " + lab.manifest().title() + "\n" : source;
-        String selected = lab.overrides().isPresent() ? HandoutSelection.apply(lab, whole) : whole;
-        String text = RuleText.addedTo(belowTitle(belowTitle(selected, notes), courseDetails), lab.manifest());
+        List<String> done = continuation.filter(one -> !one.newSteps().isEmpty()).map(Continuation::doneSteps).orElse(List.of());
+        String selected = lab.overrides().isPresent() || testPoints != LabManifest.MAX_POINTS || !done.isEmpty()
+                ? HandoutSelection.apply(lab, whole, testPoints, done)
+                : whole;
+        String text = RuleText.addedTo(belowTitle(selected, notes), Overrides.scaled(lab.manifest(), testPoints));
         return new AssignedHandout(selected.equals(whole) ? text : withoutLostLinks(text, whole), images);
+    }
+
+    /** The handout under another title, which is plain text, and with Markdown below the title. */
+    public AssignedHandout with(Optional<String> title, String details) {
+        return new AssignedHandout(belowTitle(title.map(this::retitled).orElse(markdown), details), images);
+    }
+
+    private String retitled(String title) {
+        MarkdownSource source = new MarkdownSource(markdown);
+        source.blocks().stream().limit(1)
+                .filter(block -> block instanceof Heading heading && heading.getLevel() == 1)
+                .forEach(source::remove);
+        return "# " + escaped(title) + "\n" + source.edited();
+    }
+
+    /** Plain text as one line of Markdown. */
+    public static String escaped(String plain) {
+        return plain.replaceAll("\\s+", " ").replaceAll("[\\\\`*_\\[\\]<>&~#]", "\\\\$0");
     }
 
     /**

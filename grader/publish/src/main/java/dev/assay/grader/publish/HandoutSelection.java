@@ -4,6 +4,7 @@ import dev.assay.grader.handout.Hours;
 import dev.assay.grader.handout.StepLists;
 import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.lab.Overrides;
 import dev.assay.grader.lab.Step;
 import dev.assay.grader.score.Points;
 import java.util.ArrayList;
@@ -35,16 +36,20 @@ final class HandoutSelection {
     private final List<String> omitted;
     private final MarkdownSource source;
     private final Optional<Hours> hours;
+    private final LabManifest scaled;
+    private final List<String> done;
 
-    private HandoutSelection(Lab lab, String handout) {
+    private HandoutSelection(Lab lab, String handout, int testPoints, List<String> done) {
         this.lab = lab;
         this.omitted = lab.manifest().guidance().omitted();
         this.source = new MarkdownSource(handout);
-        this.hours = Hours.sum(handout, omitted);
+        this.hours = Hours.sum(handout, Stream.concat(omitted.stream(), done.stream()).toList());
+        this.scaled = Overrides.scaled(lab.manifest(), testPoints);
+        this.done = done;
     }
 
-    static String apply(Lab lab, String handout) {
-        HandoutSelection selection = new HandoutSelection(lab, handout);
+    static String apply(Lab lab, String handout, int testPoints, List<String> doneSteps) {
+        HandoutSelection selection = new HandoutSelection(lab, handout, testPoints, doneSteps);
         selection.source.blocks().forEach(selection::select);
         selection.source.all(TableBlock.class).forEach(selection::fillTable);
         selection.source.all(HtmlInline.class).stream()
@@ -59,7 +64,7 @@ final class HandoutSelection {
         Matcher total = Hours.TOTAL.matcher(source.text(block));
         if (block instanceof Heading heading && isOmitted(heading)) {
             remove(heading);
-        } else if (!omitted.isEmpty()
+        } else if (!(omitted.isEmpty() && done.isEmpty())
                 && block instanceof Heading
                 && plain(block).equals(OVERVIEW)) {
             source.replace(block, source.text(block) + "\n" + scopeNote() + "\n");
@@ -70,7 +75,9 @@ final class HandoutSelection {
             Optional<Step> kept = lab.manifest().guidance().step(step.get());
             kept.ifPresentOrElse(one -> fillList(next, one), () -> remove(next));
         } else if (total.matches() && next != null && source.text(next).startsWith(Hours.LABEL)) {
-            String line = hours.map(sum -> sum.totalLine(total)).orElse("");
+            String line = hours.map(sum -> sum.totalLine(total))
+                    .map(text -> done.isEmpty() ? text : text.replace(Hours.LABEL, "**Time for the new work:** "))
+                    .orElse("");
             source.replace(next, source.text(next).replaceFirst(".*", line));
         } else if (!omitted.isEmpty()
                 && source.text(block).startsWith("<!-- run: check")
@@ -87,9 +94,9 @@ final class HandoutSelection {
     /** The overview's text and picture also show the components of omitted steps as the student's work. */
     private String scopeNote() {
         List<String> ids =
-                lab.manifest().guidance().steps().stream().map(Step::id).toList();
-        return "**This overview describes the whole lab. Your assignment has only %s %s.**"
-                .formatted(ids.size() == 1 ? "step" : "steps", String.join(", ", ids));
+                lab.manifest().guidance().steps().stream().map(Step::id).filter(id -> !done.contains(id)).toList();
+        return "**This overview describes the whole lab. Your assignment %s %s %s.**"
+                .formatted(done.isEmpty() ? "has only" : "adds", ids.size() == 1 ? "step" : "steps", String.join(", ", ids));
     }
 
     private boolean isUnmet(Node marker) {
@@ -144,9 +151,10 @@ final class HandoutSelection {
                 .toList());
         Step stated = lab.stated().guidance().step(step.id()).orElseThrow();
         if (step.parts().isEmpty() && !stated.parts().isEmpty()) {
-            lines.add("- **Points:** none, but a later step needs this code");
+            lines.add("- **Points:** none, but a later step needs this code"
+                    + (done.contains(step.id()) ? " from your earlier assignment" : ""));
         }
-        lines.addAll(StepLists.pointsAndTests(lab.manifest(), step));
+        lines.addAll(StepLists.pointsAndTests(scaled, step));
         old.stream().dropWhile(line -> !line.isBlank()).forEach(lines::add);
         source.replace(list, String.join("\n", lines));
     }
@@ -162,7 +170,7 @@ final class HandoutSelection {
             Predicate<LabManifest.Part> isNamed =
                     part -> column > 0 && part.id().equals(id);
             if (lab.manifest().parts().stream().anyMatch(isNamed)) {
-                String points = Points.words(lab.manifest().part(id).points());
+                String points = Points.words(scaled.part(id).points());
                 source.replace(MarkdownSource.children(row).get(column), " " + points + " ");
             } else if (lab.stated().parts().stream().anyMatch(isNamed)) {
                 source.removeRow(row);

@@ -37,7 +37,7 @@ public final class Advice {
     /** Says where points were lost if the first failure is elsewhere, such as in the step of an earlier checkpoint. */
     static Optional<String> aboutPoints(Scorecard card) {
         if (hasFullScore(card)) {
-            return start(card).map(_ -> "You have the full test score; the failed tests carry no points.");
+            return start(card).map(_ -> "All graded tests passed; the failed tests carry no points.");
         }
         List<String> lost = card.parts().stream().filter(part -> part.score() < part.max()).map(Scorecard.PartScore::id).toList();
         return start(card).flatMap(card::stepOf)

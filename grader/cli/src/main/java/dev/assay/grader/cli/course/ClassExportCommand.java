@@ -93,7 +93,7 @@ final class ClassExportCommand extends LabCommand {
     @Option(
             names = "--column",
             paramLabel = "TITLE",
-            description = "The assignment's name in the Canvas gradebook, if it differs from the lab's title.")
+            description = "The assignment's name in the Canvas gradebook, if it differs from its title.")
     private String column;
 
     @Option(
@@ -289,6 +289,7 @@ final class ClassExportCommand extends LabCommand {
         for (String lab : labs) {
             String title = Optional.ofNullable(column)
                     .or(() -> term.settings(lab).column())
+                    .or(() -> term.settings(lab).title())
                     .or(() -> Optional.of(lab).filter(name -> !ledger.labOf(name).equals(name)))
                     .or(() -> ledger.attempts(lab).stream().findFirst().map(one -> one.score().labTitle()))
                     .orElse(lab);

@@ -11,10 +11,10 @@ import dev.assay.grader.lab.Lab;
 import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.publish.AssignedHandout;
 import dev.assay.grader.publish.Bundle;
+import dev.assay.grader.publish.Continuation;
 import dev.assay.grader.publish.ProgramFiles;
 import dev.assay.grader.publish.site.Course;
 import dev.assay.grader.publish.site.HandoutSite;
-import dev.assay.grader.publish.site.SubmissionText;
 import dev.assay.grader.publish.student.StudentPackage;
 import java.io.IOException;
 import java.time.Instant;
@@ -55,7 +55,7 @@ final class CourseSite {
             if (HandoutSite.isReserved(id)) {
                 throw invalid(id, "is also the name of a page of the site; rename the assignment");
             }
-            labs.add(assignment(file, id, lab(id)));
+            labs.add(assignment(file, id, lab(id), program.labFolders()));
         }
         Policy policy = file.policy();
         Course.LateRules rules = new Course.LateRules(
@@ -92,12 +92,20 @@ final class CourseSite {
     }
 
     /** What students may see of an entry of a course file, whose lab already has its overrides. */
-    static Course.Assignment assignment(CourseFile file, String name, Lab lab) {
+    static Course.Assignment assignment(CourseFile file, String name, Lab lab, LabFolders installed) {
         CourseFile.LabSettings settings = file.labs().get(name);
+        List<String> earlier = file.assignmentsOf(file.labOf(name)).stream().takeWhile(other -> !other.equals(name)).toList();
+        Optional<Continuation> continuation = earlier.isEmpty() ? Optional.empty() : Continuation.of(
+                lab.manifest(),
+                earlier.stream().map(other -> file.assigned(other, installed).manifest()).toList(),
+                file.labs().get(earlier.getLast()).title().orElse(earlier.getLast()));
         return new Course.Assignment(
                 name,
+                settings.title(),
+                settings.formerly(),
+                continuation,
                 lab.manifest(),
-                text -> AssignedHandout.of(lab, text, ""),
+                text -> AssignedHandout.of(lab, text, settings.testPoints(), continuation).with(settings.title(), ""),
                 settings.testPoints(),
                 settings.maxPoints(),
                 file.publications().get(name).release(),
@@ -119,7 +127,7 @@ final class CourseSite {
             new ProgramFiles(earlierLab, StudentPackage.HOME + "/").addPublic(earlier);
         }
         return new StudentPackage(program, lab, contents)
-                .withCourseDetails(SubmissionText.of(assignment))
+                .forAssignment(Optional.of(assignment))
                 .bundle(earlierLab, Optional.empty())
                 .zipped(assignment.name());
     }

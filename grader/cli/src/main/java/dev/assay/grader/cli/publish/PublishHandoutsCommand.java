@@ -150,6 +150,7 @@ final class PublishHandoutsCommand extends LabCommand implements LabPacks.OfCour
                 for (Course.Assignment one : course.released()) {
                     progress.show("packing " + one.name());
                     site.files().add(one.download(), source.project(one));
+                    site.keepFormerAddresses(one);
                 }
             }
             return site;

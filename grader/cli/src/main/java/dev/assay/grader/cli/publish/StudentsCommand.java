@@ -12,7 +12,6 @@ import dev.assay.grader.lab.LabFolders;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.ProgramFiles;
 import dev.assay.grader.publish.PublishedFolder;
-import dev.assay.grader.publish.site.SubmissionText;
 import dev.assay.grader.publish.student.StudentPackage;
 import dev.assay.grader.update.Edition;
 import java.io.IOException;
@@ -110,7 +109,7 @@ final class StudentsCommand extends LabCommand {
             }
             Path folder = out.resolve(id);
             Bundle project = new StudentPackage(program, announced(lab), contents)
-                    .withCourseDetails(course.map(file -> SubmissionText.of(CourseSite.assignment(file, id, lab))).orElse(""))
+                    .forAssignment(course.map(file -> CourseSite.assignment(file, id, lab, program.labFolders())))
                     .bundle(earlierLab, Edition.in(folder));
             PublishedFolder published = published(id);
             published.clear(StudentPackage.HOME);

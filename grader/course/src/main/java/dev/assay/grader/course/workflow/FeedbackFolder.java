@@ -91,6 +91,7 @@ record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
                             mark.student(),
                             mark.lab().maxPoints(),
                             mark.lab().testPoints(),
+                            mark.lab().title().orElse(mark.labId()),
                             mark.basis().isWithheld() ? mark.reportedAttempt().map(Attempt::digest) : mark.steps(),
                             mark.basis().standing().attempts().stream()
                                     .map(one -> one.grade().digest() + one.origin())

@@ -5,7 +5,6 @@ import dev.assay.grader.lab.Lab;
 import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.ProgramFiles;
 import dev.assay.grader.publish.site.Course;
-import dev.assay.grader.publish.site.SubmissionText;
 import dev.assay.grader.publish.student.Launcher;
 import dev.assay.grader.publish.student.StudentPackage;
 import java.io.IOException;
@@ -14,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -58,7 +58,7 @@ public record GitHubRepositories(Installation installation) {
             submitting += text("checkpoints.md.template").replace("@names@", String.join("`, `", checkpoints));
         }
         Bundle bundle = new StudentPackage(installation, lab)
-                .withCourseDetails(SubmissionText.of(assignment))
+                .forAssignment(Optional.of(assignment))
                 .withReadmeSection(submitting)
                 .bundle();
         return hasWorkflow

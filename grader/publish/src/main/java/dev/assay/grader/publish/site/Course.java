@@ -2,6 +2,7 @@ package dev.assay.grader.publish.site;
 
 import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.publish.AssignedHandout;
+import dev.assay.grader.publish.Continuation;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
@@ -26,6 +27,8 @@ public record Course(String title, LateRules rules, List<Assignment> labs, Insta
      * One assignment of the course. Several may use the same lab.
      *
      * @param name its name in the course file, and that of its page and its download
+     * @param ownTitle the title that the course gives it, as plain text
+     * @param formerly its earlier names, oldest first
      * @param lab the lab as it is graded, with the course's overrides
      * @param handout turns the Markdown of the lab's handout, which may be empty, into this assignment's handout
      * @param testPoints what a full score is worth, in hundredths of a point
@@ -35,6 +38,9 @@ public record Course(String title, LateRules rules, List<Assignment> labs, Insta
      */
     public record Assignment(
             String name,
+            Optional<String> ownTitle,
+            List<String> formerly,
+            Optional<Continuation> continuation,
             LabManifest lab,
             Function<String, AssignedHandout> handout,
             int testPoints,
@@ -49,13 +55,13 @@ public record Course(String title, LateRules rules, List<Assignment> labs, Insta
             return "downloads/%s.zip".formatted(name);
         }
 
-        /** The lab's title, followed by the assignment's name if it has its own. */
+        /** Its own title, or else the lab's, followed by the assignment's name if that differs. */
         String title() {
             return named(lab.title());
         }
 
         String named(String title) {
-            return name.equals(lab.id()) ? title : "%s (%s)".formatted(title, name);
+            return ownTitle.orElse(name.equals(lab.id()) ? title : "%s (%s)".formatted(title, name));
         }
     }
 

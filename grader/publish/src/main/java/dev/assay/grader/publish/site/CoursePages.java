@@ -1,6 +1,7 @@
 package dev.assay.grader.publish.site;
 
 import dev.assay.grader.intake.Wording;
+import dev.assay.grader.publish.Continuation;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -27,7 +28,10 @@ final class CoursePages {
             values.put("title", assignment.title());
             if (course.isReleased(assignment)) {
                 values.putAll(facts(course, assignment));
-                values.put("builds", table.builds(assignment.lab().id()));
+                values.put("builds", assignment.continuation().map(Continuation::summary).orElse(
+                        assignment.lab().guidance().omitted().isEmpty()
+                                ? table.builds(assignment.lab().id())
+                                : "You write " + Continuation.names(assignment.lab().guidance().steps()) + "."));
             } else {
                 ZonedDateTime release = assignment.release().orElseThrow();
                 values.put("release", date(release));
@@ -44,6 +48,7 @@ final class CoursePages {
     /** Adds the course's details to a handout. */
     static Page complete(Page handout, Course course, Course.Assignment assignment, Layout layout) {
         Map<String, Object> values = facts(course, assignment);
+        assignment.continuation().ifPresent(one -> values.put("continuation", one.summary()));
         values.put("hasHowToSubmit", assignment.howToSubmit().isPresent());
         Element details = layout.fragment("assignment.mustache", values);
         assignment.howToSubmit().ifPresent(text -> LinkedText.append(details.expectFirst(".as-typed"), text.strip()));

@@ -170,6 +170,15 @@ public record HandoutSite(Bundle files, List<String> problems, List<String> warn
         return new HandoutSite(files, problems, warnings, missing);
     }
 
+    /** Copies an assignment's page and downloads to the addresses of its earlier names, so that links to them keep working. */
+    public void keepFormerAddresses(Course.Assignment assignment) {
+        for (String path : List.of("%s.html", "downloads/%s.html", "downloads/%s.zip")) {
+            assignment.formerly().stream().filter(name -> name.matches("[\\w-]+")).map(path::formatted)
+                    .filter(old -> !files.items().containsKey(old))
+                    .forEach(old -> files.add(old, files.items().get(path.formatted(assignment.name())).bytes()));
+        }
+    }
+
     /** Whether the page of an assignment with this name would replace one of the site's own. */
     public static boolean isReserved(String name) {
         return Layout.isReserved(name + ".html");

@@ -16,7 +16,9 @@ import dev.assay.grader.publish.LabRows;
 import dev.assay.grader.publish.ProgramFiles;
 import dev.assay.grader.publish.TestApiSources;
 import dev.assay.grader.publish.TestExample;
+import dev.assay.grader.publish.site.Course;
 import dev.assay.grader.publish.site.OfflineHandout;
+import dev.assay.grader.publish.site.SubmissionText;
 import dev.assay.grader.skeleton.Skeleton;
 import dev.assay.grader.update.Edition;
 import java.io.IOException;
@@ -76,7 +78,7 @@ public final class StudentPackage {
     private final Lab lab;
     private final Contents contents;
     private final String readmeSection;
-    private final String courseDetails;
+    private final Optional<Course.Assignment> assignment;
     private final UnassignedTests unassigned;
 
     /**
@@ -100,21 +102,22 @@ public final class StudentPackage {
 
     /** The same with other contents. */
     public StudentPackage(Installation installation, Lab lab, Contents contents) {
-        this(installation, lab, contents, "", "");
+        this(installation, lab, contents, "", Optional.empty());
     }
 
     /** The same with Markdown added to the end of the README. */
     public StudentPackage withReadmeSection(String markdown) {
-        return new StudentPackage(installation, lab, contents, markdown, courseDetails);
+        return new StudentPackage(installation, lab, contents, markdown, assignment);
     }
 
-    /** The same with Markdown at the top of the README and the handout, such as the deadline and how to submit. */
-    public StudentPackage withCourseDetails(String markdown) {
-        return new StudentPackage(installation, lab, contents, readmeSection, markdown);
+    /** The same with an assignment's title, points, deadlines and how to submit in the README and the handout. */
+    public StudentPackage forAssignment(Optional<Course.Assignment> assigned) {
+        return new StudentPackage(installation, lab, contents, readmeSection, assigned);
     }
 
-    private StudentPackage(Installation installation, Lab lab, Contents contents, String readmeSection, String courseDetails) {
-        this.courseDetails = courseDetails;
+    private StudentPackage(
+            Installation installation, Lab lab, Contents contents, String readmeSection, Optional<Course.Assignment> assignment) {
+        this.assignment = assignment;
         this.unassigned = new UnassignedTests(lab);
         this.readmeSection = readmeSection;
         this.installation = installation;
@@ -230,7 +233,8 @@ public final class StudentPackage {
     }
 
     private String readme(String template) {
-        return AssignedHandout.belowTitle(filled(template), courseDetails) + readmeSection;
+        AssignedHandout page = new AssignedHandout(filled(template), Map.of());
+        return assignment.map(one -> page.with(one.ownTitle(), SubmissionText.of(one))).orElse(page).markdown() + readmeSection;
     }
 
     private void addSource(Bundle bundle, String path, String text) {
@@ -311,7 +315,9 @@ public final class StudentPackage {
         }
         if (hasHandout()) {
             Path source = sources().resolve(handout());
-            AssignedHandout assigned = AssignedHandout.of(lab, Files.exists(source) ? Files.readString(source) : "", courseDetails);
+            String text = Files.exists(source) ? Files.readString(source) : "";
+            AssignedHandout assigned = assignment.map(one -> one.handout().apply(text).with(Optional.empty(), SubmissionText.of(one)))
+                    .orElseGet(() -> AssignedHandout.of(lab, text, ""));
             pages.put(handout(), assigned.markdown());
             bundle.add(offlineHandout(), OfflineHandout.of(List.of(sources(), installation.checkout()), lab.manifest(), assigned));
             assigned.images().forEach(bundle::add);

@@ -33,7 +33,7 @@ class CourseCalendarTest {
                 title,
                 new Course.LateRules(true, Duration.ZERO, 0, 0, 0, Optional.empty()),
                 List.of(new Course.Assignment(
-                        "clocks",
+                        "clocks", Optional.empty(), List.of(), Optional.empty(),
                         lab,
                         text -> new AssignedHandout(text, Map.of()),
                         100,

@@ -263,9 +263,9 @@ class HandoutSiteTest {
         Course course = new Course(
                 "<b>Systems</b>",
                 new Course.LateRules(true, Duration.ofMinutes(1), 3, 2, 10, Optional.of(5)),
-                List.of(new Course.Assignment("clocks", CLOCKS, text -> new AssignedHandout(text.replace("40", "100"), Map.of()), 15_50, 20_00, Optional.of(now),
+                List.of(new Course.Assignment("clocks", Optional.empty(), List.of(), Optional.empty(), CLOCKS, text -> new AssignedHandout(text.replace("40", "100"), Map.of()), 15_50, 20_00, Optional.of(now),
                                 Optional.of(now.plusDays(30)), Map.of(), Optional.of("<script>{{title}}</script>")),
-                        new Course.Assignment("drums", lab("drums", "Drums"), text -> new AssignedHandout(text, Map.of()), 1, 1, Optional.of(now.plusSeconds(1)),
+                        new Course.Assignment("drums", Optional.empty(), List.of(), Optional.empty(), lab("drums", "Drums"), text -> new AssignedHandout(text, Map.of()), 1, 1, Optional.of(now.plusSeconds(1)),
                                 Optional.of(now.plusYears(5)), Map.of(), Optional.of("Unreleased"))),
                 now.toInstant());
         HandoutSite site = HandoutSite.of(List.of(checkout), course, List.of(), step -> {});
@@ -303,7 +303,7 @@ class HandoutSiteTest {
         Course course = new Course(
                 "Systems",
                 new Course.LateRules(true, Duration.ZERO, 0, 0, 0, Optional.empty()),
-                List.of(new Course.Assignment("clocks", CLOCKS, _ -> new AssignedHandout("# Clocks", Map.of()), 1, 1, Optional.empty(), Optional.of(due), Map.of(),
+                List.of(new Course.Assignment("clocks", Optional.empty(), List.of(), Optional.empty(), CLOCKS, _ -> new AssignedHandout("# Clocks", Map.of()), 1, 1, Optional.empty(), Optional.of(due), Map.of(),
                         Optional.of("Upload it to https://example.edu/clocks."))),
                 due.plusSeconds(1).toInstant());
         HandoutSite site = HandoutSite.of(List.of(checkout), course, List.of(), step -> {});
@@ -320,7 +320,7 @@ class HandoutSiteTest {
         write("handouts/clocks.md", "# Clocks\n");
         ZonedDateTime due = ZonedDateTime.parse("2026-10-01T09:00Z");
         List<Course.Assignment> both = Stream.of("walk", "run")
-                .map(name -> new Course.Assignment(name, CLOCKS, text -> new AssignedHandout(text + "## %s\n[up](#%s)\n".formatted(name, name), Map.of()),
+                .map(name -> new Course.Assignment(name, Optional.empty(), List.of(), Optional.empty(), CLOCKS, text -> new AssignedHandout(text + "## %s\n[up](#%s)\n".formatted(name, name), Map.of()),
                         1, 1, Optional.empty(), Optional.of(due), Map.of("<B>", due.plusDays(1)), Optional.of("Zip\n*it*")))
                 .toList();
         Course course = new Course(

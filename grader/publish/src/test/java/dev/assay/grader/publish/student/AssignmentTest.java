@@ -13,6 +13,7 @@ import dev.assay.grader.lab.LabManifest;
 import dev.assay.grader.lab.Overrides;
 import dev.assay.grader.lab.Step;
 import dev.assay.grader.publish.AssignedHandout;
+import dev.assay.grader.publish.Continuation;
 import dev.assay.grader.publish.GeneratorComments;
 import dev.assay.grader.score.Points;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.commonmark.ext.heading.anchor.HeadingAnchorExtension;
@@ -85,6 +87,22 @@ class AssignmentTest {
         assertEquals(
                 List.of(),
                 found(note, AssignedHandout.of(stock(STORE), text, "").markdown()));
+    }
+
+    @Test
+    void aLaterCheckpointHasItsTitleItsPointsAndTheHoursOfItsNewSteps() throws IOException {
+        LabManifest first = lab(STORE, "'steps': ['A', 'B']").manifest();
+        Lab second = lab(STORE, "'steps': ['C']");
+        String text = read("handouts/key-value-server.md");
+        String handout = AssignedHandout.of(second, text, 30_00, Continuation.of(second.manifest(), List.of(first), "One"))
+                .with(Optional.of("*Two* #"), "").markdown();
+
+        assertEquals(List.of("\\*Two\\* \\#"), found("(?m)^# (.*)", handout));
+        assertEquals(List.of("adds step C"), found("Your assignment (.*)\\.", handout));
+        assertEquals(List.of("30"), found("(\\S+) for part", handout));
+        assertEquals(
+                found("Estimated time:\\S+ (.*)", handout).subList(2, 3), found("new work:\\S+ (.*hours)", handout));
+        assertEquals(Optional.empty(), Continuation.of(first, List.of(first), "One"));
     }
 
     private static List<String> found(String pattern, String text) {
@@ -297,8 +315,6 @@ class AssignmentTest {
                 Start early.
 
                 Quote `<!-- hours -->`.
-
-
 
                 ```java
                 time.sleep(1);

@@ -74,7 +74,8 @@ final class FeedbackWriter {
     }
 
     private String title(Mark mark) {
-        return mark.labId().equals(lab.id()) ? lab.title() : "%s (%s)".formatted(lab.title(), mark.labId());
+        return mark.lab().title()
+                .orElse(mark.labId().equals(lab.id()) ? lab.title() : "%s (%s)".formatted(lab.title(), mark.labId()));
     }
 
     /** Names no recording that is not there: grades of an older store have none. */

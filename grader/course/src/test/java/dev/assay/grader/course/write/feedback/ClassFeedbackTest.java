@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.course.FakeCourse;
 import dev.assay.grader.course.Fixtures;
 import dev.assay.grader.course.UnusableDataException;
 import dev.assay.grader.course.calculate.Mark;
@@ -32,6 +33,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -193,6 +195,48 @@ class ClassFeedbackTest {
         assertTrue(text(files, "students/ann/report.html").contains(sentence + "&lt;oral&gt; exam."));
         assertTrue(text(files, "students/ann/report.html").contains("<strong class=\"total\">40</strong>"));
         assertFalse(text(files, "students/ann/feedback.txt").contains("(action "));
+    }
+
+    @Test
+    @DisplayName("does not urge a student with full points to fix a test without any")
+    void fullPoints() throws Exception {
+        handIn(Student.of("ann"), TestStatus.FAILED, TestStatus.PASSED);
+        for (String file : List.of("feedback.txt", "report.html")) {
+            String text = text(feedback(Optional.empty()).files().items(), "students/ann/" + file);
+            assertTrue(text.contains("the failed tests carry no points") && !text.contains("Start with"), text);
+        }
+    }
+
+    @Test
+    @DisplayName("has the assignment's title and scale, a table only after a change, and a warning before the deadline")
+    void oneScale(@TempDir Path other) throws Exception {
+        try (FakeCourse course = new FakeCourse(other)) {
+            course.project("half", 50);
+            course.write("roster.csv", "student,path,submitted_at\nada,half,2020-10-09 11:00\nbo,half,2020-10-10 11:00\n");
+            course.write("course.json", """
+                    {"schema": "assay/course/v1", "timeZone": "UTC", "late": {"percentPerDay": 10}, "labs": {"a": {
+                      "lab": "kv", "title": "Week 1", "maxPoints": 20, "due": "2020-10-09 12:00", "submissions": "roster.csv"}}}
+                    """);
+            course.update();
+            course.book.correct("a", course.book.ledger().attempts("a").getLast(), Optional.empty(), Optional.of(75_00), "Oral.");
+            List<Mark> marks = course.term().releasedMarks("a");
+            var files = ClassFeedback.of(course.book.store(), MANIFEST, marks, Optional.empty(), Audience.STUDENT).files().items();
+
+            String plain = text(files, "students/ada/feedback.txt");
+            assertTrue(plain.startsWith("Week 1: 10 / 20\n") && !plain.contains("inal grade"), plain);
+            assertEquals("", marks.getFirst().remark());
+            String changed = text(files, "students/bo/feedback.txt");
+            assertTrue(changed.contains("""
+                          10  Tests, out of 20
+                          +5  Corrected from 10 to 15 points: Oral.
+                        -1.5  Late penalty: 10 %
+                        13.5  Final grade
+                    """), changed);
+            assertFalse(text(files, "students/bo/report.html").contains("/ 100"));
+            Instant due = Instant.parse("2020-10-09T12:00:00Z");
+            assertTrue(ClassFeedback.openDeadlines(marks, due.minusSeconds(1)).orElseThrow().contains("2 students"));
+            assertEquals(Optional.empty(), ClassFeedback.openDeadlines(marks, due.plusSeconds(60)));
+        }
     }
 
     /** By infer_comment_context_from_filename in Canvas' source: the first two numbers between underscores. */
