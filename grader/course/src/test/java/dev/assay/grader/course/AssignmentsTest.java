@@ -21,7 +21,7 @@ class AssignmentsTest {
     void start(@TempDir Path folder) throws Exception {
         course = new FakeCourse(folder);
         course.project("full", 100);
-        course.write("class.csv", "student,Section\nada,Mon\nbo,Lecture and Tue\ncy,Tue 2\n");
+        course.write("class.csv", "student,Section\nada,Mon\nbo,Tue\ncy,Tue 2\n");
         course.write(
                 "roster.csv", "student,path,submitted_at\nada,%s\nbo,%<s\ncy,%<s\n".formatted("full,2020-10-11 11:00"));
         update("'lab': 'kv'", "");
@@ -61,24 +61,11 @@ class AssignmentsTest {
     }
 
     @Test
-    void aNewClassListMovesStudentsAndUnclearSectionsAreWithheld() throws Exception {
+    void changedAndUnclearSectionsAreWithheld() throws Exception {
         update(SECTIONS, "");
         course.write("class.csv", "student,Section\nada,Tue\nbo,Mon\nbo,Tue\ncy,\n");
         course.update();
-        expect("{ada=90, bo=90, cy=80}", "bo", "cy");
-    }
-
-    @Test
-    void aSectionWithTheLabsDeadlineCountsButALectureDoesNot() throws Exception {
-        String monday = "'lab': 'kv', 'sectionDue': {'Mon': '2020-10-08 12:00'}";
-        for (String lecture : List.of("", "Lecture and ")) {
-            course.write("class.csv", "student,Section\nada,%sMon\nbo,%<sMon and Thu\ncy,%<sThu\n".formatted(lecture));
-            update(monday, "");
-            expect("{ada=70, bo=80, cy=80}", "bo");
-        }
-        course.write("class.csv", "student,Section\nada,Lecture and Mon\nbo,Lecture and Mon\ncy,Lecture\n");
-        course.update();
-        expect("{ada=70, bo=70, cy=80}");
+        expect("{ada=90, bo=90, cy=80}", "ada", "bo", "cy");
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.GradeKey;
+import dev.assay.grader.course.model.LateRule;
 import dev.assay.grader.course.model.Place;
 import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.Reading;
@@ -101,7 +102,8 @@ public final class FakeCourse implements AutoCloseable {
     /** Ten percent a day, for at most five days. */
     public static Policy policy(Policy.Attempts attempts, String due) {
         return new Policy(
-                attempts, Duration.ZERO, 0, 0, 10, 5, Map.of(LAB, ZonedDateTime.parse(due)), Map.of(), Set.of());
+                attempts, 0, new LateRule(Duration.ZERO, 0, 10, 100, 5, false), Map.of(), Set.of(), Map.of(),
+                Map.of(LAB, ZonedDateTime.parse(due)), Map.of(), Set.of());
     }
 
     public Path write(String path, String text) throws IOException {

@@ -80,6 +80,7 @@ public final class Fixtures {
                 List.of(),
                 attempts,
                 false,
+                Optional.empty(),
                 Optional.empty());
     }
 

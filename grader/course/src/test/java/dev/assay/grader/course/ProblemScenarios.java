@@ -2,9 +2,12 @@ package dev.assay.grader.course;
 
 import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.model.Decision;
+import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.GradeKey;
 import dev.assay.grader.course.model.Push;
+import dev.assay.grader.course.model.Reading;
 import dev.assay.grader.course.model.Setting;
+import dev.assay.grader.course.model.Source;
 import dev.assay.grader.course.model.StoredGrade;
 import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.read.CourseJson;
@@ -345,7 +348,37 @@ record ProblemScenarios(FakeCourse course) {
                     edit("\"labs\": {", "\"labs\": {\"kvs\": {\"due\": \"2020-10-01 12:00\"}, ");
                 };
             case UNKNOWN_SECTION -> () -> update(ROSTER + ", 'sectionDue': {'Tue': '2020-10-08 12:00'}", "");
-            case UNCLEAR_SECTION, SECTION_WITHOUT_DEADLINE ->
+            case UNDECLARED_SECTION ->
+                () -> {
+                    cause(ProblemType.UNCLEAR_SECTION);
+                    edit("\"labs\": {", "\"sections\": {\"Tue\": {}}, \"labs\": {");
+                };
+            case CHANGED_SECTION ->
+                () -> {
+                    cause(ProblemType.UNCLEAR_SECTION);
+                    course.write("class.csv", "student,section\nada,Wed\nbo,Tue\ncy,Wed\n");
+                    course.update();
+                };
+            case UNMOVED_SECTION ->
+                () -> {
+                    cause(ProblemType.UNCLEAR_SECTION);
+                    edit("2020-10-09", "2020-10-16");
+                };
+            case UNCLEAR_EXTENSION ->
+                () -> {
+                    course.write("class.csv", "student,section\nada,Tue\nbo,Wed\n");
+                    update(ROSTER + ", 'sectionDue': {'Tue': '2020-10-08 12:00', 'Wed': '2020-10-10 12:00Z'}", "");
+                    Source source = Source.of("kv", Source.Role.COMMAND, "worksheet", course.zone);
+                    Fact date = new Fact("ada", Fact.Kind.DEADLINE, LATE.toString());
+                    course.store.readings().add(new Reading(source, List.of(date), List.of()), List.of(), List.of());
+                };
+            case EARLIER_THAN_CANVAS ->
+                () -> {
+                    course.write("in/quillada_4711_5_Solution.java", "package kv; class Solution {} // worth 90");
+                    update(DOWNLOAD, "");
+                    edit("2020-10-09", "2020-10-02");
+                };
+            case UNCLEAR_SECTION ->
                 () -> {
                     course.write("class.csv", "student,section\nada,Tue\nbo,\ncy,Wed\n");
                     cause(ProblemType.UNKNOWN_SECTION);

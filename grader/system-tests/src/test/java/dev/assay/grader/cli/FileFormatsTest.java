@@ -198,6 +198,7 @@ final class FileFormatsTest {
                         List.of(),
                         List.of(),
                         false,
+                        Optional.empty(),
                         Optional.empty()),
                 List.of(),
                 Optional.empty(),

@@ -22,6 +22,7 @@ import dev.assay.grader.course.write.FilledWorksheet;
 import dev.assay.grader.course.write.GitHubFreshness;
 import dev.assay.grader.course.write.MarkTable;
 import dev.assay.grader.intake.Wording;
+import dev.assay.grader.report.ScoreJson;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -117,6 +118,12 @@ final class ClassExportCommand extends LabCommand {
                     + " time). A fixed time makes the output reproducible.")
     private String time;
 
+    @Option(names = "--sections", description = "Add each student's section to the formats `csv` and `json`.")
+    private boolean withSections;
+
+    @Option(names = "--parts", description = "Add the points of each part, before any late penalty, to the formats `csv` and `json`.")
+    private boolean withParts;
+
     @Mixin
     private MarksOption marks;
 
@@ -134,6 +141,9 @@ final class ClassExportCommand extends LabCommand {
         boolean isOfOneLab = into.isEmpty() && (format == MarkTable.MOODLE || format == MarkTable.LTI);
         if (isOfOneLab && labId == null) {
             throw usage("--lab is required, because this format holds the grades of one lab");
+        }
+        if ((withSections || withParts) && (isOfOneLab || !into.isEmpty())) {
+            throw usage("--sections and --parts work only with --format csv or json, and without --into");
         }
         if (column != null && labId == null) {
             throw usage("--column names the assignment of one lab; add --lab");
@@ -167,6 +177,12 @@ final class ClassExportCommand extends LabCommand {
                     terms = new MarkTable.Terms(
                             terms.time(), new BigDecimal(StoredScore.points(term.settings(labId).maxPoints())), terms.known());
                 }
+                if (withSections && all.stream().allMatch(mark -> term.section(mark.student()).isEmpty())) {
+                    store.say("no student has a section; declare \"sections\" in the course file to read them from its classList");
+                }
+                terms = new MarkTable.Terms(terms.time(), terms.outOf(), terms.known(),
+                        withSections ? Optional.of(term::section) : Optional.empty(),
+                        withParts ? Optional.of(mark -> parts(mark, grades)) : Optional.empty());
                 write(format.of(all, terms).getBytes(StandardCharsets.UTF_8));
                 format.notes(all, terms).forEach(store::say);
             }
@@ -174,6 +190,13 @@ final class ClassExportCommand extends LabCommand {
             throw usage("--into " + unfit.getMessage());
         }
         return isIncomplete ? ExitCode.DOES_NOT_HOLD : ExitCode.HOLDS;
+    }
+
+    private static Map<String, Integer> parts(Mark mark, Gradebook grades) {
+        return mark.attempt()
+                .filter(one -> mark.points().isPresent() && one.score().isGraded())
+                .map(one -> one.pointsByPart(ScoreJson.read(grades.store().scoreJson(one.grade())), mark.lab().testPoints()))
+                .orElse(Map.of());
     }
 
     private void saveCells(Gradebook grades) {

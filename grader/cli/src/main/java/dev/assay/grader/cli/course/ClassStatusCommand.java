@@ -86,11 +86,15 @@ final class ClassStatusCommand extends LabCommand {
 
     private void overview(Term term) {
         List<List<String>> table = new ArrayList<>();
-        table.add(Stream.of(List.of("student"), term.labs(), List.of("total", "days late", "free days left"))
+        boolean hasSections = term.hasSections();
+        table.add(Stream.of(hasSections ? List.of("student", "section") : List.of("student"), term.labs(), List.of("total", "days late", "free days left"))
                 .flatMap(List::stream)
                 .toList());
         for (Term.Row row : term.rows()) {
             List<String> cells = new ArrayList<>(List.of(person(row.student())));
+            if (hasSections) {
+                cells.add(shown(term.section(row.student())));
+            }
             row.marks().forEach(mark -> cells.add(term.cellWithState(mark)));
             cells.add(StoredScore.points(row.total()) + " / " + StoredScore.points(row.possible()));
             cells.add(Integer.toString(row.daysLate()));
@@ -108,6 +112,9 @@ final class ClassStatusCommand extends LabCommand {
             }
             line(row.toString());
         }
+        term.problems().stream()
+                .filter(one -> !one.type().needsAttention())
+                .forEach(one -> line("note: " + PrintableText.line(one.describe(), Integer.MAX_VALUE)));
         List<String> attention = term.attention();
         if (!attention.isEmpty()) {
             line("");

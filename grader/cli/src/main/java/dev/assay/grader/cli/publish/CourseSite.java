@@ -3,6 +3,7 @@ package dev.assay.grader.cli.publish;
 import dev.assay.grader.EarlierSolution;
 import dev.assay.grader.cli.support.LabNames;
 import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.LateRule;
 import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.Publication;
 import dev.assay.grader.lab.Installation;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,13 +60,9 @@ final class CourseSite {
             labs.add(assignment(file, id, lab(id), program.labFolders()));
         }
         Policy policy = file.policy();
-        Course.LateRules rules = new Course.LateRules(
-                policy.attempts() == Policy.Attempts.BEST,
-                policy.grace(),
-                policy.freeDays(),
-                policy.mostFreeDays(),
-                policy.lossPerDay(),
-                Optional.of(policy.mostDays()).filter(days -> days != Integer.MAX_VALUE));
+        Map<String, Course.LateRules> own = new HashMap<>();
+        policy.lateByLab().forEach((name, rule) -> own.put(name, rules(policy, rule, Map.of())));
+        Course.LateRules rules = rules(policy, policy.late(), own);
         return new Course(file.title().filter(title -> !title.isBlank()).orElse("Labs"), rules, labs, now);
     }
 
@@ -155,6 +153,13 @@ final class CourseSite {
                                 .formatted(id, earlier));
             }
         }
+    }
+
+    private static Course.LateRules rules(Policy policy, LateRule rule, Map<String, Course.LateRules> byAssignment) {
+        return new Course.LateRules(
+                policy.attempts() == Policy.Attempts.BEST, rule.grace(), policy.freeDays(), rule.maxFreeDays(),
+                rule.percentPerDay(), Optional.of(rule.maxDays()).filter(days -> days != Integer.MAX_VALUE),
+                rule.maxPercent(), rule.isLeftToCanvas(), byAssignment);
     }
 
     private Instant visibleFrom(String id) {

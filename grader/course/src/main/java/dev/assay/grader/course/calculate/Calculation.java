@@ -3,6 +3,7 @@ package dev.assay.grader.course.calculate;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.Correction;
 import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.LateRule;
 import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.StoredScore;
 import dev.assay.grader.course.model.Student;
@@ -37,6 +38,7 @@ public final class Calculation {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
 
     private final Policy policy;
+    private final LateRule rule;
     private final String policyFile;
     private final Student student;
     private final String labId;
@@ -63,6 +65,7 @@ public final class Calculation {
         this.student = student;
         this.labId = labId;
         this.standing = standing;
+        rule = policy.lateIn(labId);
         exceptions = policy.of(student.id());
         deadline = deadline();
     }
@@ -87,7 +90,7 @@ public final class Calculation {
                 .toList()) {
             for (Student student : students) {
                 Mark mark = new Calculation(policy, policyFile, student, lab, standings.apply(lab, student))
-                        .mark(policy.freeDays() - spent.getOrDefault(student.id(), 0));
+                        .mark(policy.freeDaysOf(student.id()) - spent.getOrDefault(student.id(), 0));
                 spent.merge(student.id(), mark.freeDays(), Integer::sum);
                 marks.add(mark);
             }
@@ -106,10 +109,10 @@ public final class Calculation {
                 .map(attempt -> candidate(attempt, freeDaysLeft))
                 .toList();
         Optional<Candidate> chosen = choose(
-                all.stream().filter(one -> one.daysLate() <= policy.mostDays()).toList());
+                all.stream().filter(one -> one.daysLate() <= rule.maxDays()).toList());
         // Work that came too late is mentioned if it would have mattered.
         Optional<Candidate> tooLate = all.stream()
-                .filter(one -> one.daysLate() > policy.mostDays())
+                .filter(one -> one.daysLate() > rule.maxDays())
                 .filter(one -> chosen.isEmpty()
                         || one.attempt().points() > chosen.get().attempt().points())
                 .min(Comparator.comparingInt(Candidate::daysLate));
@@ -150,6 +153,9 @@ public final class Calculation {
                     CourseFile.NAME + ", students." + student.id() + ".grade",
                     "Final grade set to %s points: %s".formatted(StoredScore.points(points), grade.reason()));
         });
+        if (total.isEmpty() && !standing.isWaiting() && policy.zeroIfMissing().contains(labId)) {
+            deadline.ifPresent(due -> standing.readUntil().ifPresent(read -> addMissing(read.atZone(due.getZone()))));
+        }
         Optional<Attempt> attempt = chosen.map(Candidate::attempt);
         return new Mark(
                 student,
@@ -162,6 +168,17 @@ public final class Calculation {
                 false,
                 attempt,
                 basis(tooLate.isPresent()));
+    }
+
+    private void addMissing(ZonedDateTime read) {
+        String source = policyFile + ", missing";
+        // A clock in an unknown time zone can be 12 hours behind UTC.
+        if (daysLate(read.minusHours(standing.isLocalClock() ? 12 : 0).toInstant()) > 0) {
+            boolean isExplained = standing.whyNothing().isPresent() || !standing.attempts().isEmpty();
+            add(Step.MISSING, "0", 0, source, isExplained ? "" : "No submission.");
+        } else {
+            steps.add(Step.fact(Step.MISSING, "no grade yet, because the submissions are from before the deadline", source));
+        }
     }
 
     private Mark.Basis basis(boolean hasTooLateWork) {
@@ -203,17 +220,17 @@ public final class Calculation {
     }
 
     private Candidate candidate(Attempt attempt, int freeDaysLeft) {
-        int late = attempt.submittedAt().map(this::daysLate).orElse(0);
+        int late = rule.isLeftToCanvas() ? 0 : attempt.submittedAt().map(this::daysLate).orElse(0);
+        int available = Math.min(late, Math.min(rule.maxFreeDays(), freeDaysLeft));
+        boolean isCappedAnyway = rule.maxPercent() < PERCENT && rule.penalty(late - available) == rule.maxPercent();
         // A free day that saves nothing is not spent.
-        int free = attempt.points() == 0 || policy.lossPerDay() == 0
-                ? 0
-                : Math.min(late, Math.min(policy.mostFreeDays(), freeDaysLeft));
+        int free = attempt.points() == 0 || rule.percentPerDay() == 0 || isCappedAnyway ? 0 : available;
         Candidate candidate = penalized(attempt, late, free);
         return isShared(attempt) && worth(candidate) == 0 ? penalized(attempt, late, 0) : candidate;
     }
 
     private Candidate penalized(Attempt attempt, int late, int free) {
-        return new Candidate(attempt, late, free, (int) Math.min(PERCENT, (long) (late - free) * policy.lossPerDay()));
+        return new Candidate(attempt, late, free, rule.penalty(late - free));
     }
 
     private void addAttempt(Candidate chosen, int attempts) {
@@ -260,7 +277,8 @@ public final class Calculation {
         }
         total = Optional.of(chosen.points());
         if (chosen.penaltyPercent() > 0) {
-            add("late penalty", chosen.penaltyPercent() + " %", chosen.points(), policyFile + ", late", "");
+            String field = policy.lateByLab().containsKey(labId) ? ", labs." + labId + ".late" : ", late";
+            add("late penalty", chosen.penaltyPercent() + " %", chosen.points(), policyFile + field, "");
         }
         int testPoints = standing.lab().testPoints();
         if (testPoints != LabManifest.MAX_POINTS) {
@@ -331,9 +349,9 @@ public final class Calculation {
                 Step.DEADLINE,
                 TIME.format(time)
                         + (standing.isLocalClock() ? "" : " " + time.getZone())
-                        + (policy.grace().isZero()
+                        + (rule.grace().isZero()
                                 ? ""
-                                : ", with " + policy.grace().toMinutes() + " minutes of grace"),
+                                : ", with " + rule.grace().toMinutes() + " minutes of grace"),
                 standing.deadline().equals(Optional.of(time.toInstant()))
                         ? standing.lab().worksheet().map(Path::toString).orElse("Moodle's worksheet")
                         : exceptions.due().containsKey(labId)
@@ -342,7 +360,7 @@ public final class Calculation {
                                         ? ownField("extraDays")
                                         : policyFile
                                                 + (exceptions.sectionDue().containsKey(labId)
-                                                        ? ", sectionDue"
+                                                        ? policy.sections().isEmpty() ? ", sectionDue" : ", the section's deadline"
                                                         : ", due"))));
     }
 
@@ -360,7 +378,7 @@ public final class Calculation {
         }
         ZonedDateTime last = deadline.get();
         ZonedDateTime submitted = time.atZone(last.getZone());
-        if (!submitted.isAfter(last.plus(policy.grace()))) {
+        if (!submitted.isAfter(last.plus(rule.grace()))) {
             return 0;
         }
         long whole = ChronoUnit.DAYS.between(last, submitted);

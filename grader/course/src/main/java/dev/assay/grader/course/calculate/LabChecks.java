@@ -81,7 +81,7 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                             "assay class regrade --lab " + labId,
                             Released.VALUE.of(latest)));
         }
-        if (!policy.due().containsKey(labId) && policy.lossPerDay() > 0 && !read.isEmpty()) {
+        if (!policy.due().containsKey(labId) && policy.lateIn(labId).penalty(1) > 0 && !read.isEmpty()) {
             problems.note(ProblemType.NO_DEADLINE, labId, "");
         }
 
@@ -108,7 +108,7 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
                 checkZones(mark);
                 checkRosterRows(mark);
                 mark.attempt()
-                        .filter(_ -> policy.lossPerDay() > 0 || policy.mostDays() < Integer.MAX_VALUE)
+                        .filter(_ -> policy.lateIn(labId).needsTimes())
                         .ifPresent(one -> checkTime(mark, one));
             }
         }
@@ -224,8 +224,7 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
 
     private void checkTime(Mark mark, Attempt counted) {
         if (counted.submittedAt().isEmpty()) {
-            List<CanvasName> names = CanvasName.readings(
-                    counted.origin().substring(counted.origin().lastIndexOf('/') + 1));
+            List<CanvasName> names = canvasNames(counted);
             if (names.isEmpty() || names.getFirst().isLate()) {
                 add(
                         names.isEmpty() ? ProblemType.NO_TIME : ProblemType.LATE_IN_CANVAS,
@@ -239,13 +238,17 @@ record LabChecks(Ledger ledger, Policy policy, String labId, Problems problems) 
             counted.provenance()
                     .absentAt()
                     .filter(counted.submittedAt().get()::isBefore)
-                    .filter(mark.basis().deadline().orElseThrow().plus(policy.grace())::isBefore)
+                    .filter(mark.basis().deadline().orElseThrow().plus(policy.lateIn(labId).grace())::isBefore)
                     .ifPresent(_ -> add(
                             ProblemType.BACKDATED_COMMIT,
                             mark,
                             "dated " + counted.submittedAt().get(),
                             Released.COMMIT_DATE.of(counted.submittedAt().get(), counted.digest())));
         }
+    }
+
+    static List<CanvasName> canvasNames(Attempt attempt) {
+        return CanvasName.readings(attempt.origin().substring(attempt.origin().lastIndexOf('/') + 1));
     }
 
     static boolean isCommit(Attempt submission) {

@@ -311,7 +311,7 @@ final class ManualPoints {
                 problems.add(
                         graded > 0 ? ProblemType.POINTS_WITHOUT_WORK : ProblemType.ONLY_MANUAL_POINTS, labId, student);
             }
-            if (mark.points().isEmpty() || invalid.contains(student.id())) {
+            if (mark.points().isEmpty() || mark.isMissing() || invalid.contains(student.id())) {
                 continue;
             }
             boolean expectsPoints = reserved > 0 && mark.attempt().isPresent();
@@ -441,7 +441,7 @@ final class ManualPoints {
         Student student = mark.student();
         Optional<Claim> found = winner(all);
         if (found.isEmpty()) {
-            if (mark.points().isPresent()
+            if (mark.points().isPresent() && !mark.isMissing()
                     && !declared(all.getLast().row().item()).isOptional()) {
                 problems.add(
                         ProblemType.EMPTY_RUBRIC_CELL,

@@ -79,6 +79,11 @@ public record Mark(
         return basis.standing().setGrade().isPresent();
     }
 
+    /** Whether it is the 0 that the course gives for missing work. */
+    public boolean isMissing() {
+        return points.isPresent() && steps().stream().anyMatch(step -> step.topic().equals(Step.MISSING));
+    }
+
     /** Whether it is 0 only because the submission cannot be graded, and no instructor has judged the work. */
     public boolean isZeroByDefault() {
         return attempt.filter(one -> !one.hasPoints()).isPresent() && points.equals(Optional.of(0)) && !isSet()

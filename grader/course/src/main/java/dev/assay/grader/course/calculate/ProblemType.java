@@ -117,7 +117,7 @@ public enum ProblemType {
             Kind.INCOMPLETE,
             Reach.ATTEMPTS,
             "marked LATE by Canvas, but there is no submission time, so no late penalty applies; set the"
-                    + " time with a roster or `assay class retime`"),
+                    + " time with a roster or `assay class retime`, or write \"late\": \"canvas\" if Canvas deducts the penalty"),
     CPU_TIME(
             Kind.INCOMPLETE,
             Reach.ATTEMPTS,
@@ -271,14 +271,27 @@ public enum ProblemType {
     UNCLEAR_SECTION(
             Kind.CONFLICTING,
             Reach.ATTEMPTS,
-            "the student's deadline is unclear; fix their section in the class list or set their own due, or accept the"
-                    + " problem to use their sections' latest deadline, or the lab's if they have no section"),
+            "the student's deadline is unclear; declare the course's sections, with {\"ignore\": true} for each lecture, fix"
+                    + " the class list or set the student's own due, or accept the problem to use their sections' latest"
+                    + " deadline, or the lab's if they have no section"),
+    UNDECLARED_SECTION(Kind.CONFLICTING, Reach.ATTEMPTS,
+            "a section is not declared; fix the class list, or add it to sections, with {\"ignore\": true} if it decides no deadline"),
+    CHANGED_SECTION(Kind.STALE, Reach.ATTEMPTS,
+            "a later change of section would change a grade; to keep the former deadline, add the entry to students in the"
+                    + " course file, or accept the problem to use the new section's"),
+    UNMOVED_SECTION(Kind.STALE, Reach.ATTEMPTS,
+            "due was extended, but the section's deadline was not; move it in sectionDue, or accept the problem if it stays"),
+    UNCLEAR_EXTENSION(Kind.CONFLICTING, Reach.ATTEMPTS,
+            "Moodle gives the student another section's deadline; if that is an extension, add the entry to students in the"
+                    + " course file, or else accept the problem"),
+    EARLIER_THAN_CANVAS(Kind.STALE, Reach.ATTEMPTS,
+            "the deadline has moved earlier since Canvas called the work on time; set the same date in Canvas and download"
+                    + " again, or accept the problem if the work is still on time"),
     RENAMED_ASSIGNMENT(
             Kind.STALE,
             Reach.LAB_ATTEMPTS,
             "the lab was graded under another name, whose attempts, corrections and other actions do not carry over;"
                     + " restore that name, or repeat the actions that still apply and accept the problem"),
-    SECTION_WITHOUT_DEADLINE("these sections are not in sectionDue, so the lab's deadline applies to them"),
     ASSUMED_RUBRIC(
             "the rubric is not declared, so Assay assumes this formula; check the proposed items, and paste them into the lab in the course file"),
     UNTOUCHED_TEMPLATE("no submission, because the repository still has the template's sources"),
@@ -365,6 +378,11 @@ public enum ProblemType {
                     OTHER_SETTINGS -> false;
             default -> kind != Kind.NOTE;
         };
+    }
+
+    /** False for a note that only says that a rule of the course was applied. */
+    public boolean needsAttention() {
+        return this != LATER_DEADLINE && this != TOO_LATE;
     }
 
     /** Whether another person's submission may count for the student, who then must not see it. */

@@ -64,15 +64,23 @@ final class Problems {
             List<String> affected,
             String description,
             Evidence evidence) {
-        String digest = Sha256.hex(String.join("\n", type.name(), labId, studentId, evidence.text())
-                        .getBytes(StandardCharsets.UTF_8))
-                .substring(0, EVIDENCE_DIGITS);
+        String digest = digest(type, labId, studentId, evidence);
         if (!accepted.contains(digest)) {
             Found found = cases.computeIfAbsent(labId, _ -> new EnumMap<>(ProblemType.class))
                     .computeIfAbsent(type, _ -> new Found(new LinkedHashSet<>(), new HashSet<>()));
             found.cases().add(new Problem.Case(studentId, description, digest));
             found.students().addAll(affected);
         }
+    }
+
+    boolean isAccepted(ProblemType type, String labId, String studentId, Evidence evidence) {
+        return accepted.contains(digest(type, labId, studentId, evidence));
+    }
+
+    private static String digest(ProblemType type, String labId, String studentId, Evidence evidence) {
+        return Sha256.hex(String.join("\n", type.name(), labId, studentId, evidence.text())
+                        .getBytes(StandardCharsets.UTF_8))
+                .substring(0, EVIDENCE_DIGITS);
     }
 
     /** Blocking problems first. */

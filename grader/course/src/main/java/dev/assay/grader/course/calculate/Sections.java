@@ -1,16 +1,20 @@
 package dev.assay.grader.course.calculate;
 
 import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.Policy;
+import dev.assay.grader.course.model.Run;
 import dev.assay.grader.course.people.Person;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -19,143 +23,126 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Gives students the deadlines of their sections, and reports where the course file and the class list disagree. */
+/** Gives students the deadlines of their sections. {@link DeadlineChecks} reports where that is in doubt. */
 final class Sections {
     /** Canvas writes a student's sections as "A and B" or "A, B, and C". */
-    private static final String SEPARATOR = "\\s*[,;]\\s*|\\s+and\\s+";
+    private static final String SEPARATOR = ",\\s+and\\s+|\\s*[,;]\\s*|\\s+and\\s+";
+
+    /** See {@link Ledger#sectionHistory}. */
+    final Map<Run, Map<String, Set<String>>> history;
+
+    /** Empty under a policy file, which replaces all deadlines of the course file. */
+    final Optional<CourseFile> course;
+
+    /** The sections that have students now. */
+    final Set<String> present;
 
     private final Ledger ledger;
-    private final Map<String, Map<String, ZonedDateTime>> byLab = new HashMap<>();
-    private final Map<String, List<Set<String>>> regular = new HashMap<>();
-    private final Policy stated;
+    private final Pattern nextName;
+    private final Map<String, Set<ZonedDateTime>> platformDates = new HashMap<>();
 
-    /** A policy file replaces all deadlines of the course file, including those of sections. */
     Sections(Ledger ledger, Policy stated) {
         this.ledger = ledger;
-        this.stated = stated;
-        ledger.course()
-                .filter(course -> course.policy().equals(stated))
-                .ifPresent(course -> course.labs().forEach((name, lab) -> byLab.put(name, lab.sectionDue())));
-        byLab.values().removeIf(Map::isEmpty);
-    }
-
-    /** By lab. A student in several sections gets the latest deadline. */
-    Map<String, ZonedDateTime> deadlines(Person person) {
-        Map<String, ZonedDateTime> deadlines = new HashMap<>();
-        byLab.keySet()
-                .forEach(lab -> candidates(lab, person)
-                        .max(Comparator.naturalOrder())
-                        .ifPresent(time -> deadlines.put(lab, time)));
-        return deadlines;
-    }
-
-    /** The deadlines of a person's sections; empty if the course file names none of them. */
-    private Stream<ZonedDateTime> candidates(String labId, Person person) {
-        List<String> named = named(labId, person);
-        boolean isAlsoRegular = !named.isEmpty()
-                && regular.computeIfAbsent(labId, this::regularSections).stream()
-                        .anyMatch(unnamed(labId, person)::containsAll);
-        return Stream.concat(
-                named.stream().map(byLab.get(labId)::get),
-                Stream.ofNullable(isAlsoRegular ? stated.due().get(labId) : null));
-    }
-
-    /**
-     * The combinations of sections that students take instead of a named one, and which therefore have the lab's
-     * deadline. One that usually accompanies a named section is a lecture, even if some students have nothing else.
-     */
-    private List<Set<String>> regularSections(String labId) {
-        List<Set<String>> alone = new ArrayList<>();
-        List<Set<String>> beside = new ArrayList<>();
-        ledger.classList()
-                .people()
-                .forEach(one -> (named(labId, one).isEmpty() ? alone : beside).add(unnamed(labId, one)));
-        return alone.stream()
+        course = ledger.course().filter(one -> one.policy().equals(stated));
+        history = ledger.sectionHistory();
+        // A name in the course file may itself contain a separator.
+        String known = Stream.concat(
+                        stated.sections().keySet().stream(),
+                        course.stream().flatMap(one -> one.labs().keySet().stream()).flatMap(lab -> listed(lab).keySet().stream()))
                 .distinct()
-                .filter(sections -> {
-                    long both = beside.stream()
-                            .filter(own -> own.containsAll(sections))
-                            .count();
-                    long namedInstead = beside.stream()
-                            .filter(own -> own.size() < sections.size())
-                            .count();
-                    long maxBoth = namedInstead == 0 ? 1 : namedInstead + Collections.frequency(alone, sections);
-                    return !sections.isEmpty() && both <= maxBoth;
-                })
-                .toList();
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .map(name -> Pattern.quote(name) + "|")
+                .collect(Collectors.joining());
+        nextName = Pattern.compile("(?isu)(%s.*?)(?:%s|$)".formatted(known, SEPARATOR));
+        present = names(ledger.classList().people().stream().flatMap(one -> ledger.sections(one).stream()).toList());
     }
 
-    private Set<String> unnamed(String labId, Person person) {
-        List<String> named = named(labId, person);
-        return ledger.sections(person).stream()
-                .flatMap(cell -> Stream.of(cell.toLowerCase(Locale.ROOT).split(",\\s+and\\s+|" + SEPARATOR, -1)))
-                .filter(part -> !part.isBlank() && named.stream().noneMatch(name -> lists(name, part)))
-                .collect(Collectors.toSet());
+    /** The sections that have their own deadline in a lab. */
+    Map<String, ZonedDateTime> listed(String labId) {
+        return course.flatMap(one -> one.lab(labId)).map(CourseFile.LabSettings::sectionDue).orElse(Map.of());
     }
 
-    /** Those of a person's sections that have a deadline, as the course file spells them. */
-    private List<String> named(String labId, Person person) {
-        Set<String> names = byLab.get(labId).keySet();
-        return ledger.sections(person).stream()
-                .flatMap(cell -> names.stream().anyMatch(cell::equalsIgnoreCase)
-                        ? names.stream().filter(cell::equalsIgnoreCase)
-                        : names.stream().filter(name -> lists(cell, name)))
-                .toList();
+    /** The names in cells of a class list. The set ignores case. */
+    Set<String> names(Collection<String> cells) {
+        return cells.stream()
+                .flatMap(cell -> nextName.matcher(cell).results().map(match -> match.group(1)))
+                .filter(name -> !name.isBlank())
+                .collect(Collectors.toCollection(() -> new TreeSet<>(String.CASE_INSENSITIVE_ORDER)));
     }
 
-    private static boolean lists(String cell, String name) {
-        return cell.matches("(?isu)(?:.*(?:%s))?%s(?:(?:%s).*)?".formatted(SEPARATOR, Pattern.quote(name), SEPARATOR));
-    }
-
-    /** Checks the sections of a lab, and those of its grades that are calculated. */
-    void check(String labId, List<Mark> marks, Policy policy, Problems problems) {
-        if (!byLab.containsKey(labId)) {
-            return;
-        }
-        Set<String> unused = new TreeSet<>(byLab.get(labId).keySet());
-        Set<String> others = new TreeSet<>();
-        for (Person person : ledger.classList().people()) {
-            List<String> own = named(labId, person);
-            own.forEach(unused::remove);
-            if (own.isEmpty()) {
-                others.addAll(ledger.sections(person));
-            }
-        }
-        String hint = others.isEmpty() ? "" : " (the class list has %s)".formatted(String.join("; ", others));
-        unused.forEach(name ->
-                problems.add(ProblemType.UNKNOWN_SECTION, labId, "", "\"" + name + "\"" + hint, Evidence.of(name)));
-        others.forEach(name -> problems.note(ProblemType.SECTION_WITHOUT_DEADLINE, labId, name));
-        if (unused.size() < byLab.get(labId).size()) {
-            marks.stream()
-                    .filter(mark -> !policy.of(mark.student().id()).due().containsKey(labId))
-                    .forEach(mark -> checkStudent(mark, policy, problems));
-        }
-    }
-
-    private void checkStudent(Mark mark, Policy policy, Problems problems) {
-        String labId = mark.labId();
-        Person person = ledger.classList().withId(mark.student().id()).orElseThrow();
-        List<String> cells = ledger.sections(person);
-        Stream<ZonedDateTime> possible = cells.isEmpty()
-                ? Stream.concat(Stream.of(policy.due().get(labId)), byLab.get(labId).values().stream())
-                : candidates(labId, person);
-        int extraDays = policy.of(person.id()).extraDays().getOrDefault(labId, 0);
-        List<Instant> cutoffs = possible.map(
-                        due -> due.plusDays(extraDays).plus(policy.grace()).toInstant())
+    /** The deadlines of some sections in a lab that has one, earliest first. Ignored and undeclared sections have none. */
+    static List<ZonedDateTime> candidates(CourseFile version, String labId, Set<String> names) {
+        Map<String, Optional<Duration>> declared = version.policy().sections();
+        return names.stream()
+                .filter(name -> declared.isEmpty() || declared.getOrDefault(name, Optional.empty()).isPresent())
+                .map(name -> version.labs().get(labId).sectionDue().getOrDefault(name, version.policy().due().get(labId)))
                 .distinct()
                 .sorted()
                 .toList();
-        if (cutoffs.size() > 1
-                && mark.basis().standing().attempts().stream()
-                        .filter(one -> mark.attempt().equals(Optional.of(one)) || one.points() > mark.reached())
-                        .flatMap(one -> one.submittedAt().stream())
-                        .anyMatch(cutoffs.getFirst()::isBefore)) {
-            problems.add(
-                    ProblemType.UNCLEAR_SECTION,
-                    labId,
-                    mark.student(),
-                    cells.isEmpty() ? "no section" : String.join("; ", cells),
-                    Evidence.of(cells));
-        }
+    }
+
+    /** The latest of the {@link #candidates}, or else the lab's deadline. */
+    static ZonedDateTime deadline(CourseFile version, String labId, Set<String> names) {
+        List<ZonedDateTime> all = candidates(version, labId, names);
+        return all.isEmpty() ? version.policy().due().get(labId) : all.getLast();
+    }
+
+    /** By lab, where one of a person's sections has its own deadline. */
+    Map<String, ZonedDateTime> deadlines(Person person) {
+        Set<String> names = names(ledger.sections(person));
+        return course.stream()
+                .flatMap(one -> one.labs().keySet().stream())
+                .filter(lab -> names.stream().anyMatch(listed(lab)::containsKey))
+                .collect(Collectors.toMap(lab -> lab, lab -> deadline(course.orElseThrow(), lab, names)));
+    }
+
+    /** Whether one of a person's present or former sections is due by this time, or any section if they have none. */
+    boolean hasHad(Person person, String labId, ZonedDateTime time) {
+        return !listed(labId).isEmpty()
+                && history.values().stream()
+                        .map(list -> names(list.getOrDefault(person.id(), listed(labId).keySet())))
+                        .flatMap(names -> candidates(course.orElseThrow(), labId, names).stream())
+                        .anyMatch(due -> !due.isAfter(time));
+    }
+
+    /**
+     * The platform's deadline for a person, unless it is only the one that the whole class has there. That is the case
+     * for {@code due}, and for another section's deadline if the platform gives nobody that of the person's section.
+     */
+    Optional<Instant> platformDeadline(String labId, Person person) {
+        boolean isOrdinary = platformDate(labId, person)
+                .filter(date -> date.equals(due(labId)) || !isOnPlatform(labId, person))
+                .isPresent();
+        return ledger.fact(labId, person, isOrdinary ? Fact.Kind.EXTENSION : Fact.Kind.DEADLINE).map(Instant::parse);
+    }
+
+    /** A date that {@link #platformDeadline} leaves out, although it could be an extension. */
+    Optional<ZonedDateTime> possibleExtension(String labId, Person person) {
+        return platformDate(labId, person).filter(date -> date.equals(due(labId)) == isOnPlatform(labId, person));
+    }
+
+    private boolean isOnPlatform(String labId, Person person) {
+        return platformDates
+                .computeIfAbsent(labId, _ -> ledger.people().stream()
+                        .flatMap(one -> platformDate(labId, one).stream())
+                        .collect(Collectors.toSet()))
+                .contains(deadline(course.orElseThrow(), labId, names(ledger.sections(person))));
+    }
+
+    /** The one of a lab's {@link #all} deadlines that the platform, which shows no seconds, gives a person. */
+    private Optional<ZonedDateTime> platformDate(String labId, Person person) {
+        boolean isLocal = ledger.fact(labId, person, Fact.Kind.LOCAL_CLOCK).isPresent();
+        return ledger.fact(labId, person, Fact.Kind.DEADLINE).map(Instant::parse).flatMap(time -> all(labId)
+                .filter(date -> ChronoUnit.MINUTES.between(time, isLocal ? date.withZoneSameLocal(ZoneOffset.UTC) : date) == 0)
+                .findFirst());
+    }
+
+    /** A lab's deadline and those of its sections; empty if no section has its own. */
+    Stream<ZonedDateTime> all(String labId) {
+        return listed(labId).isEmpty() ? Stream.empty() : Stream.concat(Stream.of(due(labId)), listed(labId).values().stream());
+    }
+
+    private ZonedDateTime due(String labId) {
+        return course.orElseThrow().policy().due().get(labId);
     }
 }

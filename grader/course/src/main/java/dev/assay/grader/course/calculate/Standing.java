@@ -18,6 +18,7 @@ import java.util.function.Predicate;
  * @param attempts those that are not withdrawn, the latest last
  * @param isWaiting whether an attempt has no score yet
  * @param whyNothing the remark if the student has no attempt; empty for the usual one
+ * @param readUntil when the submissions that were read are from; empty if they cannot show that work is missing
  */
 public record Standing(
         Optional<Instant> deadline,
@@ -28,7 +29,8 @@ public record Standing(
         List<Step> facts,
         List<Attempt> attempts,
         boolean isWaiting,
-        Optional<String> whyNothing) {
+        Optional<String> whyNothing,
+        Optional<Instant> readUntil) {
     /**
      * Points for one rubric item.
      *
@@ -47,6 +49,7 @@ public record Standing(
                 facts,
                 attempts.stream().filter(isKept).toList(),
                 isWaiting,
-                whyNothing);
+                whyNothing,
+                readUntil);
     }
 }

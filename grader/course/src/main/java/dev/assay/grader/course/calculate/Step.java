@@ -20,6 +20,7 @@ public record Step(String topic, String value, Optional<Integer> total, String s
     public static final String SCORE = "score";
     public static final String SCALE = "tests are worth";
     public static final String CORRECTION = "correction";
+    static final String MISSING = "missing work";
 
     /** A step that states a fact and needs no remark. */
     static Step fact(String topic, String value, String source) {

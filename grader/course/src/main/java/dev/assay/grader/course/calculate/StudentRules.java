@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 
 /** The exceptions and set grades of a course, under the ids of the students whom their texts name. */
 final class StudentRules {
+    private static final String WHOLE_COURSE = "";
+
     private final Ledger ledger;
     private final ClassList people;
     private final Collection<String> labs;
@@ -47,7 +49,11 @@ final class StudentRules {
         Map<String, Map<String, ZonedDateTime>> due = new HashMap<>();
         Map<String, Map<String, Boolean>> excused = new HashMap<>();
         Map<String, Map<String, Integer>> credit = new HashMap<>();
+        Map<String, Map<String, Integer>> freeDays = new HashMap<>();
         stated.students().forEach((text, rule) -> {
+            if (rule.extraFreeDays() > 0) {
+                put(freeDays, text, WHOLE_COURSE, rule.extraFreeDays(), Math::max);
+            }
             rule.extraDays().forEach((lab, count) -> put(days, text, lab, count, Math::max));
             rule.due()
                     .forEach(
@@ -95,13 +101,14 @@ final class StudentRules {
                             due.getOrDefault(id, Map.of()),
                             excusedFrom,
                             credit.getOrDefault(id, Map.of()),
-                            sections.deadlines(person)));
+                            sections.deadlines(person),
+                            freeDays.getOrDefault(id, Map.of()).getOrDefault(WHOLE_COURSE, 0)));
             students.get(id).due().forEach((lab, time) -> {
                 boolean hasDays = students.get(id).extraDays().containsKey(lab);
                 ZonedDateTime regular = students.get(id)
                         .sectionDue()
                         .getOrDefault(lab, stated.due().getOrDefault(lab, time));
-                if (hasDays || time.isBefore(regular)) {
+                if (hasDays || (time.isBefore(regular) && !sections.hasHad(person, lab, time))) {
                     problems.add(
                             ProblemType.CONTRADICTORY_RULES,
                             lab,
@@ -119,14 +126,7 @@ final class StudentRules {
                             "excused and grade",
                             Released.EXCUSED_AND_SET.of()));
         }
-        policy = new Policy(
-                stated.attempts(),
-                stated.grace(),
-                stated.freeDays(),
-                stated.mostFreeDays(),
-                stated.lossPerDay(),
-                stated.mostDays(),
-                stated.due(),
+        policy = stated.with(
                 students,
                 ledger.course().stream()
                         .flatMap(course -> course.labs().keySet().stream()
@@ -137,7 +137,7 @@ final class StudentRules {
     private <T> void put(
             Map<String, Map<String, T>> values, String text, String labId, T value, BinaryOperator<T> choice) {
         Optional<Person> person = people.findOne(text, labId);
-        if (!labs.contains(labId)) {
+        if (!labId.equals(WHOLE_COURSE) && !labs.contains(labId)) {
             problems.add(
                     ProblemType.UNKNOWN_LAB,
                     "",

@@ -6,6 +6,7 @@ import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Entry;
 import dev.assay.grader.course.model.Fact;
+import dev.assay.grader.course.model.LateRule;
 import dev.assay.grader.course.model.Membership;
 import dev.assay.grader.course.model.PlatformStatus;
 import dev.assay.grader.course.model.Policy;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
 public final class Term {
     private final Ledger ledger;
     private final Policy policy;
+    private final Sections sections;
     private final List<Problem> problems;
     private final Map<String, List<Mark>> byLab = new LinkedHashMap<>();
     private final Map<String, List<Mark>> byStudent = new LinkedHashMap<>();
@@ -60,7 +62,7 @@ public final class Term {
                 .filter(lab -> listed.get(lab).withholdsDoubtful())
                 .forEach(known::add);
         known.removeIf(lab -> !ledger.replacements(lab).isEmpty());
-        Sections sections = new Sections(ledger, stated);
+        sections = new Sections(ledger, stated);
         StudentRules rules = new StudentRules(ledger, stated, sections, known, found);
         policy = rules.policy();
 
@@ -99,12 +101,12 @@ public final class Term {
                     .toList();
             LabChecks checks = new LabChecks(ledger, policy, lab, found);
             checks.checkGrades(calculated);
-            sections.check(lab, calculated, policy, found);
             marks.forEach(checks::checkMaximum);
             manual.get(lab).check(calculated, settings(lab));
             labs().stream().takeWhile(other -> !other.equals(lab)).forEach(manual.get(lab)::checkReuse);
             people.checkGroups(lab);
         });
+        new DeadlineChecks(ledger, sections, policy, found).check(labs(), byStudent);
         problems = found.all();
     }
 
@@ -148,7 +150,7 @@ public final class Term {
                 .ifPresent(entry -> facts.add(
                         Step.fact("attempt " + Submission.abbreviate(one.digest()), "withdrawn", entry.label()))));
         return new Standing(
-                ledger.fact(labId, person, Fact.Kind.DEADLINE).map(Instant::parse),
+                sections.platformDeadline(labId, person),
                 ledger.fact(labId, person, Fact.Kind.LOCAL_CLOCK).isPresent(),
                 settings(labId),
                 manual.of(student),
@@ -161,7 +163,18 @@ public final class Term {
                         .map(entry -> "The submission was withdrawn: " + entry.reason())
                         .findFirst()
                         .or(() -> ledger.fact(labId, person, Fact.Kind.STATUS)
-                                .map(status -> PlatformStatus.valueOf(status).forStudent())));
+                                .map(status -> PlatformStatus.valueOf(status).forStudent())),
+                ledger.readUntil(labId, person));
+    }
+
+    /** A student's sections as the class list has them; empty if it has none. */
+    public String section(Student student) {
+        return String.join("; ", ledger.sections(ledger.classList().withId(student.id()).orElseThrow()));
+    }
+
+    /** Whether the students differ in their sections, so that tables show them. */
+    public boolean hasSections() {
+        return ledger.students().stream().map(this::section).distinct().count() > 1;
     }
 
     /** The ids of the labs with submissions or manual points, in the order in which they are due. */
@@ -204,7 +217,7 @@ public final class Term {
                                     .mapToInt(mark -> mark.lab().maxPoints())
                                     .sum(),
                             marks.stream().mapToInt(Mark::daysLate).sum(),
-                            policy.freeDays()
+                            policy.freeDaysOf(student.id())
                                     - marks.stream().mapToInt(Mark::freeDays).sum());
                 })
                 .toList();
@@ -250,15 +263,15 @@ public final class Term {
                                         settings(labId).sectionDue().values().stream())
                                 .map(due -> due.toInstant()),
                         marks(labId).stream().flatMap(mark -> mark.basis().deadline().stream()))
-                .map(time -> time.plus(policy.grace()))
+                .map(time -> time.plus(policy.lateIn(labId).grace()))
                 .distinct()
                 .sorted()
                 .toList();
     }
 
     /** Whether work that is this many days late does not count. */
-    public boolean isTooLate(int daysLate) {
-        return daysLate > policy.mostDays();
+    public boolean isTooLate(String labId, int daysLate) {
+        return daysLate > policy.lateIn(labId).maxDays();
     }
 
     /** All open problems, the blocking ones first. */
@@ -268,8 +281,9 @@ public final class Term {
 
     /** The problems that concern a grade, including those in earlier labs that could change its free late days. */
     public List<Problem> problemsOf(Mark mark) {
-        boolean needsFreeDays =
-                mark.daysLate() > 0 && policy.freeDays() > 0 && policy.lossPerDay() > 0 && !mark.isSet();
+        LateRule rule = policy.lateIn(mark.labId());
+        boolean needsFreeDays = mark.daysLate() > 0 && rule.penalty(1) > 0 && !mark.isSet()
+                && Math.min(rule.maxFreeDays(), policy.freeDaysOf(mark.student().id())) > 0;
         List<Mark> earlier = byStudent.get(mark.student().id()).stream()
                 .takeWhile(other -> !other.labId().equals(mark.labId()))
                 .toList();
@@ -347,8 +361,8 @@ public final class Term {
                 .toList();
     }
 
-    /** A line for each problem. */
+    /** A line for each problem, except for the notes that only say that a rule was applied. */
     public List<String> attention() {
-        return problems.stream().map(Problem::describe).toList();
+        return problems.stream().filter(one -> one.type().needsAttention()).map(Problem::describe).toList();
     }
 }

@@ -35,7 +35,7 @@ final class PushStatus {
             return "This code is late for at least one team member.";
         }
         String days = Wording.count(late.getFirst(), "day");
-        if (term.isTooLate(late.getFirst())) {
+        if (term.isTooLate(marks.getFirst().labId(), late.getFirst())) {
             return "This code is %s late and does not count.".formatted(days);
         }
         if (term.isCheckpoint(marks.getFirst().labId())) {

@@ -1,7 +1,11 @@
 package dev.assay.grader.course.model;
 
+import dev.assay.grader.score.Points;
+import dev.assay.grader.score.Scorecard;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -67,6 +71,17 @@ public record Attempt(
     /** Whether it has points that say something: it was graded, or somebody has decided what it is worth. */
     public boolean hasPoints() {
         return score().isGraded() || correctedSum().isPresent();
+    }
+
+    /** The points of each part of its scorecard after the corrections of tests, if a full score is worth {@code scale}. */
+    public Map<String, Integer> pointsByPart(Scorecard card, int scale) {
+        Map<String, Integer> parts = new LinkedHashMap<>();
+        card.parts().stream().filter(part -> part.max() > 0).forEach(part -> parts.put(part.id(), part.score()));
+        card.tests().forEach(test -> corrections.stream()
+                .filter(one -> one.testId().equals(Optional.of(test.id())))
+                .forEach(one -> parts.computeIfPresent(test.part(), (_, points) -> points + difference(one))));
+        parts.replaceAll((_, points) -> Points.scaled(points, scale));
+        return parts;
     }
 
     private Optional<Integer> correctedSum() {

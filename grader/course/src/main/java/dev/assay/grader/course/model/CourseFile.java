@@ -72,7 +72,7 @@ public record CourseFile(
      * @param formerly its earlier names, whose records it keeps
      * @param steps the assigned steps; see {@link CourseFile#assigned}
      * @param notes a Markdown file for the top of the handout
-     * @param sectionDue the deadlines that replace the policy's, by section of the class list
+     * @param sectionDue the deadlines that replace the policy's, by section, including those from declared offsets
      * @param groups lists of the lab's groups
      * @param testPoints what a full score is worth, in hundredths of a point
      * @param maxPoints what the lab is worth, in hundredths of a point

@@ -34,6 +34,8 @@ public record Fact(String account, Kind kind, String value) {
         DOUBTFUL_ROW,
         /** The platform's deadline for this student, as an ISO instant. */
         DEADLINE,
+        /** The same, if the platform shows it to be the student's own extension. */
+        EXTENSION,
         /** A {@link PlatformStatus}. */
         STATUS,
         /** "true" if this student's times have no known time zone and are stored as if they were UTC. */

@@ -13,11 +13,11 @@ import java.util.TreeMap;
  * A course's rules about attempts and lateness (schema {@code assay/policy/v1}).
  *
  * @param attempts which of several attempts counts
- * @param grace so much later is not late
  * @param freeDays late days that a student may spend over the whole course, without a loss
- * @param mostFreeDays how many of them on one lab
- * @param lossPerDay what each other late day costs, in percent of what was reached, 0 to 100
- * @param mostDays attempts that are later than this do not count; free days are days, too
+ * @param late the course's rule
+ * @param lateByLab the rules of the assignments that have their own
+ * @param zeroIfMissing the assignments in which missing work gets 0
+ * @param sections the declared sections with their offsets from {@code due} on the wall clock; a lecture has none
  * @param due when labs are due, by id; a lab that is not here is never late. Days are those of the time's zone: where
  *     clocks change, one has 23 or 25 hours
  * @param students exceptions, by the student's id
@@ -25,11 +25,11 @@ import java.util.TreeMap;
  */
 public record Policy(
         Attempts attempts,
-        Duration grace,
         int freeDays,
-        int mostFreeDays,
-        int lossPerDay,
-        int mostDays,
+        LateRule late,
+        Map<String, LateRule> lateByLab,
+        Set<String> zeroIfMissing,
+        Map<String, Optional<Duration>> sections,
         Map<String, ZonedDateTime> due,
         Map<String, Exceptions> students,
         Set<String> checkpoints) {
@@ -39,7 +39,7 @@ public record Policy(
 
     /** The best attempt counts, and nothing is ever late. */
     public static final Policy LENIENT =
-            new Policy(Attempts.BEST, Duration.ZERO, 0, 0, 0, Integer.MAX_VALUE, Map.of(), Map.of(), Set.of());
+            new Policy(Attempts.BEST, 0, LateRule.NONE, Map.of(), Set.of(), Map.of(), Map.of(), Map.of(), Set.of());
 
     /** Copies the maps. */
     public Policy {
@@ -63,12 +63,13 @@ public record Policy(
      * @param sectionDue the deadlines of the student's section, by lab
      * @param excused labs that do not count
      * @param extraCredit hundredths of a point to be added, by lab; more than 100 points in all are possible
+     * @param extraFreeDays free late days in addition to the course's
      */
     public record Exceptions(
             Map<String, Integer> extraDays, Map<String, ZonedDateTime> due, Set<String> excused,
-            Map<String, Integer> extraCredit, Map<String, ZonedDateTime> sectionDue) {
+            Map<String, Integer> extraCredit, Map<String, ZonedDateTime> sectionDue, int extraFreeDays) {
         /** Nothing is otherwise. */
-        public static final Exceptions NONE = new Exceptions(Map.of(), Map.of(), Set.of(), Map.of(), Map.of());
+        public static final Exceptions NONE = new Exceptions(Map.of(), Map.of(), Set.of(), Map.of(), Map.of(), 0);
 
         /** Copies the collections. */
         public Exceptions {
@@ -92,5 +93,20 @@ public record Policy(
     /** What is otherwise for a student. */
     public Exceptions of(String studentId) {
         return students.getOrDefault(studentId, Exceptions.NONE);
+    }
+
+    /** The rule for one assignment. */
+    public LateRule lateIn(String labId) {
+        return lateByLab.getOrDefault(labId, late);
+    }
+
+    /** A student's free late days for the whole course. */
+    public int freeDaysOf(String studentId) {
+        return freeDays + of(studentId).extraFreeDays();
+    }
+
+    /** The same rules with other exceptions and checkpoints. */
+    public Policy with(Map<String, Exceptions> exceptions, Set<String> shared) {
+        return new Policy(attempts, freeDays, late, lateByLab, zeroIfMissing, sections, due, exceptions, shared);
     }
 }

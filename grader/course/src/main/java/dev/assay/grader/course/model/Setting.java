@@ -24,6 +24,9 @@ public record Setting(String labId, String name) {
     /** When the last complete listing of a lab's repositories on GitHub began, as an ISO instant. */
     public static final String GITHUB_READ = "github read";
 
+    /** When the oldest of a lab's downloads and rosters was saved, as an ISO instant; see {@link Policy#zeroIfMissing}. */
+    public static final String FILES_SAVED = "files saved";
+
     /** The digests of all versions of a lab's template, as {@link #words}. */
     public static final String GITHUB_TEMPLATES = "github templates";
 

@@ -1,7 +1,9 @@
 package dev.assay.grader.course.model;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 
@@ -33,8 +35,11 @@ public record Snapshot(
      *     that it has reverted
      * @param gradeScales the lab's maximum when a grade was set, if it has changed since; by the student's key in the
      *     course file
+     * @param courses every version of the course file, by the time when it was recorded
      */
-    public record Origins(Map<Revision, List<String>> oldCopies, Map<ReportedGrade.Key, Integer> gradeScales) {}
+    public record Origins(
+            Map<Revision, List<String>> oldCopies, Map<ReportedGrade.Key, Integer> gradeScales,
+            NavigableMap<Instant, CourseFile> courses) {}
 
     /**
      * What was submitted for one lab.

@@ -89,9 +89,9 @@ public final class ClassListFile {
         return read(file, source, false, isListed, say);
     }
 
-    /** The same, optionally with the students' sections. */
+    /** The same. In a list without a column of sections, Moodle's groups can stand for them. */
     public static Reading read(
-            Path file, Source source, boolean withSections, Predicate<String> isListed, Consumer<String> say)
+            Path file, Source source, boolean groupsAreSections, Predicate<String> isListed, Consumer<String> say)
             throws IOException, UnusableDataException {
         ClassListFile list = open(file);
         boolean isGroups = !source.labId().isEmpty();
@@ -100,14 +100,16 @@ public final class ClassListFile {
                     "%s has no column \"group\"; add one with each student's group".formatted(file));
         }
         DoubtfulRows doubts = new DoubtfulRows(list.table, say);
-        List<Fact> facts = list.facts(isGroups, list.olderKeys(isListed), doubts, say);
+        int titled = list.table.column("section", "sections", "section name");
+        int section = titled < 0 && groupsAreSections ? list.table.column("groups", "gruppen") : titled;
+        List<Fact> facts = list.facts(isGroups, section, list.olderKeys(isListed), doubts, say);
         if (source.role() == Source.Role.COMMAND && doubts.firstError().isPresent()) {
             throw new UnusableDataException(doubts.firstError().get());
         }
         if (facts.isEmpty() && !isGroups) {
             throw new UnusableDataException("%s has only a header; add a row for each student".formatted(file));
         }
-        facts.removeIf(fact -> fact.kind() == Fact.Kind.SECTION && !withSections);
+        facts.removeIf(fact -> fact.kind() == Fact.Kind.SECTION && source.role() != Source.Role.CLASS_LIST);
         facts.addAll(doubts.facts());
         return new Reading(source, facts, List.of());
     }
@@ -146,11 +148,10 @@ public final class ClassListFile {
     }
 
     private List<Fact> facts(
-            boolean isGroups, Function<CsvRow, Optional<String>> olderKeys, DoubtfulRows doubts, Consumer<String> say) {
+            boolean isGroups, int section, Function<CsvRow, Optional<String>> olderKeys, DoubtfulRows doubts, Consumer<String> say) {
         List<Fact> facts = new ArrayList<>();
         Map<String, Student> seen = new HashMap<>();
         int role = table.column("role", "roles", "rolle", "rollen");
-        int section = table.column("section", "sections", "section name");
         int staff = 0;
         List<CsvRow> body = new ArrayList<>(table.body());
         for (CsvRow row : table.body().stream().filter(this::isFootnote).toList()) {

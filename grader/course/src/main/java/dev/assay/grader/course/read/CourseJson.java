@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
@@ -122,10 +123,12 @@ public final class CourseJson {
                 "packs",
                 "attempts",
                 "late",
+                "missing",
+                "sections",
                 "labs",
                 "students");
         Optional<ZoneId> zone = all.get("timeZone").optional().map(CourseJson::zone);
-        Map<String, CourseFile.LabSettings> labs = PolicyJson.map(all.get("labs"), lab -> settings(file, lab, zone));
+        Map<String, CourseFile.LabSettings> labs = PolicyJson.map(all.get("labs"), lab -> settings(file, lab, zone, PolicyJson.sections(all)));
         Map<String, ZonedDateTime> due = new TreeMap<>();
         for (String id : labs.keySet()) {
             Optional<JsonValue> time = all.get("labs").get(id).get("due").optional();
@@ -161,7 +164,7 @@ public final class CourseJson {
                 PolicyJson.map(all.get("labs"), lab -> publication(lab, zone, howToSubmit)));
     }
 
-    private static CourseFile.LabSettings settings(Path file, JsonValue lab, Optional<ZoneId> zone) {
+    private static CourseFile.LabSettings settings(Path file, JsonValue lab, Optional<ZoneId> zone, Map<String, Optional<Duration>> sections) {
         lab.only(
                 "lab",
                 "title",
@@ -170,6 +173,8 @@ public final class CourseJson {
                 "notes",
                 "due",
                 "sectionDue",
+                "late",
+                "missing",
                 "release",
                 "howToSubmit",
                 "openTests",
@@ -208,7 +213,7 @@ public final class CourseJson {
         Optional<GitHubSettings> github = lab.get("github").optional().map(CourseJson::github);
         List<RubricItem> items = items(lab);
         Optional<String> labId = lab.get("lab").optional().map(json -> json.string(NOT_BLANK, "a lab's id"));
-        Map<String, ZonedDateTime> sectionDue = sectionDue(lab, zone);
+        Map<String, ZonedDateTime> sectionDue = sectionDue(lab, zone, sections);
         Optional<List<String>> steps = lab.get("steps").optional().map(json -> json.list(JsonValue::stringOrNumber));
         return new CourseFile.LabSettings(
                 labId,
@@ -238,18 +243,18 @@ public final class CourseJson {
                         || RubricItem.areDeclared(items));
     }
 
-    private static Map<String, ZonedDateTime> sectionDue(JsonValue lab, Optional<ZoneId> zone) {
-        Map<String, ZonedDateTime> due = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        lab.get("sectionDue")
-                .optional()
-                .ifPresent(all -> all.fields().forEach((section, json) -> {
-                    if (due.put(section.strip(), PolicyJson.deadline(json, zone)) != null) {
-                        json.reject("is listed twice; the case of a section's name does not matter");
-                    }
-                }));
+    private static Map<String, ZonedDateTime> sectionDue(
+            JsonValue lab, Optional<ZoneId> zone, Map<String, Optional<Duration>> sections) {
+        Map<String, ZonedDateTime> due = PolicyJson.bySection(lab.get("sectionDue"), json -> PolicyJson.deadline(json, zone));
+        due.keySet().stream()
+                .filter(name -> !sections.isEmpty() && sections.getOrDefault(name, Optional.empty()).isEmpty())
+                .forEach(name -> lab.get("sectionDue").get(name).reject("is missing or ignored in \"sections\"; fix its name, or declare it there"));
         if (!due.isEmpty() && lab.get("due").optional().isEmpty()) {
             lab.get("sectionDue").reject("needs a deadline for all other students; add \"due\" beside it");
         }
+        lab.get("due").optional().map(json -> PolicyJson.deadline(json, zone)).ifPresent(time ->
+                sections.forEach((name, offset) -> offset.filter(one -> !one.isZero())
+                        .ifPresent(one -> due.putIfAbsent(name, time.with(time.toLocalDateTime().plus(one))))));
         return Collections.unmodifiableMap(due);
     }
 

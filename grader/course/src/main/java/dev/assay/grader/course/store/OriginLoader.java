@@ -12,18 +12,21 @@ import dev.assay.grader.course.model.Run;
 import dev.assay.grader.course.model.Snapshot;
 import dev.assay.grader.course.model.Source;
 import dev.assay.grader.course.read.CourseJson;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** Compares the latest revisions with earlier ones. It reads those only if there is an outdated copy or a set grade. */
+/** Compares the latest revisions with earlier ones. */
 record OriginLoader(Readings readings, List<Revision> revisions, List<Run> runs) {
     Snapshot.Origins load(Optional<CourseFile> course) {
         Map<Revision, List<String>> oldCopies = new LinkedHashMap<>();
@@ -34,7 +37,9 @@ record OriginLoader(Readings readings, List<Revision> revisions, List<Run> runs)
                 oldCopies.put(copy, reverted);
             }
         }
-        return new Snapshot.Origins(oldCopies, course.map(this::gradeScales).orElse(Map.of()));
+        NavigableMap<Instant, CourseFile> courses = new TreeMap<>();
+        ofField("", Source.Role.COURSE).forEach(one -> courses.put(one.recordedAt(), CourseJson.stored(readings.content(one))));
+        return new Snapshot.Origins(oldCopies, course.map(this::gradeScales).orElse(Map.of()), courses);
     }
 
     private List<Revision> ofField(String labId, Source.Role role) {

@@ -152,18 +152,19 @@ public final class CourseFolder {
     private void recordLists(String labId, Source.Role role, List<Path> files)
             throws IOException, UnusableDataException {
         // The first deadline of a section makes Assay read an unchanged class list again.
-        boolean withSections = role == Source.Role.CLASS_LIST
-                && course.labs().values().stream()
-                        .anyMatch(lab -> !lab.sectionDue().isEmpty());
-        Optional<Revision> revision =
-                changed(labId, role, digest(files) + (withSections ? " with sections" : ""), files);
+        boolean areDeclared = role == Source.Role.CLASS_LIST && !course.policy().sections().isEmpty();
+        boolean withSections = areDeclared || (role == Source.Role.CLASS_LIST
+                && course.labs().values().stream().anyMatch(lab -> !lab.sectionDue().isEmpty()));
+        String suffix = areDeclared ? " with declared sections" : withSections ? " with sections" : "";
+        Optional<Revision> revision = changed(labId, role, digest(files) + suffix, files);
+        boolean groupsAreSections = areDeclared || (withSections && files.size() == 1);
         if (revision.isEmpty() || (!withSections && wereImportedByEarlierRelease(labId, role, files))) {
             return;
         }
         List<Reading> readings = new ArrayList<>();
         for (Path file : files) {
             readings.add(ClassListFile.read(
-                    file, Source.of(labId, role, name(file), Optional.empty()), withSections, book::isListed, say));
+                    file, Source.of(labId, role, name(file), Optional.empty()), groupsAreSections, book::isListed, say));
         }
         add(revision.get(), "", readings);
         for (Reading reading : readings) {

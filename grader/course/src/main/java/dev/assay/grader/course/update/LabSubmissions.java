@@ -8,6 +8,7 @@ import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Reading;
 import dev.assay.grader.course.model.Revision;
 import dev.assay.grader.course.model.Run;
+import dev.assay.grader.course.model.Setting;
 import dev.assay.grader.course.model.Source;
 import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.read.MoodleWorksheet;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -67,9 +69,27 @@ public final class LabSubmissions {
      *
      * @return false if this machine failed to read a submission, which the next update then reads again
      */
-    public boolean read(Imports receiver) {
-        compare(Optional.of(receiver));
+    public boolean read(Imports receiver) throws IOException {
+        Optional<Instant> saved = course.policy().zeroIfMissing().contains(labId) ? savedAt() : Optional.empty();
+        if (compare(Optional.of(receiver)) && !hasMachineFailed) {
+            saved.ifPresent(time -> book.history().record(labId, Setting.FILES_SAVED, time.toString()));
+        }
         return !hasMachineFailed;
+    }
+
+    /** Reading an old download again does not show that work is missing. A folder is as old as its newest entry. */
+    private Optional<Instant> savedAt() throws IOException {
+        List<Instant> times = new ArrayList<>();
+        for (Path path : lab.submissions()) {
+            if (!exists(path) || (downloads.contains(path) && ContentDigest.isEmpty(path))) {
+                return Optional.empty();
+            }
+            try (Stream<Path> files = Files.walk(TableFile.of(path).file().toRealPath(), 1)) {
+                long newest = files.mapToLong(file -> file.toFile().lastModified()).max().orElseThrow();
+                times.add(Instant.ofEpochMilli(Math.min(newest, System.currentTimeMillis())));
+            }
+        }
+        return times.stream().min(Comparator.naturalOrder());
     }
 
     /** Records a problem if {@link #read} has work to do. */
@@ -77,7 +97,8 @@ public final class LabSubmissions {
         compare(Optional.empty());
     }
 
-    private void compare(Optional<Imports> receiver) {
+    /** Returns whether everything has been read. */
+    private boolean compare(Optional<Imports> receiver) {
         List<String> unread = new ArrayList<>();
         boolean isAhead = Optional.ofNullable(course.policy().due().get(labId))
                 .filter(due -> due.toInstant().isAfter(Instant.now()))
@@ -96,6 +117,7 @@ public final class LabSubmissions {
                 labId,
                 ProblemType.UNREAD_SUBMISSIONS,
                 unread.stream().filter(text -> !text.isEmpty()).collect(Collectors.joining("; ")));
+        return unread.stream().allMatch(String::isEmpty);
     }
 
     /** Returns why the download is unread; empty if it has been read. */

@@ -212,6 +212,8 @@ public record CanvasColumn(byte[] file, String column, List<String> notes) {
                 } else if (EXCUSED.contains(letters(old)) && !mark.isExcused() && !cells.wrote(mark, old)) {
                     without.add("excused in Canvas, so the cell is unchanged; add excused to the course file, or clear"
                             + " the cell to export the grade", id);
+                } else if (cells.isTypedForMissing(mark, old)) {
+                    without.add("no submission counts, so the existing grade is kept", id + " with " + old);
                 } else {
                     String before = own.getFirst().text(column);
                     String now = mark.isExcused() ? "EX" : scaled(mark, possible).replace('.', decimalMark);

@@ -30,12 +30,14 @@ public final class CoursePage {
             rows.sort(Comparator.comparingInt(Term.Row::total).reversed());
         }
         List<Map<String, Object>> students = new ArrayList<>();
+        boolean hasSections = !isAnonymous && term.hasSections();
         for (Term.Row row : rows) {
             students.add(Map.of(
                     "name",
                             isAnonymous
                                     ? "student " + (students.size() + 1)
                                     : PrintableText.line(row.student().label(), MAX_CHARS),
+                    "section", hasSections ? List.of(PrintableText.line(term.section(row.student()), MAX_CHARS)) : List.of(),
                     "cells",
                             row.marks().stream()
                                     .map(mark -> Map.of(

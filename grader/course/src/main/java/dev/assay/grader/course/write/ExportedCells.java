@@ -50,6 +50,11 @@ public final class ExportedCells {
         return mark.points().isEmpty() && !mark.basis().isWithheld() && !mark.isWaiting() && wrote(mark, cell);
     }
 
+    /** Whether the 0 for missing work would replace something that the instructor has entered. */
+    boolean isTypedForMissing(Mark mark, String cell) {
+        return mark.isMissing() && !cell.isEmpty() && !wrote(mark, cell);
+    }
+
     void add(Mark mark, String cell) {
         Set<String> values = values(mark);
         if (values.add(normalized(cell))) {

@@ -162,6 +162,10 @@ public record FilledWorksheet(byte[] file, List<String> notes) {
             skipped.add("no final grade, so the row is unchanged (%s)".formatted(mark.remark()), label);
             return false;
         }
+        if (cells.isTypedForMissing(mark, before)) {
+            skipped.add("no submission counts, so the existing grade is kept", label);
+            return false;
+        }
         if (worksheet.isLocked(participant)) {
             skipped.add("locked or overridden in Moodle's gradebook, so the row is unchanged", label);
             return false;

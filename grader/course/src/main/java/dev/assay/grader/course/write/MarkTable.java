@@ -18,8 +18,10 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,10 +36,13 @@ public enum MarkTable {
         public String of(List<Mark> marks, Terms terms) {
             // Scripts for released course files may rely on the number of columns.
             int columns = marks.stream().anyMatch(mark -> mark.lab().withholdsDoubtful()) ? 11 : 9;
+            Function<Mark, Map<String, Integer>> parts = terms.parts().orElse(_ -> Map.of());
+            List<String> ids = marks.stream().flatMap(mark -> parts.apply(mark).keySet().stream()).distinct().toList();
             return CsvText.of(
-                    List.of("student", "name", "email", "lab", "points", "reached", "days_late", "free_days", "remark",
+                    row(List.of("student", "name", "email", "lab", "points", "reached", "days_late", "free_days", "remark",
                             "max_points", "steps").subList(0, columns),
-                    marks.stream().map(mark -> List.of(
+                            terms.section().map(_ -> "section"), ids.stream().map("part_"::concat)),
+                    marks.stream().map(mark -> row(List.of(
                             text(mark.student().id()),
                             text(mark.student().name()),
                             text(mark.student().email()),
@@ -48,7 +53,13 @@ public enum MarkTable {
                             "" + mark.freeDays(),
                             mark.remark(),
                             points(Optional.of(mark.lab().maxPoints())),
-                            mark.steps().stream().map(Step::describe).collect(Collectors.joining("; "))).subList(0, columns)));
+                            mark.steps().stream().map(Step::describe).collect(Collectors.joining("; "))).subList(0, columns),
+                            terms.section().map(section -> text(section.apply(mark.student()))),
+                            ids.stream().map(parts.apply(mark)::get).map(one -> points(Optional.ofNullable(one))))));
+        }
+
+        private static List<String> row(List<String> cells, Optional<String> section, Stream<String> parts) {
+            return Stream.concat(Stream.concat(cells.stream(), section.stream()), parts).toList();
         }
     },
 
@@ -75,6 +86,12 @@ public enum MarkTable {
                     one.addProperty("withheld", mark.basis().isWithheld());
                     one.add("steps", WRITER.toJsonTree(mark.steps().stream().map(Step::describe).toList()));
                 }
+                terms.section().ifPresent(section -> one.addProperty("section", section.apply(mark.student())));
+                terms.parts().ifPresent(parts -> {
+                    JsonObject byId = new JsonObject();
+                    parts.apply(mark).forEach((id, points) -> byId.addProperty(id, decimal(points)));
+                    one.add("parts", byId);
+                });
                 all.add(one);
             }
             return WRITER.toJson(all) + "\n";
@@ -90,7 +107,7 @@ public enum MarkTable {
         public String of(List<Mark> marks, Terms terms) {
             return CsvText.of(
                     List.of("Email address", "Grade", "Feedback comments"),
-                    marks.stream().filter(mark -> mark.points().isPresent() && terms.isKnown(mark.student()))
+                    marks.stream().filter(mark -> mark.points().isPresent() && !mark.isMissing() && terms.isKnown(mark.student()))
                             .map(mark -> List.of(
                                     text(Terms.address(mark.student())),
                                     terms.scaled(mark).min(terms.outOf()).toPlainString(),
@@ -100,6 +117,7 @@ public enum MarkTable {
         @Override
         public List<String> notes(List<Mark> marks, Terms terms) {
             List<String> notes = new ArrayList<>();
+            note(notes, ZERO_OMITTED, marks.stream().filter(Mark::isMissing).map(mark -> mark.student().label()));
             long nameless = marks.stream().filter(mark -> !Terms.address(mark.student()).contains("@")).count();
             if (nameless > 0) {
                 note(
@@ -133,7 +151,7 @@ public enum MarkTable {
         public String of(List<Mark> marks, Terms terms) {
             JsonArray all = new JsonArray();
             for (Mark mark : marks) {
-                if (mark.points().isPresent()) {
+                if (mark.points().isPresent() && !mark.isMissing()) {
                     JsonObject one = new JsonObject();
                     one.addProperty("userId", mark.student().id());
                     one.addProperty("scoreGiven", decimal(mark.points().get()));
@@ -160,6 +178,7 @@ public enum MarkTable {
                     .filter(mark -> mark.points().isEmpty())
                     .forEach(mark -> skipped.add(
                             "no final grade, so omitted (%s)".formatted(mark.remark()), mark.student().label()));
+            marks.stream().filter(Mark::isMissing).forEach(mark -> skipped.add(ZERO_OMITTED, mark.student().label()));
             return skipped.notes();
         }
     };
@@ -170,8 +189,17 @@ public enum MarkTable {
      * @param time when the marks are made
      * @param outOf how many points the lab has there, more than 0
      * @param known addresses that the platform knows, in small letters; empty if nobody has listed them
+     * @param section gives a student's sections; empty unless CSV and JSON include them
+     * @param parts gives a grade's hundredths of a point by part; empty unless CSV and JSON include them
      */
-    public record Terms(Instant time, BigDecimal outOf, Set<String> known) {
+    public record Terms(
+            Instant time, BigDecimal outOf, Set<String> known, Optional<Function<Student, String>> section,
+            Optional<Function<Mark, Map<String, Integer>>> parts) {
+        /** Without sections and parts. */
+        public Terms(Instant time, BigDecimal outOf, Set<String> known) {
+            this(time, outOf, known, Optional.empty(), Optional.empty());
+        }
+
         /** Copies the set. */
         public Terms {
             known = Set.copyOf(known);
@@ -191,6 +219,8 @@ public enum MarkTable {
             return scaled.scale() < 0 ? scaled.setScale(0) : scaled;
         }
     }
+
+    private static final String ZERO_OMITTED = "the 0 for missing work is omitted, because it could replace a grade that you entered";
 
     /** ISO 8601 in UTC, always with milliseconds, as the service wants it. */
     private static final DateTimeFormatter MILLIS =

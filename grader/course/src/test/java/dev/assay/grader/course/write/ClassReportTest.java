@@ -83,7 +83,7 @@ class ClassReportTest {
         List<Mark> marks = List.of(new Mark(
                 Student.of("zoe"), "raft", Optional.empty(), 0, Optional.empty(), 0, 0, false, Optional.empty(), 
                 new Mark.Basis(new Standing(Optional.empty(), false, CourseFile.LabSettings.DEFAULT, List.of(),
-                        Optional.empty(), List.of(), List.of(), true, Optional.empty()),
+                        Optional.empty(), List.of(), List.of(), true, Optional.empty(), Optional.empty()),
                         List.of(), Optional.empty(), false, false)));
         String page =
                 new ClassReport("Raft", List.of(), marks, Optional.empty(), Optional.empty(), false).html(List.of());

@@ -72,6 +72,8 @@ public record Course(String title, LateRules rules, List<Assignment> labs, Insta
      * @param freeDays late days without a penalty, for the whole course
      * @param percentPerDay the penalty for each further day, from 0 to 100
      * @param maxDays attempts that are later do not count; empty if there is no limit
+     * @param maxPercent the cap on the penalty, from 0 to 100
+     * @param byAssignment the rules of the assignments that have their own, by name
      */
     public record LateRules(
             boolean countsBest,
@@ -79,7 +81,10 @@ public record Course(String title, LateRules rules, List<Assignment> labs, Insta
             int freeDays,
             int maxFreeDaysPerLab,
             int percentPerDay,
-            Optional<Integer> maxDays) {}
+            Optional<Integer> maxDays,
+            int maxPercent,
+            boolean isLeftToCanvas,
+            Map<String, LateRules> byAssignment) {}
 
     /** Whether students may see more of a lab than its title and release date. */
     public boolean isReleased(Assignment assignment) {

@@ -41,7 +41,7 @@ final class CoursePages {
         }
         Element body = layout.fragment(
                 "course.mustache",
-                Map.of("labs", labs, "guides", guides, "hasCalendar", hasCalendar, "rules", rules(course.rules())));
+                Map.of("labs", labs, "guides", guides, "hasCalendar", hasCalendar, "rules", rules(course)));
         return new Page(Layout.INDEX, "Labs", course.title(), body);
     }
 
@@ -82,12 +82,26 @@ final class CoursePages {
         return values;
     }
 
-    private static List<String> rules(Course.LateRules rules) {
+    private static List<String> rules(Course course) {
+        Course.LateRules rules = course.rules();
         List<String> sentences = new ArrayList<>();
         sentences.add(
                 rules.countsBest()
                         ? "If you submit more than once, your best attempt counts, after any late penalty."
                         : "If you submit more than once, your last attempt counts, unless it is too late to count.");
+        sentences.addAll(lateness(rules));
+        course.released().stream().filter(one -> rules.byAssignment().containsKey(one.name())).forEach(one -> {
+            String own = String.join(" ", lateness(rules.byAssignment().get(one.name())));
+            sentences.add("For %s, only these late rules apply: %s".formatted(one.title(), own.isEmpty() ? "There is no penalty." : own));
+        });
+        return sentences;
+    }
+
+    private static List<String> lateness(Course.LateRules rules) {
+        if (rules.isLeftToCanvas()) {
+            return List.of("The late policy in Canvas applies.");
+        }
+        List<String> sentences = new ArrayList<>();
         if (rules.grace().isPositive()) {
             sentences.add("A submission is on time until %s after the deadline."
                     .formatted(Wording.count(rules.grace().toMinutes(), "minute")));
@@ -106,8 +120,9 @@ final class CoursePages {
                     .formatted(Wording.count(rules.freeDays(), "free late day"), limit));
         }
         if (rules.percentPerDay() > 0) {
-            sentences.add("Each %slate day costs %d%% of your score. Part of a day counts as a whole day."
-                    .formatted(hasFreeDays ? "further " : "", rules.percentPerDay()));
+            sentences.add("Each %slate day costs %d%% of your score%s. Part of a day counts as a whole day."
+                    .formatted(hasFreeDays ? "further " : "", rules.percentPerDay(),
+                            rules.maxPercent() < 100 ? ", up to %d%% in total".formatted(rules.maxPercent()) : ""));
         }
         if (rules.maxDays().isPresent()) {
             sentences.add(

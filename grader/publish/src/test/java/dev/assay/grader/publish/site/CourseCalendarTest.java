@@ -31,7 +31,7 @@ class CourseCalendarTest {
                 "clocks", "Clocks", "1", "c", "s", "e", "x", 0, 1, List.of(), List.of(), List.of(), Guidance.NONE);
         return CourseCalendar.of(new Course(
                 title,
-                new Course.LateRules(true, Duration.ZERO, 0, 0, 0, Optional.empty()),
+                new Course.LateRules(true, Duration.ZERO, 0, 0, 0, Optional.empty(), 100, false, Map.of()),
                 List.of(new Course.Assignment(
                         "clocks", Optional.empty(), List.of(), Optional.empty(),
                         lab,

@@ -262,7 +262,7 @@ class HandoutSiteTest {
         ZonedDateTime now = ZonedDateTime.parse("2026-10-01T09:00+02:00[Europe/Berlin]");
         Course course = new Course(
                 "<b>Systems</b>",
-                new Course.LateRules(true, Duration.ofMinutes(1), 3, 2, 10, Optional.of(5)),
+                new Course.LateRules(true, Duration.ofMinutes(1), 3, 2, 10, Optional.of(5), 100, false, Map.of()),
                 List.of(new Course.Assignment("clocks", Optional.empty(), List.of(), Optional.empty(), CLOCKS, text -> new AssignedHandout(text.replace("40", "100"), Map.of()), 15_50, 20_00, Optional.of(now),
                                 Optional.of(now.plusDays(30)), Map.of(), Optional.of("<script>{{title}}</script>")),
                         new Course.Assignment("drums", Optional.empty(), List.of(), Optional.empty(), lab("drums", "Drums"), text -> new AssignedHandout(text, Map.of()), 1, 1, Optional.of(now.plusSeconds(1)),
@@ -302,7 +302,7 @@ class HandoutSiteTest {
         ZonedDateTime due = ZonedDateTime.parse("2026-10-01T09:00+02:00[Europe/Berlin]");
         Course course = new Course(
                 "Systems",
-                new Course.LateRules(true, Duration.ZERO, 0, 0, 0, Optional.empty()),
+                new Course.LateRules(true, Duration.ZERO, 0, 0, 0, Optional.empty(), 100, false, Map.of()),
                 List.of(new Course.Assignment("clocks", Optional.empty(), List.of(), Optional.empty(), CLOCKS, _ -> new AssignedHandout("# Clocks", Map.of()), 1, 1, Optional.empty(), Optional.of(due), Map.of(),
                         Optional.of("Upload it to https://example.edu/clocks."))),
                 due.plusSeconds(1).toInstant());
@@ -324,7 +324,7 @@ class HandoutSiteTest {
                         1, 1, Optional.empty(), Optional.of(due), Map.of("<B>", due.plusDays(1)), Optional.of("Zip\n*it*")))
                 .toList();
         Course course = new Course(
-                "Systems", new Course.LateRules(true, Duration.ZERO, 0, 0, 0, Optional.empty()), both, due.plusHours(1).toInstant());
+                "Systems", new Course.LateRules(true, Duration.ZERO, 0, 0, 0, Optional.empty(), 100, false, Map.of()), both, due.plusHours(1).toInstant());
         HandoutSite site = HandoutSite.of(List.of(checkout), course, List.of(), step -> {});
 
         assertEquals(List.of(), site.problems());

@@ -79,6 +79,11 @@ final class Facts {
         }
         for (Run run : runs) {
             List<Fact> facts = lists.contains(run) ? rowsOfLists.get(run) : byRun.get(run.number());
+            // Moodle's ordinary deadline is in every row or in none.
+            List<Fact> dates = facts.stream().filter(fact -> fact.kind() == Fact.Kind.DEADLINE).toList();
+            boolean areExtensions = dates.stream().anyMatch(fact -> fact.value().isEmpty());
+            dates.forEach(date -> add(
+                    run.number(), run.labId(), new Fact(date.account(), Fact.Kind.EXTENSION, areExtensions ? date.value() : "")));
             facts.forEach(fact -> add(run.number(), run.labId(), fact));
             // A file from the command line is never replaced, so its doubts were only reported when it was read.
             facts.stream()
@@ -177,7 +182,7 @@ final class Facts {
             case SECTION -> draft.sections.add(fact.value());
             case LISTED -> draft.isListed = true;
             case TEAM_PLACE, DOUBTFUL_ROW -> {}
-            case GROUP, GROUP_ACCOUNT, TEAM, DEADLINE, STATUS, LOCAL_CLOCK -> {
+            case GROUP, GROUP_ACCOUNT, TEAM, DEADLINE, EXTENSION, STATUS, LOCAL_CLOCK -> {
                 Map<Fact.Kind, Stated> stated = byLab.computeIfAbsent(labId, _ -> new HashMap<>())
                         .computeIfAbsent(fact.account(), _ -> new EnumMap<>(Fact.Kind.class));
                 Stated before = stated.put(fact.kind(), new Stated(run, fact.value()));

@@ -7,6 +7,7 @@ import dev.assay.grader.course.model.Decision;
 import dev.assay.grader.course.model.Entry;
 import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.Membership;
+import dev.assay.grader.course.model.PlatformStatus;
 import dev.assay.grader.course.model.Push;
 import dev.assay.grader.course.model.Revision;
 import dev.assay.grader.course.model.Rubric;
@@ -18,10 +19,13 @@ import dev.assay.grader.course.model.Student;
 import dev.assay.grader.course.model.Submission;
 import dev.assay.grader.course.people.ClassList;
 import dev.assay.grader.course.people.Person;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +35,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A {@link Snapshot} in terms of people: who is in the course, and which submissions count for them. This is the one
@@ -179,9 +184,46 @@ public final class Ledger {
                 .orElse(List.of());
     }
 
-    /** A person's cells in the class lists' section column, sorted. They are read only if a section has a deadline. */
+    /** A person's cells in the class lists' section column, sorted. */
     public List<String> sections(Person person) {
         return facts.sections(person);
+    }
+
+    /** Each person's {@link #sections} by id, in every version of the class list; by that version's first run, oldest first. */
+    public Map<Run, Map<String, Set<String>>> sectionHistory() {
+        Map<Long, Run> firstRuns = new HashMap<>();
+        Map<Run, Map<String, Set<String>>> versions = new LinkedHashMap<>();
+        for (Run run : runs("")) {
+            for (Fact fact : snapshot.facts().get(run.number())) {
+                if (fact.kind() == Fact.Kind.SECTION) {
+                    owner(fact.account()).ifPresent(person -> versions
+                            .computeIfAbsent(firstRuns.computeIfAbsent(run.revision(), _ -> run), _ -> new HashMap<>())
+                            .computeIfAbsent(person.id(), _ -> new TreeSet<>())
+                            .add(fact.value()));
+                }
+            }
+        }
+        return versions;
+    }
+
+    /** The runs that delivered submissions for a lab, including replaced and withdrawn ones, oldest first. */
+    public List<Run> deliveringRuns(String labId) {
+        return snapshot.runs().stream().filter(run -> run.labId().equals(labId) && run.submissions() > 0).toList();
+    }
+
+    /** The time up to which all of a person's submissions have been read; empty if that is unknown, or if they have left. */
+    public Optional<Instant> readUntil(String labId, Person person) {
+        if (course().filter(course -> course.policy().zeroIfMissing().contains(labId)).isEmpty()
+                || hasLeftList(person)
+                || fact(labId, person, Fact.Kind.STATUS).filter(one -> !one.equals(PlatformStatus.DRAFT.name())).isPresent()
+                || deliveringRuns(labId).reversed().stream().limit(1).anyMatch(run -> withdrawn.contains(run.number()))) {
+            return Optional.empty();
+        }
+        CourseFile.LabSettings lab = course().orElseThrow().labs().get(labId);
+        return Stream.of(Setting.FILES_SAVED, Setting.GITHUB_READ)
+                .filter(name -> name.equals(Setting.GITHUB_READ) ? lab.github().isPresent() : !lab.submissions().isEmpty())
+                .map(name -> setting(labId, name).map(Instant::parse).orElse(Instant.EPOCH))
+                .min(Comparator.naturalOrder());
     }
 
     /** Whether an attempt's score is from before the last change of settings. An upgrade alone is no such change. */

@@ -154,6 +154,9 @@ final class WorksheetJoin {
                 .max(Comparator.naturalOrder());
         download.note(new Fact(
                 key, Fact.Kind.DEADLINE, deadline.map(Instant::toString).orElse("")));
+        if (!row.due().isEmpty()) {
+            time(row.extension()).ifPresent(time -> download.note(new Fact(key, Fact.Kind.EXTENSION, time.toString())));
+        }
         download.note(new Fact(key, Fact.Kind.LOCAL_CLOCK, options.zone().isEmpty() ? "true" : ""));
         if (worksheet.hasGroups()) {
             download.note(new Fact(key, Fact.Kind.GROUP, row.group()));

@@ -29,6 +29,7 @@ public final class TimeText {
 
     private static final Pattern TIME_OF_DAY = Pattern.compile("(\\d{1,2}):(\\d{2})(?::(\\d{2})(?:[.,](\\d{1,9}))?)?"
             + "(?i: o['\\u2019]clock| Uhr)?(?:\\s*([AaPp])\\.? ?[Mm]\\b\\.?)?");
+    private static final Pattern WHOLE_HOUR = Pattern.compile("(?i)^([^:]* |)(\\d{1,2})(?= ?[ap]\\.? ?m\\b| Uhr)");
     private static final Pattern HALF_OF_DAY = Pattern.compile("(?<!\\p{L})(AM|PM|pm|[AaPp]\\. ?[Mm])(?!\\p{L})");
     private static final Pattern REGION = Pattern.compile("\\[?\\b([A-Z]\\w+/[A-Z][\\w/+-]*)]?$");
     private static final Pattern OFFSET =
@@ -113,6 +114,7 @@ public final class TimeText {
         if (MILLISECONDS.matcher(clean).matches()) {
             return Instant.ofEpochMilli(Long.parseLong(clean)).atZone(ZoneOffset.UTC);
         }
+        clean = WHOLE_HOUR.matcher(clean).replaceFirst("$1$2:00");
         Matcher timeOfDay = TIME_OF_DAY.matcher(clean);
         if (!timeOfDay.find()) {
             throw new Unclear("it has no time of day; " + EXAMPLE, false);
@@ -222,7 +224,7 @@ public final class TimeText {
             }
         }
         if (year == 0 || month == 0 || day == 0) {
-            throw new Unclear("its date cannot be read; " + EXAMPLE, false);
+            throw new Unclear((month > 0 && day > 0 ? "it has no four-digit year; " : "its date cannot be read; ") + EXAMPLE, false);
         }
         return LocalDate.of(year, month, day);
     }

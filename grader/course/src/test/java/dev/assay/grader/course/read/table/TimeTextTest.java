@@ -33,6 +33,7 @@ class TimeTextTest {
                 "9.10.2026 23:59 +02",
                 "2026-10-09T23:59:00+02:00[Europe/Berlin]",
                 "2026-10-09 23:59 Europe/Berlin",
+                "Oct 9, 2026 at 10pm +00:01",
                 "1791583140",
                 "1791583140 +0200",
                 "1791583140000"
@@ -51,7 +52,8 @@ class TimeTextTest {
         "2026-10-09 23:59 CST, the time zone \"\"CST\"\" is unknown or ambiguous",
         "2026-02-30 23:59Z, this date or time does not exist",
         "10-9-2026 23:59, day and month are ambiguous",
-        "Oct 9 at 11:59pm, its date cannot be read",
+        "Oct 9 at 11:59pm, it has no four-digit year",
+        "Oct 2 at 12pm, it has no four-digit year",
         "PM 9 October 2026 11:59 +0200, AM or PM must come directly after the time of day",
         "mardi 3 février 2026 23:59 +0100, its date cannot be read",
         "soon, it has no time of day",

@@ -1,0 +1,220 @@
+package dev.assay.grader.course.calculate;
+
+import com.google.gson.JsonPrimitive;
+import dev.assay.grader.course.calculate.ledger.Ledger;
+import dev.assay.grader.course.model.CourseFile;
+import dev.assay.grader.course.model.Policy;
+import dev.assay.grader.course.model.Run;
+import dev.assay.grader.course.model.Student;
+import dev.assay.grader.course.people.Person;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the other deadlines that a student could have, and reports those under which a grade would differ. */
+record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems problems) {
+    private record Doubt(ProblemType type, String labId, ZonedDateTime other, String detail, Evidence evidence) {}
+
+    void check(List<String> labs, Map<String, List<Mark>> byStudent) {
+        if (sections.course.isEmpty()) {
+            return;
+        }
+        Set<String> used = sections.names(sections.history.values().stream()
+                .flatMap(list -> list.values().stream().flatMap(Set::stream))
+                .collect(Collectors.toSet()));
+        String hint = used.isEmpty() ? "" : " (the class list has %s)".formatted(String.join("; ", used));
+        labs.forEach(lab -> sections.listed(lab).keySet().stream()
+                .filter(name -> !used.contains(name) && (policy.sections().isEmpty() || used.isEmpty()))
+                .forEach(name -> problems.add(ProblemType.UNKNOWN_SECTION, lab, "", quoted(name) + hint, Evidence.of(name))));
+        Map<String, Map.Entry<String, Evidence>> lastUnclear = new HashMap<>();
+        for (Person person : ledger.people()) {
+            names(person).stream()
+                    .filter(name -> !policy.sections().isEmpty() && !policy.sections().containsKey(name))
+                    .forEach(name -> problems.add(ProblemType.UNDECLARED_SECTION, "", person.student(), name, Evidence.of(name)));
+            List<Mark> marks = byStudent.getOrDefault(person.id(), List.of());
+            List<Doubt> doubts = new ArrayList<>();
+            for (Mark mark : marks) {
+                String lab = mark.labId();
+                if (policy.due().containsKey(lab) && !policy.of(person.id()).due().containsKey(lab)) {
+                    checkCanvas(person, mark);
+                    changedSection(person, lab).ifPresent(doubts::add);
+                    if (used.stream().anyMatch(sections.listed(lab)::containsKey)) {
+                        doubts.addAll(doubts(person, lab));
+                    }
+                }
+            }
+            doubts.removeIf(one -> one.other().isEqual(regular(person, one.labId()))
+                    || problems.isAccepted(one.type(), one.labId(), person.id(), one.evidence()));
+            for (Doubt doubt : doubts.stream().filter(one -> matters(one, doubts, marks)).toList()) {
+                problems.add(doubt.type(), doubt.labId(), person.student(), doubt.detail(), doubt.evidence());
+                if (doubt.type() == ProblemType.UNCLEAR_SECTION && policy.sections().isEmpty()) {
+                    lastUnclear.put(doubt.labId(), Map.entry(person.id(), doubt.evidence()));
+                }
+            }
+        }
+        // The declaration follows the students, and shares the evidence of the last, so it needs no acceptance.
+        lastUnclear.forEach((lab, last) -> problems.add(ProblemType.UNCLEAR_SECTION, lab, last.getKey(), declaration(), last.getValue()));
+    }
+
+    /** Labs share the free days, so several other deadlines together can change a grade although none does alone. */
+    private boolean matters(Doubt doubt, List<Doubt> all, List<Mark> marks) {
+        Comparator<ZonedDateTime> order = Comparator.naturalOrder();
+        return Stream.of(
+                        Map.<String, ZonedDateTime>of(),
+                        all.stream().collect(Collectors.toMap(Doubt::labId, Doubt::other, BinaryOperator.minBy(order))),
+                        all.stream().collect(Collectors.toMap(Doubt::labId, Doubt::other, BinaryOperator.maxBy(order))))
+                .distinct()
+                .anyMatch(others -> {
+                    Map<String, ZonedDateTime> dates = new HashMap<>(others);
+                    dates.remove(doubt.labId());
+                    List<Optional<Integer>> without = points(marks, dates);
+                    dates.put(doubt.labId(), doubt.other());
+                    return !points(marks, dates).equals(without);
+                });
+    }
+
+    /** One student's grades under other deadlines. */
+    private List<Optional<Integer>> points(List<Mark> marks, Map<String, ZonedDateTime> others) {
+        Student student = marks.getFirst().student();
+        Policy.Exceptions own = policy.of(student.id());
+        Map<String, ZonedDateTime> dates = new HashMap<>(own.sectionDue());
+        dates.putAll(others);
+        var moved = new Policy.Exceptions(own.extraDays(), own.due(), own.excused(), own.extraCredit(), dates, own.extraFreeDays());
+        Policy rules = policy.with(Map.of(student.id(), moved), policy.checkpoints());
+        Map<String, Standing> byLab = marks.stream().collect(Collectors.toMap(Mark::labId, mark -> mark.basis().standing()));
+        List<Mark> recalculated = Calculation.marks(rules, "", byLab.keySet(), List.of(student), (lab, _) -> byLab.get(lab));
+        return recalculated.stream().map(Mark::points).toList();
+    }
+
+    private List<Doubt> doubts(Person person, String lab) {
+        List<Doubt> doubts = new ArrayList<>();
+        List<String> cells = ledger.sections(person);
+        Set<String> names = names(person);
+        List<ZonedDateTime> own = Sections.candidates(sections.course.orElseThrow(), lab, names);
+        String detail = cells.isEmpty() ? "no section" : String.join("; ", cells);
+        (own.isEmpty() ? sections.all(lab) : own.stream())
+                .forEach(date -> doubts.add(new Doubt(ProblemType.UNCLEAR_SECTION, lab, date, detail, Evidence.of(cells))));
+        ZonedDateTime regular = regular(person, lab);
+        sections.possibleExtension(lab, person).filter(regular::isBefore).ifPresent(date -> doubts.add(
+                new Doubt(ProblemType.UNCLEAR_EXTENSION, lab, date, entry(person, lab, date), Evidence.of(date.toInstant()))));
+        // The lab's deadline at the time when the section got its present one.
+        ZonedDateTime due = policy.due().get(lab);
+        versions(lab, Instant.MAX)
+                .takeWhile(old -> old.policy().sections().equals(policy.sections()) || old.policy().sections().isEmpty())
+                .takeWhile(old -> Sections.deadline(old, lab, names).isEqual(regular))
+                .takeWhile(old -> names.stream().anyMatch(old.labs().get(lab).sectionDue()::containsKey))
+                .map(old -> old.policy().due().get(lab))
+                .reduce((_, older) -> older)
+                .filter(then -> then.isBefore(due) && !regular.isEqual(due))
+                .map(then -> regular.plus(Duration.between(then, due)))
+                .ifPresent(date -> doubts.add(new Doubt(ProblemType.UNMOVED_SECTION, lab, date, detail, Evidence.of(date.toInstant()))));
+        return doubts;
+    }
+
+    /** A student's section for a lab is settled once its deadline has passed and submissions have been read. */
+    private Optional<Doubt> changedSection(Person person, String lab) {
+        Set<String> settled = Set.of();
+        Set<String> previous = Set.of();
+        for (var list : sections.history.entrySet()) {
+            Set<String> cells = list.getValue().getOrDefault(person.id(), previous);
+            if (settled.isEmpty() || (!cells.equals(previous) && mayMove(person, lab, settled, cells, list.getKey()))) {
+                settled = cells;
+            }
+            previous = cells;
+        }
+        List<String> now = ledger.sections(person);
+        if (settled.isEmpty() || sections.names(settled).equals(sections.names(now))) {
+            return Optional.empty();
+        }
+        Set<String> names = sections.names(settled);
+        ZonedDateTime date = Sections.deadline(lastKnowing(lab, names), lab, names);
+        int extraDays = policy.of(person.id()).extraDays().getOrDefault(lab, 0);
+        String detail = "from %s to %s; %s%s".formatted(
+                String.join("; ", settled), now.isEmpty() ? "none" : String.join("; ", now),
+                entry(person, lab, date.plusDays(extraDays)), extraDays > 0 ? " in place of extraDays" : "");
+        return Optional.of(new Doubt(ProblemType.CHANGED_SECTION, lab, date, detail, Evidence.of(settled, now)));
+    }
+
+    private boolean mayMove(Person person, String lab, Set<String> from, Set<String> to, Run list) {
+        Set<String> before = sections.names(from);
+        Set<String> after = sections.names(to);
+        List<ZonedDateTime> dates = Sections.candidates(lastKnowing(lab, before), lab, before);
+        boolean isClarified = (dates.isEmpty() || before.containsAll(after))
+                && !problems.isAccepted(ProblemType.UNCLEAR_SECTION, lab, person.id(), Evidence.of(from));
+        boolean isInTime = Stream.concat(dates.stream(), Stream.of(Sections.deadline(lastKnowing(lab, after), lab, after)))
+                .allMatch(date -> date.toInstant().isAfter(list.startedAt().orElseThrow()));
+        List<Run> runs = ledger.deliveringRuns(lab);
+        return isClarified
+                || runs.isEmpty()
+                || (isInTime ? runs.getLast() : runs.getFirst()).number() > list.number()
+                || problems.isAccepted(ProblemType.CHANGED_SECTION, lab, person.id(), Evidence.of(from, to));
+    }
+
+    /** The course file, or an earlier version if one of these sections has since been closed or renamed. */
+    private CourseFile lastKnowing(String lab, Set<String> names) {
+        Set<String> closed = sections.names(names);
+        sections.present.forEach(closed::remove);
+        return versions(lab, Instant.MAX)
+                .filter(old -> closed.stream().anyMatch(name -> old.policy().sections().containsKey(name)
+                        || old.labs().get(lab).sectionDue().containsKey(name)))
+                .findFirst()
+                .orElseGet(sections.course::orElseThrow);
+    }
+
+    /** Canvas's file names say only whether work met the deadline that applied when they were downloaded. */
+    private void checkCanvas(Person person, Mark mark) {
+        String lab = mark.labId();
+        mark.attempt()
+                .filter(one -> one.submittedAt().isEmpty() && !mark.isSet() && policy.lateIn(lab).needsTimes())
+                .filter(one -> LabChecks.canvasNames(one).stream().anyMatch(name -> !name.isLate()))
+                .flatMap(one -> one.provenance().run().startedAt())
+                .filter(read -> Calculation.daysLate(policy, mark, read) > 0)
+                .flatMap(read -> versions(lab, read).findFirst())
+                .filter(old -> Sections.candidates(old, lab, names(person)).size() <= 1)
+                .filter(old -> Sections.deadline(old, lab, names(person)).isAfter(regular(person, lab)))
+                .ifPresent(_ -> problems.add(ProblemType.EARLIER_THAN_CANVAS, lab, person.student(), "", Evidence.of(regular(person, lab).toInstant())));
+    }
+
+    /** The versions of the course file up to a time in which a lab has a deadline, newest first. */
+    private Stream<CourseFile> versions(String lab, Instant until) {
+        return ledger.origins().courses().headMap(until, true).descendingMap().values().stream()
+                .filter(old -> old.policy().due().containsKey(lab));
+    }
+
+    /** Proposes to ignore only a section that has all students and no deadline. */
+    private String declaration() {
+        Set<String> listed = sections.names(policy.due().keySet().stream().flatMap(lab -> sections.listed(lab).keySet().stream()).toList());
+        List<Set<String>> students = ledger.people().stream().map(this::names).filter(own -> !own.isEmpty()).toList();
+        Set<String> all = sections.names(sections.present);
+        all.addAll(listed);
+        return all.stream()
+                .map(name -> quoted(name) + (!listed.contains(name) && students.stream().allMatch(own -> own.contains(name)) ? ": {\"ignore\": true}" : ": {}"))
+                .collect(Collectors.joining(", ", "to check and paste into the course file: \"sections\": {", "}"));
+    }
+
+    private Set<String> names(Person person) {
+        return sections.names(ledger.sections(person));
+    }
+
+    private ZonedDateTime regular(Person person, String lab) {
+        return policy.regularDue(person.id(), lab).orElseThrow();
+    }
+
+    private static String entry(Person person, String lab, ZonedDateTime due) {
+        return "%s: {\"due\": {%s: \"%s\"}}".formatted(quoted(person.id()), quoted(lab), due.toOffsetDateTime());
+    }
+
+    private static String quoted(String text) {
+        return new JsonPrimitive(text).toString();
+    }
+}
