@@ -177,7 +177,7 @@ public final class Calculation {
             boolean isExplained = standing.whyNothing().isPresent() || !standing.attempts().isEmpty();
             add(Step.MISSING, "0", 0, source, isExplained ? "" : "No submission.");
         } else {
-            steps.add(Step.fact(Step.MISSING, "no grade yet, because the submissions are from before the deadline", source));
+            steps.add(Step.fact(Step.MISSING, "no grade yet, because no update has read submissions from after the deadline", source));
         }
     }
 

@@ -1,0 +1,168 @@
+package dev.assay.grader.course;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.calculate.Term;
+import dev.assay.grader.course.model.Fact;
+import dev.assay.grader.course.model.Reading;
+import dev.assay.grader.course.model.Source;
+import dev.assay.grader.course.model.StoredScore;
+import dev.assay.grader.course.write.CanvasColumn;
+import dev.assay.grader.course.write.MarkTable;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Sections, late rules and missing work. Ada and Bo submit full work two days after the deadline, and Cy nothing. */
+class SyllabusTest {
+    private static final String LATE = "'late': {'percentPerDay': 10}";
+    private static final String THURSDAY = ", 'sectionDue': {'Thu': '2020-10-08 12:00'}";
+    private FakeCourse course;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        course = new FakeCourse(folder);
+        course.project("ada", 100);
+        course.project("bo", 100);
+        course.write("roster.csv", "student,path,submitted_at\nada,ada,%s\nbo,bo,%<s\n".formatted("2020-10-08 11:00"));
+        sections("Tue", "Thu", "Tue");
+    }
+
+    @AfterEach
+    void close() {
+        course.close();
+    }
+
+    private void sections(String ada, String bo, String cy) throws Exception {
+        course.write("class.csv", "student,Groups\nada,%s\nbo,%s\ncy,%s\n".formatted(ada, bo, cy));
+    }
+
+    /** The exported grades, with "?" for a withheld one. */
+    private String update(String fields, String ofLab) throws Exception {
+        course.write("course.json", """
+                {'schema': 'assay/course/v1', 'timeZone': 'UTC', 'classList': 'class.csv', %s,
+                 'labs': {'kv': {'due': '2020-10-06 12:00', 'submissions': 'roster.csv' %s}}}
+                """.formatted(fields, ofLab).replace('\'', '"'));
+        course.update();
+        return course.term().releasedMarks("kv").stream()
+                .map(mark -> mark.basis().isWithheld() ? "?" : mark.points().map(StoredScore::points).orElse("-"))
+                .collect(Collectors.joining(" "));
+    }
+
+    private String printed(String start) {
+        String text = course.warnings();
+        return text.substring(text.lastIndexOf(start), text.lastIndexOf('}') + 1);
+    }
+
+    @Test
+    void thePrintedDeclarationSettlesALecture() throws Exception {
+        sections("CS and Tue", "CS and Thu", "CS and Thu");
+        assertEquals("80 ? -", update(LATE, THURSDAY));
+        String declared = LATE + ", " + printed("\"sections\"");
+        assertEquals("100 100 -", update("'late': {'percentPerDay': 10, 'freeDays': 2}", THURSDAY));
+        assertEquals("80 100 -", update(declared, THURSDAY));
+        assertEquals(List.of(), course.term().problems());
+    }
+
+    @Test
+    void fixingAMisspelledSectionIsNoChangeOfSection() throws Exception {
+        String declared = LATE + ", 'sections': {'Tue': {}, 'Wed and Thu': {'days': 2, 'minutes': -60}}";
+        sections("Tue", "Thurs", "Tue");
+        assertEquals("80 ? -", update(declared, ""));
+        sections("Tue", "wed and thu", "Tue");
+        assertEquals("80 100 -", update(declared, ""));
+    }
+
+    @Test
+    void thePrintedEntryKeepsTheFormerDeadline() throws Exception {
+        update(LATE, THURSDAY);
+        sections("Thu", "Thu", "Thu");
+        assertEquals("? 100 -", update(LATE, THURSDAY));
+        assertEquals("80 100 -", update(LATE + ", 'students': {" + printed("\"ada\"") + "}", THURSDAY));
+    }
+
+    @Test
+    void closingASectionDoesNotMakeItsWorkLate() throws Exception {
+        update(LATE + ", 'sections': {'Tue': {}, 'Thu': {'days': 2}}", "");
+        sections("Tue", "Tue", "Tue");
+        assertEquals("80 ? -", update(LATE + ", 'sections': {'Tue': {}}", ""));
+    }
+
+    @Test
+    void moodlesOrdinaryDateIsNoExtension() throws Exception {
+        String earlier = ", 'sectionDue': {'Thu': '2020-10-01 12:00'}";
+        String due = "2020-10-06T12:00:00Z";
+        moodle("2020-10-09T12:00:00Z", due);
+        assertEquals("100 30 -", update(LATE, earlier));
+        assertEquals(List.of(), course.term().attention());
+        moodle("", due);
+        assertEquals("80 80 -", update(LATE, earlier));
+    }
+
+    private void moodle(String ada, String bo) {
+        List<Fact> dates = List.of(new Fact("ada", Fact.Kind.DEADLINE, ada), new Fact("bo", Fact.Kind.DEADLINE, bo));
+        Source source = Source.of("kv", Source.Role.COMMAND, "worksheet", Optional.empty());
+        course.store.readings().add(new Reading(source, dates, List.of()), List.of(), List.of());
+    }
+
+    @Test
+    void anAssignmentsRuleReplacesOnlyItsOwnFields() throws Exception {
+        String fields = LATE + ", 'students': {'bo': {'extraFreeDays': 1}}";
+        assertEquals("85 90 -", update(fields, ", 'late': {'mostPercent': 15}"));
+        assertEquals("80 80 -", update(fields, ", 'late': {'mostFreeDaysPerLab': 0}"));
+        assertEquals("- - -", update(fields, ", 'late': {'mostDays': 0}"));
+        course.write("roster.csv", "student,path\nada,ada\n");
+        assertEquals("? - -", update(fields, ""));
+        assertEquals("100 - -", update(fields, ", 'late': 'canvas'"));
+    }
+
+    @Test
+    void missingWorkIsZeroOnlyIfTheSubmissionsAreFromAfterTheOwnDeadline() throws Exception {
+        Files.setLastModifiedTime(course.folder.resolve("roster.csv"), FileTime.from(Instant.parse("2020-10-09T00:00:00Z")));
+        String zero = "'missing': 'zero', 'students': {'cy': {%s}}";
+        assertEquals("100 100 0", update(zero.formatted("'extraDays': {'kv': 2}"), ""));
+        assertEquals("100 100 -", update(zero.formatted("'extraDays': {'kv': 3}"), ""));
+        assertEquals("100 100 -", update(zero.formatted("'excused': ['kv']"), ""));
+        assertEquals("100 100", update(zero.formatted("'dropped': 'Left.'"), ""));
+        assertEquals("100 100 -", update(zero.formatted(""), ", 'missing': 'empty'"));
+        course.write("roster.csv", "student,path\nada,ada\nstranger,bo\n");
+        assertEquals("100 ? ? ?", update(zero.formatted(""), ""));
+    }
+
+    @Test
+    void theZeroNeverReplacesATypedGrade() throws Exception {
+        course.write("roster.csv", "student,path\nada,ada\n");
+        update("'missing': 'zero'", "");
+        Path gradebook = course.write("canvas.csv", "Student,ID,SIS User ID,KV (1)\nB,2,bo,55\nC,3,cy,\n");
+        List<Mark> marks = course.term().releasedMarks("kv");
+        byte[] filled = CanvasColumn.in(gradebook, Map.of("KV", marks), one -> course.person(one.id()).identifiers(), List.of(), Fixtures.noExports()).file();
+        assertTrue(new String(filled, StandardCharsets.UTF_8).endsWith("bo,55\nC,3,cy,0\n"));
+        assertFalse(MarkTable.LTI.of(marks, new MarkTable.Terms(Instant.EPOCH, BigDecimal.TEN, Set.of())).contains("\"bo\""));
+    }
+
+    @Test
+    void exportsCanHaveSectionsAndParts() throws Exception {
+        update(LATE, THURSDAY);
+        Term term = course.term();
+        var terms = new MarkTable.Terms(Instant.EPOCH, BigDecimal.TEN, Set.of(), Optional.of(term::section),
+                Optional.of(mark -> mark.attempt().isPresent() ? Map.of("A", 1_250) : Map.of()));
+        assertEquals(
+                List.of("section,part_A", "Tue,12.5", "Thu,12.5", "Tue,"),
+                MarkTable.CSV.of(term.marks(), terms).lines().map(line -> line.replaceFirst(".*,(?=.*,)", "")).toList());
+    }
+}
