@@ -2,7 +2,6 @@ package dev.assay.grader.course.calculate;
 
 import com.google.gson.JsonPrimitive;
 import dev.assay.grader.course.calculate.ledger.Ledger;
-import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.Run;
 import dev.assay.grader.course.model.Student;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -100,7 +100,7 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
         List<Doubt> doubts = new ArrayList<>();
         List<String> cells = ledger.sections(person);
         Set<String> names = names(person);
-        List<ZonedDateTime> own = Sections.candidates(sections.course.orElseThrow(), lab, names);
+        List<ZonedDateTime> own = sections.in(lab).candidates(names);
         String detail = cells.isEmpty() ? "no section" : String.join("; ", cells);
         (own.isEmpty() ? sections.all(lab) : own.stream())
                 .forEach(date -> doubts.add(new Doubt(ProblemType.UNCLEAR_SECTION, lab, date, detail, Evidence.of(cells))));
@@ -110,10 +110,10 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
         // The lab's deadline at the time when the section got its present one.
         ZonedDateTime due = policy.due().get(lab);
         versions(lab, Instant.MAX)
-                .takeWhile(old -> old.policy().sections().equals(policy.sections()) || old.policy().sections().isEmpty())
-                .takeWhile(old -> Sections.deadline(old, lab, names).isEqual(regular))
-                .takeWhile(old -> names.stream().anyMatch(old.labs().get(lab).sectionDue()::containsKey))
-                .map(old -> old.policy().due().get(lab))
+                .takeWhile(old -> old.declared().equals(policy.sections()) || old.declared().isEmpty())
+                .takeWhile(old -> old.of(names).isEqual(regular))
+                .takeWhile(old -> names.stream().anyMatch(old.listed()::containsKey))
+                .map(Deadlines::due)
                 .reduce((_, older) -> older)
                 .filter(then -> then.isBefore(due) && !regular.isEqual(due))
                 .map(then -> regular.plus(Duration.between(then, due)))
@@ -137,7 +137,7 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
             return Optional.empty();
         }
         Set<String> names = sections.names(settled);
-        ZonedDateTime date = Sections.deadline(lastKnowing(lab, names), lab, names);
+        ZonedDateTime date = lastKnowing(lab, names).of(names);
         int extraDays = policy.of(person.id()).extraDays().getOrDefault(lab, 0);
         String detail = "from %s to %s; %s%s".formatted(
                 String.join("; ", settled), now.isEmpty() ? "none" : String.join("; ", now),
@@ -148,10 +148,10 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
     private boolean mayMove(Person person, String lab, Set<String> from, Set<String> to, Run list) {
         Set<String> before = sections.names(from);
         Set<String> after = sections.names(to);
-        List<ZonedDateTime> dates = Sections.candidates(lastKnowing(lab, before), lab, before);
+        List<ZonedDateTime> dates = lastKnowing(lab, before).candidates(before);
         boolean isClarified = (dates.isEmpty() || before.containsAll(after))
                 && !problems.isAccepted(ProblemType.UNCLEAR_SECTION, lab, person.id(), Evidence.of(from));
-        boolean isInTime = Stream.concat(dates.stream(), Stream.of(Sections.deadline(lastKnowing(lab, after), lab, after)))
+        boolean isInTime = Stream.concat(dates.stream(), Stream.of(lastKnowing(lab, after).of(after)))
                 .allMatch(date -> date.toInstant().isAfter(list.startedAt().orElseThrow()));
         List<Run> runs = ledger.deliveringRuns(lab);
         return isClarified
@@ -160,15 +160,15 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
                 || problems.isAccepted(ProblemType.CHANGED_SECTION, lab, person.id(), Evidence.of(from, to));
     }
 
-    /** The course file, or an earlier version if one of these sections has since been closed or renamed. */
-    private CourseFile lastKnowing(String lab, Set<String> names) {
+    /** The present deadlines, or earlier ones if one of these sections has since been closed or renamed. */
+    private Deadlines lastKnowing(String lab, Set<String> names) {
         Set<String> closed = sections.names(names);
         sections.present.forEach(closed::remove);
         return versions(lab, Instant.MAX)
-                .filter(old -> closed.stream().anyMatch(name -> old.policy().sections().containsKey(name)
-                        || old.labs().get(lab).sectionDue().containsKey(name)))
+                .filter(old -> closed.stream().anyMatch(name -> old.declared().containsKey(name)
+                        || old.listed().containsKey(name)))
                 .findFirst()
-                .orElseGet(sections.course::orElseThrow);
+                .orElse(sections.in(lab));
     }
 
     /** Canvas's file names say only whether work met the deadline that applied when they were downloaded. */
@@ -180,15 +180,23 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
                 .flatMap(one -> one.provenance().run().startedAt())
                 .filter(read -> Calculation.daysLate(policy, mark, read) > 0)
                 .flatMap(read -> versions(lab, read).findFirst())
-                .filter(old -> Sections.candidates(old, lab, names(person)).size() <= 1)
-                .filter(old -> Sections.deadline(old, lab, names(person)).isAfter(regular(person, lab)))
+                .filter(old -> old.candidates(names(person)).size() <= 1)
+                .filter(old -> old.of(names(person)).isAfter(regular(person, lab)))
                 .ifPresent(_ -> problems.add(ProblemType.EARLIER_THAN_CANVAS, lab, person.student(), "", Evidence.of(regular(person, lab).toInstant())));
     }
 
-    /** The versions of the course file up to a time in which a lab has a deadline, newest first. */
-    private Stream<CourseFile> versions(String lab, Instant until) {
-        return ledger.origins().courses().headMap(until, true).descendingMap().values().stream()
-                .filter(old -> old.policy().due().containsKey(lab));
+    /** A lab's deadlines in the versions of the course file up to a time, newest first, also under former names. */
+    private Stream<Deadlines> versions(String lab, Instant until) {
+        Set<String> names = new TreeSet<>(Set.of(lab));
+        List<Deadlines> found = new ArrayList<>();
+        ledger.origins().courses().descendingMap().forEach((time, old) ->
+                names.stream().filter(old.policy().due()::containsKey).findFirst().ifPresent(name -> {
+                    names.addAll(old.labs().get(name).formerly());
+                    if (!time.isAfter(until)) {
+                        found.add(new Deadlines(old, name));
+                    }
+                }));
+        return found.stream();
     }
 
     /** Proposes to ignore only a section that has all students and no deadline. */

@@ -6,7 +6,6 @@ import dev.assay.grader.course.model.Fact;
 import dev.assay.grader.course.model.Policy;
 import dev.assay.grader.course.model.Run;
 import dev.assay.grader.course.people.Person;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
@@ -14,7 +13,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -70,30 +68,13 @@ final class Sections {
                 .collect(Collectors.toCollection(() -> new TreeSet<>(String.CASE_INSENSITIVE_ORDER)));
     }
 
-    /** The deadlines of some sections in a lab that has one, earliest first. Ignored and undeclared sections have none. */
-    static List<ZonedDateTime> candidates(CourseFile version, String labId, Set<String> names) {
-        Map<String, Optional<Duration>> declared = version.policy().sections();
-        return names.stream()
-                .filter(name -> declared.isEmpty() || declared.getOrDefault(name, Optional.empty()).isPresent())
-                .map(name -> version.labs().get(labId).sectionDue().getOrDefault(name, version.policy().due().get(labId)))
-                .distinct()
-                .sorted()
-                .toList();
-    }
-
-    /** The latest of the {@link #candidates}, or else the lab's deadline. */
-    static ZonedDateTime deadline(CourseFile version, String labId, Set<String> names) {
-        List<ZonedDateTime> all = candidates(version, labId, names);
-        return all.isEmpty() ? version.policy().due().get(labId) : all.getLast();
-    }
-
     /** By lab, where one of a person's sections has its own deadline. */
     Map<String, ZonedDateTime> deadlines(Person person) {
         Set<String> names = names(ledger.sections(person));
         return course.stream()
                 .flatMap(one -> one.labs().keySet().stream())
                 .filter(lab -> names.stream().anyMatch(listed(lab)::containsKey))
-                .collect(Collectors.toMap(lab -> lab, lab -> deadline(course.orElseThrow(), lab, names)));
+                .collect(Collectors.toMap(lab -> lab, lab -> in(lab).of(names)));
     }
 
     /** Whether one of a person's present or former sections is due by this time, or any section if they have none. */
@@ -101,7 +82,7 @@ final class Sections {
         return !listed(labId).isEmpty()
                 && history.values().stream()
                         .map(list -> names(list.getOrDefault(person.id(), listed(labId).keySet())))
-                        .flatMap(names -> candidates(course.orElseThrow(), labId, names).stream())
+                        .flatMap(names -> in(labId).candidates(names).stream())
                         .anyMatch(due -> !due.isAfter(time));
     }
 
@@ -111,14 +92,14 @@ final class Sections {
      */
     Optional<Instant> platformDeadline(String labId, Person person) {
         boolean isOrdinary = platformDate(labId, person)
-                .filter(date -> date.equals(due(labId)) || !isOnPlatform(labId, person))
+                .filter(date -> date.equals(in(labId).due()) || !isOnPlatform(labId, person))
                 .isPresent();
         return ledger.fact(labId, person, isOrdinary ? Fact.Kind.EXTENSION : Fact.Kind.DEADLINE).map(Instant::parse);
     }
 
     /** A date that {@link #platformDeadline} leaves out, although it could be an extension. */
     Optional<ZonedDateTime> possibleExtension(String labId, Person person) {
-        return platformDate(labId, person).filter(date -> date.equals(due(labId)) == isOnPlatform(labId, person));
+        return platformDate(labId, person).filter(date -> date.equals(in(labId).due()) == isOnPlatform(labId, person));
     }
 
     private boolean isOnPlatform(String labId, Person person) {
@@ -126,7 +107,7 @@ final class Sections {
                 .computeIfAbsent(labId, _ -> ledger.people().stream()
                         .flatMap(one -> platformDate(labId, one).stream())
                         .collect(Collectors.toSet()))
-                .contains(deadline(course.orElseThrow(), labId, names(ledger.sections(person))));
+                .contains(in(labId).of(names(ledger.sections(person))));
     }
 
     /** The one of a lab's {@link #all} deadlines that the platform, which shows no seconds, gives a person. */
@@ -139,10 +120,10 @@ final class Sections {
 
     /** A lab's deadline and those of its sections; empty if no section has its own. */
     Stream<ZonedDateTime> all(String labId) {
-        return listed(labId).isEmpty() ? Stream.empty() : Stream.concat(Stream.of(due(labId)), listed(labId).values().stream());
+        return listed(labId).isEmpty() ? Stream.empty() : Stream.concat(Stream.of(in(labId).due()), listed(labId).values().stream());
     }
 
-    private ZonedDateTime due(String labId) {
-        return course.orElseThrow().policy().due().get(labId);
+    Deadlines in(String labId) {
+        return new Deadlines(course.orElseThrow(), labId);
     }
 }
