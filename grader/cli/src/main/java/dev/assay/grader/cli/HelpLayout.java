@@ -1,8 +1,11 @@
 package dev.assay.grader.cli;
 
+import dev.assay.grader.cli.course.ClassCommand;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.IHelpSectionRenderer;
@@ -20,9 +23,13 @@ final class HelpLayout {
         sections.put(UsageMessageSpec.SECTION_KEY_DESCRIPTION, HelpLayout::paragraphs);
         sections.put(
                 UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
-                help -> help.commandSpec().parent() == null ? commandList(help, groups) : help.commandList());
+                help -> help.commandSpec().parent() == null
+                        ? commandList(help, groups.visible(), 10)
+                        : help.commandSpec().userObject() instanceof ClassCommand ? classCommands(help) : help.commandList());
         root.setHelpSectionMap(sections);
         root.getCommandSpec().usageMessage().commandListHeading("");
+        Optional.ofNullable(root.getSubcommands().get("class"))
+                .ifPresent(command -> command.getCommandSpec().usageMessage().commandListHeading(""));
     }
 
     /** The command's name, its required options and its arguments, on one line. */
@@ -46,11 +53,19 @@ final class HelpLayout {
                 .toString();
     }
 
-    private static String commandList(Help help, CommandGroups groups) {
+    private static String classCommands(Help help) {
+        Map<String, List<CommandSpec>> groups = new LinkedHashMap<>();
+        ClassCommand.GROUPS.forEach(group -> groups.put(
+                group.getKey(),
+                group.getValue().stream().map(name -> help.commandSpec().subcommands().get(name).getCommandSpec()).toList()));
+        return commandList(help, groups, 13);
+    }
+
+    private static String commandList(Help help, Map<String, List<CommandSpec>> groups, int nameWidth) {
         StringBuilder text = new StringBuilder();
-        groups.visible().forEach((heading, commands) -> {
+        groups.forEach((heading, commands) -> {
             text.append(help.createHeading("%n%s:%n", heading));
-            commands.forEach(command -> text.append("  %-10s %s%n"
+            commands.forEach(command -> text.append(("  %-" + nameWidth + "s %s%n")
                     .formatted(command.name(), command.usageMessage().description()[0])));
         });
         return text.toString();

@@ -3,6 +3,7 @@ package dev.assay.grader.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.assay.grader.cli.course.ClassCommand;
 import dev.assay.grader.cli.terminal.Terminal;
 import dev.assay.grader.compile.CompilerPool;
 import dev.assay.grader.lab.Installation;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 /** The command line by itself: what it understands, what it says when it does not, and how it ends. */
 class AssayTest {
@@ -44,6 +46,15 @@ class AssayTest {
         var commands = Assay.commandLine(terminal, AssayTest::noStage, new CompilerPool(), true, firstArgument).getSubcommands();
         assertTrue(commands.containsKey("grade"));
         assertEquals(hasOthers, commands.containsKey("class"));
+    }
+
+    @Test
+    void theHelpOfClassListsEveryCommandInAGroup() {
+        assertEquals(0, run(AssayTest::noStage, "class", "--help"));
+        assertTrue(out().contains("An ordinary term:"), out());
+        new CommandLine(new ClassCommand()).getSubcommands().values().stream()
+                .map(CommandLine::getCommandName)
+                .forEach(name -> assertTrue(out().contains("\n  " + name + " "), name));
     }
 
     @Test

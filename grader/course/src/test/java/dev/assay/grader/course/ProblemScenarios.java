@@ -428,11 +428,11 @@ record ProblemScenarios(FakeCourse course) {
                     course.write("class.csv", "student\nada\n");
                     course.update();
                 };
-            case REMOVED_LAB ->
+            case REUSED_DOWNLOAD ->
                 () -> {
-                    roster(ON_TIME);
-                    course.write("course.json", "{\"schema\": \"assay/course/v1\"}");
-                    course.update();
+                    download("ada", 100);
+                    course.project("copy/ada", 100);
+                    edit("\"labs\": {", "\"labs\": {\"later\": {\"lab\": \"kv\", \"submissions\": \"copy\"}, ");
                 };
             case EARLIER_DOWNLOAD ->
                 () -> {

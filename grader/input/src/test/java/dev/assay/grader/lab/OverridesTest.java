@@ -53,6 +53,15 @@ class OverridesTest {
                 .toList();
     }
 
+    @Test
+    void packagesGetTheSameOverridesAndACourseEntryCannotContradictThem() throws IOException {
+        Overrides read = Overrides.read(file(", \"parts\": { \"A\": 20 }, \"off\": [\"A3\"]"), LAB);
+        Overrides noted = read.with(Optional.empty(), Optional.of(Path.of("notes.md")), "entry");
+        assertEquals(read, Overrides.read(Files.writeString(temp.resolve("copy.json"), noted.json()), LAB));
+        assertThrows(InvalidLab.class, () -> noted.with(Optional.empty(), noted.notes(), "entry"));
+        assertThrows(InvalidLab.class, () -> read.with(Optional.of(List.of("9")), Optional.empty(), "entry"));
+    }
+
     private static int points(LabManifest lab, String test) {
         return lab.test(test).orElseThrow().points();
     }

@@ -111,6 +111,7 @@ class TermIT {
                         .getSchema(Files.readString(folder.resolve("course-v1.schema.json")))
                         .validate(Files.readString(folder.resolve("course.json")), InputFormat.JSON));
         inCourse(2, "init");
+        inCourse(2, "status", "--lab", "raft-electoin");
         inCourse(2, "grade", "--lab", LAB, "--submissions", "./");
         assertTrue(err.contains(LAB + " is not a lab of this course"), err);
         assertRow("anna \\(Anna Berg\\) +100 +0 +100 / 200 +0 +0");

@@ -1,6 +1,8 @@
 package dev.assay.grader.cli.course;
 
 import dev.assay.grader.cli.support.AssayCommand;
+import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Command;
 
 /** {@code assay class}: everything that instructors do with a whole class. */
@@ -45,6 +47,14 @@ import picocli.CommandLine.Command;
             "  assay class export --lab raft-election --format csv"
         })
 public final class ClassCommand extends AssayCommand {
+    /** The headings of the help, each with the names of its commands. */
+    public static final List<Map.Entry<String, List<String>>> GROUPS = List.of(
+            Map.entry("An ordinary term", List.of("init", "update", "status", "explain", "export")),
+            Map.entry("Changing a grade", List.of("correct", "retime", "withdraw", "dispute", "regrade", "history", "undo")),
+            Map.entry("Students and accounts", List.of("repositories", "link", "separate", "drop", "erase")),
+            Map.entry("Reports and checks", List.of("report", "questions", "answers", "check")),
+            Map.entry("Single steps of update", List.of("import", "grade", "points", "feedback")));
+
     @Override
     public Integer call() {
         throw usage("missing subcommand; choose one of: " + String.join(", ", spec.subcommands().keySet()));

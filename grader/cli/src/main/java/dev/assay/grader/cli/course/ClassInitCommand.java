@@ -225,7 +225,9 @@ final class ClassInitCommand extends LabCommand {
             object(byLab, lab).addProperty("submissions", Place.name(folder, path));
         });
         for (String lab : byLab.keySet()) {
-            object(byLab, lab).add("rubric", null);
+            Stream.of("title", "steps", "notes", "overrides", "submissions", "rubric")
+                    .filter(field -> !object(byLab, lab).has(field))
+                    .forEach(field -> object(byLab, lab).add(field, null));
             object(byLab, lab).add("items", new JsonObject());
         }
         json.add("labs", byLab);

@@ -39,7 +39,7 @@ import picocli.CommandLine.Option;
                     + " lab.",
             "With --lab, it lists each submission with its score, time and digest, and the student's final grade."
         },
-        exitCodeList = {"0:The grades were listed.", "2:The grade database does not exist.", ExitCode.ERROR_HELP},
+        exitCodeList = {"0:The grades were listed.", "2:The grade database or the lab does not exist.", ExitCode.ERROR_HELP},
         footer = {"  assay class status", "  assay class status --lab raft-election"})
 final class ClassStatusCommand extends LabCommand {
     private static final int MOST_CHARS = 90;
@@ -62,6 +62,10 @@ final class ClassStatusCommand extends LabCommand {
             Term term = marks.term(store, grades);
             ZoneId zone = store.zone(grades).orElse(ZoneOffset.UTC);
             if (labId != null) {
+                if (grades.ledger().runs(labId).isEmpty() && grades.ledger().course().flatMap(course -> course.lab(labId)).isEmpty()
+                        && !store.installedLabs().contains(labId)) {
+                    MarksOption.requireLab(store, term, labId);
+                }
                 list(grades.ledger(), term, labId, zone);
             } else {
                 overview(term);

@@ -7,6 +7,7 @@ import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.ExitCode;
 import dev.assay.grader.cli.support.FeedbackOption;
 import dev.assay.grader.cli.support.LabCommand;
+import dev.assay.grader.cli.support.LabPacks;
 import dev.assay.grader.cli.support.OutputFolder;
 import dev.assay.grader.cli.support.SandboxLevelOption;
 import dev.assay.grader.cli.support.TraceFiles;
@@ -77,7 +78,7 @@ import picocli.CommandLine.TypeConversionException;
             "  assay grade raft-election . --public --require-all-tests",
             "  assay grade raft-election . --formats junit,markdown --audience instructor"
         })
-public final class GradeCommand extends LabCommand {
+public final class GradeCommand extends LabCommand implements LabPacks.OfCourse {
     private static final String RUN_JSON = "run.json";
     private static final BigDecimal MOST_POINTS = BigDecimal.valueOf(LabManifest.MAX_POINTS, 2);
 
@@ -86,8 +87,16 @@ public final class GradeCommand extends LabCommand {
     @Mixin
     private CourseChoices course;
 
-    @Parameters(index = "0", paramLabel = "LAB", description = "The lab's id, as listed by `assay labs`.")
+    @Parameters(index = "0", paramLabel = "LAB", description = "The lab's id, as listed by `assay labs`, or an assignment's name with --course.")
     private String labId;
+
+    @Option(
+            names = "--course",
+            order = 70,
+            paramLabel = "FILE",
+            description = "Grade with the steps, overrides, course key and packs of this course file. The score is out of"
+                    + " 100 points, and is not recorded.")
+    private Path courseFile;
 
     @Parameters(index = "1", paramLabel = "PATH", description = "The submission: a folder, an archive, or git:DIR@REF.")
     private String path;
@@ -207,12 +216,15 @@ public final class GradeCommand extends LabCommand {
         level.validate(spec);
         Audience audience = audience();
         Optional<Classroom50.Call> classroom50 = classroom50();
-        if (publicTests && course.hasOverrides()) {
-            throw usage("--overrides cannot be combined with --public, because public tests award no points");
+        if (publicTests && (course.hasOverrides() || courseFile != null)) {
+            throw usage("%s cannot be combined with --public, because public tests award no points"
+                    .formatted(course.hasOverrides() ? "--overrides" : "--course"));
         }
-        Installation program = programForGrading(Set.of(labId));
-        Lab onShelf = program.labFolders().lab(labId);
-        Lab lab = publicTests ? onShelf.withPublicTests() : course.on(onShelf);
+        String id = courseFile == null ? labId : assignment().labId();
+        Installation program = programForGrading(Set.of(id));
+        Lab onShelf = program.labFolders().lab(id);
+        Lab lab = courseFile != null ? course.assigned(program.labFolders(), labId, Optional.of(assignment().course()))
+                : publicTests ? onShelf.withPublicTests() : course.on(onShelf);
         OutputFolder folder = OutputFolder.asked(spec, out);
         ProgressLine line = new ProgressLine(terminal, verbose);
         Graded graded;
@@ -292,6 +304,18 @@ public final class GradeCommand extends LabCommand {
                 yield exitCode(card);
             }
         };
+    }
+
+    @Override
+    public List<Path> coursePacks() {
+        return courseFile == null ? List.of() : assignment().course().packs();
+    }
+
+    private CourseAssignment assignment() {
+        if (GradeCommand.class.getResource("/dev/assay/grader/course/model/CourseFile.class") == null) {
+            throw usage("--course needs the instructor's installation of Assay");
+        }
+        return CourseAssignment.read(courseFile, labId, spec.commandLine());
     }
 
     private Audience audience() {

@@ -31,7 +31,8 @@ final class GradeEffect {
     }
 
     private Set<ReportedGrade.Key> printChanges(Term term) {
-        SortedMap<ReportedGrade.Key, String> lines = GradeChanges.between(before, GradeChanges.of(term));
+        SortedMap<ReportedGrade.Key, String> lines = GradeChanges.between(
+                store.ledger().course().map(course -> course.renamed(before)).orElse(before), GradeChanges.of(term));
         lines.values().forEach(line -> options.say("final grade: " + line));
         return lines.keySet();
     }

@@ -3,6 +3,7 @@ package dev.assay.grader.cli.course;
 import dev.assay.grader.cli.support.CourseChoices;
 import dev.assay.grader.cli.support.LabPacks;
 import dev.assay.grader.course.UnusableDataException;
+import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.grading.Assignment;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Place;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -93,10 +95,10 @@ final class StoreOption implements LabPacks.OfCourse {
      * @throws ParameterException if the course assigns that lab only under other names
      */
     Assignment assignment(String name, Installation program, CourseChoices choices) {
-        List<String> names = namesFor(name);
-        if (!names.contains(name)) {
-            throw usage("the course assigns %s as %s; pass an assignment's name to --lab"
-                    .formatted(name, String.join(" and ", names)));
+        if (!namesFor(name).contains(name) || !program.labFolders().ids().contains(name)) {
+            course().flatMap(file -> file.unknownName(name)).ifPresent(message -> {
+                throw usage(message);
+            });
         }
         return new Assignment(name, choices.assigned(program.labFolders(), name, course()));
     }
@@ -226,6 +228,7 @@ final class StoreOption implements LabPacks.OfCourse {
                 say("there is no course file here, so the course's settings are those that the grade database last"
                         + " recorded; pass --course to apply newer edits");
             }
+            checkNames(store);
             isReady = true;
             return store;
         } catch (UnusableDataException unfit) {
@@ -233,6 +236,21 @@ final class StoreOption implements LabPacks.OfCourse {
         } finally {
             if (!isReady) {
                 store.close();
+            }
+        }
+    }
+
+    /** Refuses a command's LAB if it is not an assignment of the course, and has no grades either. */
+    private void checkNames(Gradebook store) {
+        for (ArgSpec argument : spec.args()) {
+            if (argument.paramLabel().equals("LAB") && argument.getValue() instanceof String name && !name.isEmpty()) {
+                Optional<String> unknown = store.ledger().course().flatMap(file -> file.unknownName(name));
+                // Without a course file, a command can start any lab that the recorded one does not assign.
+                boolean isNewLab = unknown.isPresent() && course().isEmpty()
+                        && store.ledger().replacements(name).isEmpty() && installedLabs().contains(name);
+                if (unknown.isPresent() && !isNewLab && !Term.of(store.ledger(), List.of()).labs().contains(name)) {
+                    throw usage(unknown.get());
+                }
             }
         }
     }

@@ -11,7 +11,7 @@ import picocli.CommandLine;
 
 class OverridesOptionTest {
     @Test
-    void theCourseGivesOverridesUnlessTheOptionDoes(@TempDir Path folder) throws Exception {
+    void theCourseGivesItsPacks(@TempDir Path folder) throws Exception {
         Files.writeString(folder.resolve("course.json"), """
                 {"schema": "assay/course/v1", "timeZone": "UTC", "packs": ["p"], "labs": {"a": {"lab": "kv", "overrides": "a.json"}}}
                 """);

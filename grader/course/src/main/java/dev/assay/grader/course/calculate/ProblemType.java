@@ -290,8 +290,13 @@ public enum ProblemType {
     RENAMED_ASSIGNMENT(
             Kind.STALE,
             Reach.LAB_ATTEMPTS,
-            "the lab was graded under another name, whose attempts, corrections and other actions do not carry over;"
-                    + " restore that name, or repeat the actions that still apply and accept the problem"),
+            "the course file no longer names a recorded assignment, so its attempts and corrections do not count; if you"
+                    + " renamed it, add \"formerly\" with the old name to its entry, or else accept the problem"),
+    REUSED_DOWNLOAD(
+            Kind.CONFLICTING,
+            Reach.OWNER,
+            "the same uploads or worksheet count in two assignments; replace the wrong file and withdraw what was read from"
+                    + " it, or accept the problem if it is meant for both"),
     ASSUMED_RUBRIC(
             "the rubric is not declared, so Assay assumes this formula; check the proposed items, and paste them into the lab in the course file"),
     UNTOUCHED_TEMPLATE("no submission, because the repository still has the template's sources"),
@@ -318,7 +323,6 @@ public enum ProblemType {
     UNLISTED_WITHOUT_WORK("not on the class list; use `assay class link FROM TO` to match each to a listed student"),
     LEFT_CLASS_LIST(
             "no longer on the class list, but still graded; set dropped in the course file if they have" + " left"),
-    REMOVED_LAB("no longer in the course file, so its grades are left out; add it again to restore them"),
     EARLIER_DOWNLOAD("the attempt that counts is no longer in its file; `assay class withdraw` removes it"),
     USUAL_ITEM_MISSING("no row for a rubric item that other students have; add one if it was forgotten"),
     DRAFT(PlatformStatus.DRAFT.forInstructor()),

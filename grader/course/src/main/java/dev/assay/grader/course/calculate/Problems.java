@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Collects the cases that the instructor has not accepted. */
 final class Problems {
@@ -22,9 +23,13 @@ final class Problems {
     private final Set<String> accepted = new HashSet<>();
     private final Map<String, Map<ProblemType, Found>> cases = new TreeMap<>();
 
+    private final Map<String, String> renames;
+
     private record Found(Set<Problem.Case> cases, Set<String> students) {}
 
-    Problems(List<Entry> history) {
+    /** Takes the current names of assignments by their former names, under which problems may have been accepted. */
+    Problems(List<Entry> history, Map<String, String> renames) {
+        this.renames = renames;
         for (Entry entry : history) {
             if (entry.decision() instanceof Decision.Accept accept) {
                 accepted.addAll(accept.evidence());
@@ -64,8 +69,8 @@ final class Problems {
             List<String> affected,
             String description,
             Evidence evidence) {
-        String digest = digest(type, labId, studentId, evidence);
-        if (!accepted.contains(digest)) {
+        if (!isAccepted(type, labId, studentId, evidence)) {
+            String digest = digest(type, labId, studentId, evidence.text());
             Found found = cases.computeIfAbsent(labId, _ -> new EnumMap<>(ProblemType.class))
                     .computeIfAbsent(type, _ -> new Found(new LinkedHashSet<>(), new HashSet<>()));
             found.cases().add(new Problem.Case(studentId, description, digest));
@@ -74,12 +79,21 @@ final class Problems {
     }
 
     boolean isAccepted(ProblemType type, String labId, String studentId, Evidence evidence) {
-        return accepted.contains(digest(type, labId, studentId, evidence));
+        List<String> names = new ArrayList<>(List.of(labId));
+        Set<String> texts = new HashSet<>(Set.of(evidence.text()));
+        renames.forEach((former, name) -> {
+            if (name.equals(labId)) {
+                names.add(former);
+            }
+            texts.add(evidence.text().replaceAll("(?<![\\w-])" + Pattern.quote(name) + "(?![\\w./-])", former));
+        });
+        return names.stream()
+                .flatMap(name -> texts.stream().map(text -> digest(type, name, studentId, text)))
+                .anyMatch(accepted::contains);
     }
 
-    private static String digest(ProblemType type, String labId, String studentId, Evidence evidence) {
-        return Sha256.hex(String.join("\n", type.name(), labId, studentId, evidence.text())
-                        .getBytes(StandardCharsets.UTF_8))
+    private static String digest(ProblemType type, String labId, String studentId, String evidence) {
+        return Sha256.hex(String.join("\n", type.name(), labId, studentId, evidence).getBytes(StandardCharsets.UTF_8))
                 .substring(0, EVIDENCE_DIGITS);
     }
 

@@ -53,7 +53,7 @@ public final class Term {
      */
     public Term(Ledger ledger, Policy stated, String policyFile, Collection<String> installedLabs) {
         this.ledger = ledger;
-        Problems found = new Problems(ledger.entries());
+        Problems found = new Problems(ledger.entries(), ledger.renames());
         Map<String, CourseFile.LabSettings> listed =
                 ledger.course().map(CourseFile::labs).orElse(Map.of());
         Set<String> known = new TreeSet<>(installedLabs);
@@ -67,13 +67,14 @@ public final class Term {
         policy = rules.policy();
 
         Map<String, ManualPoints> manual = new HashMap<>();
-        for (String lab : labsWithPoints(rules)) {
+        Set<String> graded = labsWithPoints();
+        rules.labsWithSetGrades().forEach(graded::add);
+        for (String lab : graded) {
             if (!listed.containsKey(lab)
                     && (ledger.runs(lab).stream().anyMatch(Run::hasCourseSubmissions)
                             || !ledger.labOf(lab).equals(lab)
                             || !ledger.replacements(lab).isEmpty())) {
-                checkRename(lab, found);
-                found.note(ProblemType.REMOVED_LAB, "", lab);
+                checkUnlisted(lab, listed.keySet(), found);
             } else {
 
                 manual.put(lab, new ManualPoints(ledger, lab, found));
@@ -104,24 +105,29 @@ public final class Term {
             marks.forEach(checks::checkMaximum);
             manual.get(lab).check(calculated, settings(lab));
             labs().stream().takeWhile(other -> !other.equals(lab)).forEach(manual.get(lab)::checkReuse);
+            new ReusedDownloads(ledger, labs(), lab).check(calculated, found);
             people.checkGroups(lab);
         });
         new DeadlineChecks(ledger, sections, policy, found).check(labs(), byStudent);
         problems = found.all();
     }
 
-    /** An assignment that was first read after another one of its lab was last read may be that one under a new name. */
-    private void checkRename(String removed, Problems found) {
-        long lastRun =
-                ledger.runs(removed).stream().mapToLong(Run::number).max().orElse(0);
-        ledger.replacements(removed).stream()
-                .filter(name -> ledger.runs(name).stream().allMatch(run -> run.number() > lastRun))
-                .forEach(name -> found.add(ProblemType.RENAMED_ASSIGNMENT, name, "", removed, Evidence.of(removed)));
+    /** Withholds every assignment that could be this one under a new name. One acceptance settles it for all. */
+    private void checkUnlisted(String unlisted, Set<String> listed, Problems found) {
+        ProblemType type = ProblemType.RENAMED_ASSIGNMENT;
+        Evidence evidence = Evidence.of(unlisted);
+        boolean isRecorded = labsWithPoints().contains(unlisted);
+        if (isRecorded && Stream.concat(listed.stream(), labsWithPoints().stream())
+                .noneMatch(name -> found.isAccepted(type, name, "", evidence))) {
+            List<String> candidates = ledger.replacements(unlisted).stream()
+                    .filter(name -> !ledger.origins().wereListedTogether(unlisted, name))
+                    .toList();
+            (candidates.isEmpty() ? List.of(unlisted) : candidates).forEach(name -> found.add(type, name, "", unlisted, evidence));
+        }
     }
 
-    private Set<String> labsWithPoints(StudentRules rules) {
+    private Set<String> labsWithPoints() {
         Set<String> labs = new TreeSet<>(ledger.labs());
-        rules.labsWithSetGrades().forEach(labs::add);
         ledger.rubrics().values().forEach(rubric -> rubric.rows().forEach(row -> labs.add(row.labId())));
         for (Entry entry : ledger.entries()) {
             if (entry.decision() instanceof Decision.Award award) {

@@ -202,6 +202,13 @@ public record CourseFile(
                 .orElse(name);
     }
 
+    /** The same values, under the current names of their assignments. */
+    public <T> Map<ReportedGrade.Key, T> renamed(Map<ReportedGrade.Key, T> values) {
+        Map<ReportedGrade.Key, T> renamed = new LinkedHashMap<>();
+        values.forEach((key, value) -> renamed.put(new ReportedGrade.Key(currentName(key.labId()), key.studentId()), value));
+        return renamed;
+    }
+
     /** A message with the remedy if the course lists assignments, and none has this name; else empty. */
     public Optional<String> unknownName(String text) {
         if (labs.isEmpty() || labs.containsKey(text)) {

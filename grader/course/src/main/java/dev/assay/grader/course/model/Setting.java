@@ -12,6 +12,9 @@ public record Setting(String labId, String name) {
     /** The id of an assignment's lab. It is absent if that has always been the assignment's name. */
     public static final String LAB_ID = "lab id";
 
+    /** Starts the name of each setting whose value is a former name of the assignment. */
+    public static final String FORMERLY = "formerly ";
+
     /** The lab's digest at the last command that could grade. */
     public static final String LAB_DIGEST = "lab digest";
 

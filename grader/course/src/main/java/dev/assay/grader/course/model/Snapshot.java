@@ -39,7 +39,12 @@ public record Snapshot(
      */
     public record Origins(
             Map<Revision, List<String>> oldCopies, Map<ReportedGrade.Key, Integer> gradeScales,
-            NavigableMap<Instant, CourseFile> courses) {}
+            NavigableMap<Instant, CourseFile> courses) {
+        /** Whether one version of the course file had both assignments, so that neither is the other's new name. */
+        public boolean wereListedTogether(String one, String other) {
+            return courses.values().stream().anyMatch(course -> course.labs().keySet().containsAll(List.of(one, other)));
+        }
+    }
 
     /**
      * What was submitted for one lab.

@@ -23,9 +23,11 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -130,7 +132,13 @@ public final class CourseJson {
         Optional<ZoneId> zone = all.get("timeZone").optional().map(CourseJson::zone);
         Map<String, CourseFile.LabSettings> labs = PolicyJson.map(all.get("labs"), lab -> settings(file, lab, zone, PolicyJson.sections(all)));
         Map<String, ZonedDateTime> due = new TreeMap<>();
+        Set<String> names = new HashSet<>(labs.keySet());
         for (String id : labs.keySet()) {
+            for (String former : labs.get(id).formerly()) {
+                if (!names.add(former)) {
+                    all.get("labs").get(id).get("formerly").expected("a name that appears nowhere else in labs");
+                }
+            }
             Optional<JsonValue> time = all.get("labs").get(id).get("due").optional();
             time.ifPresent(json -> due.put(id, PolicyJson.deadline(json, zone)));
             // The name becomes that of folders and pages, also where the file system ignores case.

@@ -208,6 +208,11 @@ public final class ClassStore implements AutoCloseable {
         database.compact();
     }
 
+    /** Renames assignments. */
+    public Renaming renaming() {
+        return new Renaming(database);
+    }
+
     /** The traces of failures. */
     public Recordings recordings() {
         return new Recordings(database);

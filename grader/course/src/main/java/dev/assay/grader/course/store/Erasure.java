@@ -67,9 +67,14 @@ public final class Erasure {
                 table -> batches.add(new StoreDatabase.Batch("delete from " + table + " where student = ?", keys)));
         BY_ACCOUNT.forEach(
                 table -> batches.add(new StoreDatabase.Batch("delete from " + table + " where account = ?", keys)));
-        batches.add(
-                new StoreDatabase.Batch("delete from action where value = ? and kind in ('MERGE', 'SEPARATE')", keys));
-        batches.add(new StoreDatabase.Batch("delete from action where account = ? and kind <> 'GROUP_POINTS'", keys));
+        for (String condition :
+                List.of("value = ? and kind in ('MERGE', 'SEPARATE')", "account = ? and kind <> 'GROUP_POINTS'")) {
+            batches.add(new StoreDatabase.Batch(
+                    "insert into setting select '', '%s' || id, cast(recorded_at as text) from action where %s"
+                            .formatted(StorePosition.ERASED_ACTION, condition),
+                    keys));
+            batches.add(new StoreDatabase.Batch("delete from action where " + condition, keys));
+        }
         batches.add(
                 new StoreDatabase.Batch("delete from github_pusher where lower('github:' || pusher) = lower(?)", keys));
         batches.add(new StoreDatabase.Batch("delete from setting where name = '" + History.EXPORTED + "' || ?", keys));
@@ -86,7 +91,7 @@ public final class Erasure {
                 StoreDatabase.Batch.of("delete from " + table + " where submission" + unused.formatted("submission"))));
         batches.add(StoreDatabase.Batch.of("delete from submission where digest" + unused.formatted("digest")));
         batches.add(withoutSimilarity());
-        batches.add(HistoryChecksum.reset(number));
+        batches.add(HistoryChecksum.reset());
         database.transaction(batches);
     }
 

@@ -5,6 +5,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -64,9 +65,9 @@ record HistoryChecksum(List<Long> lastIds, long sum) {
         }
     }
 
-    /** The statement for the transaction of the erasure with this number, which rewrites rows. */
-    static StoreDatabase.Batch reset(long erasure) {
-        return StoreDatabase.Batch.of(History.UPSERT, "", SETTING, "reset by " + erasure);
+    /** The statement for a transaction that rewrites rows. */
+    static StoreDatabase.Batch reset() {
+        return StoreDatabase.Batch.of(History.UPSERT, "", SETTING, "reset by " + UUID.randomUUID());
     }
 
     private static String stored(StoreDatabase database) {

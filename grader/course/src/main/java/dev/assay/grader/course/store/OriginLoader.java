@@ -102,8 +102,10 @@ record OriginLoader(Readings readings, List<Revision> revisions, List<Run> runs)
         List<Revision> all = ofField("", Source.Role.COURSE);
         for (int i = all.size() - 2; i >= 0 && !unchanged.isEmpty(); i--) {
             CourseFile earlier = CourseJson.stored(readings.content(all.get(i)));
-            unchanged.entrySet().retainAll(gradesWithoutScale(earlier).entrySet());
-            unchanged.keySet().forEach(key -> scales.put(key, earlier.maxPoints(key.labId())));
+            unchanged.entrySet().retainAll(course.renamed(gradesWithoutScale(earlier)).entrySet());
+            Map<String, String> namesThen = new HashMap<>();
+            earlier.labs().keySet().forEach(name -> namesThen.put(course.currentName(name), name));
+            unchanged.keySet().forEach(key -> scales.put(key, earlier.maxPoints(namesThen.getOrDefault(key.labId(), key.labId()))));
         }
         scales.entrySet()
                 .removeIf(one -> one.getValue() == course.maxPoints(one.getKey().labId()));

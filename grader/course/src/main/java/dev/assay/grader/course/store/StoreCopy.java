@@ -5,6 +5,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,8 +33,13 @@ public final class StoreCopy {
                 List<String> tables = database.query(
                         "select name from sqlite_master where type = 'table' and name not in ('recordings', 'scheduled_tasks')",
                         row -> row.getString(1));
-                original.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
                 original.setAutoCommit(false);
+                if (StoreDatabase.fileOf(place).isEmpty()) {
+                    // The driver would set the level for the session, which a pooler passes on to other clients.
+                    try (Statement statement = original.createStatement()) {
+                        statement.execute("set transaction isolation level repeatable read");
+                    }
+                }
                 copy.setAutoCommit(false);
                 for (String table : tables) {
                     try (ResultSet found = original.getMetaData().getTables(null, original.getSchema(), table, null)) {

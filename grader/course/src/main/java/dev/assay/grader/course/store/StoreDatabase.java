@@ -156,6 +156,10 @@ final class StoreDatabase implements AutoCloseable {
                 if (!url.contains("tcpKeepAlive=")) {
                     server.setTcpKeepAlive(true);
                 }
+                // Behind a pooler, the next transaction may get a session that lacks this one's named statements.
+                if (!url.contains("prepareThreshold=")) {
+                    server.setPrepareThreshold(0);
+                }
                 return server;
             } catch (IllegalArgumentException e) {
                 // So does this.

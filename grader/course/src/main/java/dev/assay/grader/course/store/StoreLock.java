@@ -57,18 +57,31 @@ public final class StoreLock implements AutoCloseable {
         }
     }
 
+    /** A pooler keeps a session after its client has gone, so the lock belongs to a transaction that stays open. */
     private static Optional<StoreLock> onServer(String place) throws SQLException {
         Connection session = StoreDatabase.connectUnchanged(place).orElseThrow();
         boolean isTaken;
-        try (Statement statement = session.createStatement();
-                ResultSet row =
-                        statement.executeQuery("select pg_try_advisory_lock('assay_store'::regclass::oid::bigint)")) {
-            isTaken = row.next() && row.getBoolean(1);
+        try (Statement statement = session.createStatement()) {
+            session.setAutoCommit(false);
+            try (ResultSet row =
+                    statement.executeQuery("select pg_try_advisory_xact_lock('assay_store'::regclass::oid::bigint)")) {
+                isTaken = row.next() && row.getBoolean(1);
+            }
+            statement.execute("set local idle_in_transaction_session_timeout = 0");
         } catch (SQLException e) {
             session.close();
             throw e;
         }
-        return new StoreLock(session).keepIf(isTaken);
+        return new StoreLock(() -> release(session)).keepIf(isTaken);
+    }
+
+    private static void release(Connection session) throws SQLException {
+        try (session) {
+            // A restart of the server has released the lock already.
+            if (session.isValid(0)) {
+                session.rollback();
+            }
+        }
     }
 
     private Optional<StoreLock> keepIf(boolean isTaken) {

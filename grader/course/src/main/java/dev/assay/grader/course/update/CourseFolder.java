@@ -57,11 +57,16 @@ public final class CourseFolder {
      * Records what has changed. May be called once.
      *
      * @throws UnusableDataException if a class list cannot be read, or the groups of a lab that withholds no grades,
-     *     or if an assignment with submissions now names another lab
+     *     or if an assignment with submissions now names another lab, or formerly names a separate assignment
      */
     public void recordStatements(Runnable beforeFirstChange) throws IOException, UnusableDataException {
         this.beforeFirstChange = beforeFirstChange;
         recordLabIds();
+        for (String name : course.labs().keySet()) {
+            for (String former : course.labs().get(name).formerly()) {
+                rename(former, name);
+            }
+        }
         recordFirstCourseFile();
         String text = courseText();
         changed("", Source.Role.COURSE, digest(text), List.of(course.file()))
@@ -97,8 +102,7 @@ public final class CourseFolder {
             if (recorded.equals(course.labOf(name))) {
                 continue;
             }
-            if (book.store().readings().runs().stream()
-                    .anyMatch(run -> run.labId().equals(name) && run.submissions() > 0)) {
+            if (hasSubmissions(name)) {
                 throw new UnusableDataException(
                         ("labs.%s has submissions for the lab %s, but now assigns %s; restore \"lab\": \"%s\","
                                         + " or give the new assignment another name")
@@ -106,6 +110,28 @@ public final class CourseFolder {
             }
             book.history().record(/* labId= */ name, /* name= */ Setting.LAB_ID, course.labOf(name));
         }
+    }
+
+    private boolean hasSubmissions(String name) {
+        return book.store().readings().runs().stream().anyMatch(run -> run.labId().equals(name) && run.submissions() > 0);
+    }
+
+    private void rename(String former, String name) throws UnusableDataException {
+        if (!book.store().renaming().isRecorded(former)) {
+            return;
+        }
+        // Two joined histories cannot be separated again.
+        if (!book.ledger().labOf(former).equals(course.labOf(name))
+                || (book.ledger().origins().wereListedTogether(former, name) && hasSubmissions(name))) {
+            throw new UnusableDataException(
+                    "labs.%s.formerly names %s, which was a separate assignment of the lab %s; remove it from formerly"
+                            .formatted(name, former, book.ledger().labOf(former)));
+        }
+        beforeChange();
+        book.store().renaming().move(former, name);
+        revisions.clear();
+        revisions.addAll(book.store().readings().revisions());
+        say.accept("renamed %s to %s, with its attempts and corrections".formatted(former, name));
     }
 
     /** A database of an earlier release has no course file, but its grades already followed this one. */
@@ -249,9 +275,13 @@ public final class CourseFolder {
         add(revision.get(), new Rubric(files.stream().map(this::name).toList(), rows, flaws).toJson(), List.of());
     }
 
-    private void add(Revision revision, String content, List<Reading> readings) {
+    private void beforeChange() {
         beforeFirstChange.run();
         beforeFirstChange = () -> {};
+    }
+
+    private void add(Revision revision, String content, List<Reading> readings) {
+        beforeChange();
         book.store().readings().add(revision, content, readings);
     }
 

@@ -48,7 +48,7 @@ public final class UpdateReport {
         Map<ReportedGrade.Key, ReportedGrade> reported =
                 book.store().reportedGrades().read();
         SortedMap<ReportedGrade.Key, String> lines = GradeChanges.between(reported, now);
-        lines.putAll(GradeChanges.between(atStart, now));
+        lines.putAll(GradeChanges.between(ledger.course().map(course -> course.renamed(atStart)).orElse(atStart), now));
         lines.values().forEach(print);
         if (!reported.equals(now)) {
             book.store().reportedGrades().write(now);

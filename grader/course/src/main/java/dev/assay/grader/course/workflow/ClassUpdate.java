@@ -145,6 +145,9 @@ public record ClassUpdate(
                     }
                 }
             }
+            if (!request.isDryRun()) {
+                feedback.removeStale(term);
+            }
             report.printNotes(note -> print.accept("note: " + note));
             for (Assignment assignment : request.assignments()) {
                 report.printForbiddenCalls(assignment.name(), note -> print.accept("note: " + note));

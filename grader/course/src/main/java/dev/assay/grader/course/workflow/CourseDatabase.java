@@ -36,7 +36,7 @@ public record CourseDatabase(CourseFile course, String place, Consumer<String> s
      * Checks the database before it is opened, and changes nothing.
      *
      * @param allowsOlderCopy whether a place that the course has not used may have an older copy
-     * @throws StoreException if it is damaged, or is not the one that the course has used, or an older copy of it
+     * @throws StoreException if it is damaged, or is not the one that the course has used, or lacks some of its history
      */
     public void check(boolean allowsOlderCopy) throws IOException {
         // In this order, another command's progress cannot make the database look old.
@@ -68,7 +68,13 @@ public record CourseDatabase(CourseFile course, String place, Consumer<String> s
     }
 
     private void checkIsCurrent(StorePosition found, String recorded) {
-        if (StorePosition.parse(recorded).filter(found::isBehind).isPresent()) {
+        Optional<StorePosition> last =
+                StorePosition.parse(recorded).filter(one -> one.id() == found.id() && !one.equals(found));
+        if (last.filter(one -> one.conflictsWith(place)).isPresent()) {
+            throw StoreCheck.lost(
+                    place, "is a copy that was changed separately, and lacks changes that were made here" + TO_KEEP);
+        }
+        if (last.filter(found::isBehind).isPresent()) {
             throw StoreCheck.lost(place, "is an older copy, without the latest corrections or attempts" + TO_KEEP);
         }
     }

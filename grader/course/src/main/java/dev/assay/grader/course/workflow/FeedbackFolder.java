@@ -1,6 +1,8 @@
 package dev.assay.grader.course.workflow;
 
 import dev.assay.grader.course.calculate.Mark;
+import dev.assay.grader.course.calculate.ProblemType;
+import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.model.Attempt;
 import dev.assay.grader.course.model.CourseFile;
 import dev.assay.grader.course.model.Student;
@@ -10,6 +12,7 @@ import dev.assay.grader.course.write.feedback.UploadPackages;
 import dev.assay.grader.intake.Wording;
 import dev.assay.grader.io.Sha256;
 import dev.assay.grader.lab.LabManifest;
+import dev.assay.grader.publish.Bundle;
 import dev.assay.grader.publish.PublishedFolder;
 import dev.assay.grader.score.Audience;
 import java.io.IOException;
@@ -21,6 +24,8 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -81,6 +86,23 @@ record FeedbackFolder(CourseFile course, Gradebook book, Consumer<String> say) {
                     + feedback.unreturned().stream().map(Student::label).collect(Collectors.joining(", ")));
         }
         return true;
+    }
+
+    /** Removes the feedback of renamed assignments, and of removed ones once that is accepted. Other files stay. */
+    void removeStale(Term term) throws IOException {
+        Set<String> names = new TreeSet<>(book.ledger().renames().keySet());
+        if (term.problems().stream().noneMatch(problem -> problem.type() == ProblemType.RENAMED_ASSIGNMENT)) {
+            names.addAll(book.ledger().labs());
+        }
+        for (String name : names) {
+            Path out = course.file().resolveSibling("feedback").resolve(name);
+            if (!term.labs().contains(name) && Files.exists(out.resolve(STAMP))) {
+                new PublishedFolder(out, ClassFeedback.LIST).write(new Bundle());
+                Files.delete(out.resolve(ClassFeedback.LIST));
+                Files.delete(out.resolve(STAMP));
+                say.accept("removed the outdated feedback in " + out + (out.toFile().delete() ? "" : "; other files remain"));
+            }
+        }
     }
 
     private String stamp(List<Mark> marks) {

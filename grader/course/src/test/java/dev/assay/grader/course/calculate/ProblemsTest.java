@@ -5,12 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.assay.grader.course.model.Entry;
 import dev.assay.grader.course.model.Student;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What an acceptance depends on. */
 class ProblemsTest {
     private static List<Problem> found(List<Entry> history, String name, String detail, int points) {
-        Problems problems = new Problems(history);
+        Problems problems = new Problems(history, Map.of());
         problems.add(ProblemType.ABOVE_MAXIMUM, "kv", new Student("ada", name, ""), detail, Evidence.of(points));
         return problems.all();
     }

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A course stops when its grade database is missing, emptied, replaced, damaged or locked. */
@@ -131,6 +132,31 @@ class LostDatabaseTest {
             assertThrows(InterruptedException.class, course::update);
         }
         assertEquals(before, course.export());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false", "true, true", "false, false", "false, true"})
+    void aCopyMustContinueTheRecordedHistory(boolean hasDiverged, boolean erases) throws Exception {
+        SmallCourse course = graded("file");
+        Path copy = Files.copy(Path.of(course.place), folder.resolve("tutor.db"));
+        SmallCourse tutor = new SmallCourse(folder.resolve("tutor"), copy.toString());
+        if (hasDiverged) {
+            course.correct();
+        }
+        course.update();
+        tutor.correct();
+        if (erases) {
+            try (Gradebook book = new Gradebook(ClassStore.open(tutor.place))) {
+                book.erase(book.ledger().classList().withId("ada").orElseThrow(), "On request.");
+            }
+        }
+        Files.copy(copy, Path.of(course.place), StandardCopyOption.REPLACE_EXISTING);
+
+        if (hasDiverged) {
+            assertStops(course, "changed separately");
+            new CourseDatabase(course.file(), course.place, course.say).acceptRestored();
+        }
+        assertEquals(Outcome.UP_TO_DATE, course.update());
     }
 
     @Test

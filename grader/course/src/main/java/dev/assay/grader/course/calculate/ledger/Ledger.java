@@ -180,8 +180,21 @@ public final class Ledger {
     /** For a lab's id or a former name that the course file does not list, the listed assignments of the same lab. */
     public List<String> replacements(String name) {
         return course().filter(course -> course.lab(name).isEmpty())
-                .map(course -> course.assignmentsOf(labOf(name)))
+                .map(course -> course.currentName(name).equals(name)
+                        ? course.assignmentsOf(labOf(name))
+                        : List.of(course.currentName(name)))
                 .orElse(List.of());
+    }
+
+    /** The current name of each renamed assignment, by former name. It remains when {@code formerly} is removed. */
+    public Map<String, String> renames() {
+        Map<String, String> renames = new TreeMap<>();
+        snapshot.settings().forEach((setting, former) -> {
+            if (setting.name().startsWith(Setting.FORMERLY)) {
+                renames.put(former, setting.labId());
+            }
+        });
+        return renames;
     }
 
     /** A person's cells in the class lists' section column, sorted. */

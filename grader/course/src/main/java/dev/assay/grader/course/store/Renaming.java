@@ -1,0 +1,63 @@
+package dev.assay.grader.course.store;
+
+import dev.assay.grader.course.model.Setting;
+import dev.assay.grader.course.store.StoreDatabase.Batch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Moves everything that is recorded under an assignment's former name to its new one. */
+public final class Renaming {
+    /** The tables whose key starts with the assignment's name, each with the rest of its key. */
+    private static final Map<String, String> KEYS = Map.of(
+            "handin", "student, submission, submitted_at",
+            "latest", "student",
+            "correction", "student, corrected_at",
+            "similarity", "1",
+            "setting", "name",
+            "reported_grade", "student",
+            "github_repository", "id",
+            "github_push", "repository, commit_id, pushed_at",
+            "github_pusher", "repository, commit_id, pushed_at",
+            "github_branch", "repository, name");
+
+    private static final List<String> TABLES = Stream.concat(Stream.of("run", "action", "revision"), KEYS.keySet().stream().sorted())
+            .toList();
+
+    private final StoreDatabase database;
+
+    Renaming(StoreDatabase database) {
+        this.database = database;
+    }
+
+    /** Whether anything is recorded under a name. */
+    public boolean isRecorded(String name) {
+        return TABLES.stream()
+                .anyMatch(table -> !database.query("select 1 from " + table + " where lab = ? limit 1", _ -> true, name)
+                        .isEmpty());
+    }
+
+    /**
+     * Moves all records or none. If an update has run under the new name, the two histories are joined. Where both have a
+     * row, the former name's stays, so the next update notices what has changed since.
+     */
+    public void move(String from, String to) {
+        List<Batch> batches = new ArrayList<>();
+        batches.add(Batch.of(
+                "update revision set content = replace(content, ?, ?) where lab = ? and role = 'RUBRIC'",
+                "\"lab\":\"" + from + '"',
+                "\"lab\":\"" + to + '"',
+                from));
+        for (String table : TABLES) {
+            if (KEYS.containsKey(table)) {
+                String sql = "delete from %1$s where lab = ? and (%2$s) in (select %2$s from %1$s where lab = ?)";
+                batches.add(Batch.of(sql.formatted(table, KEYS.get(table)), to, from));
+            }
+            batches.add(Batch.of("update " + table + " set lab = ? where lab = ?", to, from));
+        }
+        batches.add(Batch.of(History.UPSERT, to, Setting.FORMERLY + from, from));
+        batches.add(HistoryChecksum.reset());
+        database.transaction(batches);
+    }
+}
