@@ -8,6 +8,7 @@ import dev.assay.grader.course.calculate.Problem;
 import dev.assay.grader.course.calculate.ProblemType;
 import dev.assay.grader.course.calculate.Term;
 import dev.assay.grader.course.model.Decision;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -75,6 +76,20 @@ class ProblemTypeTest {
             found.forEach(problem -> course.decide(problem.acceptance()));
             assertEquals(List.of(), problems(type));
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CHANGED_SECTION", "UNMOVED_SECTION", "SET_ON_OTHER_SCALE", "LEFTOVER_ATTEMPT"})
+    void aProblemAndItsAcceptanceSurviveARename(ProblemType type) throws Exception {
+        scenarios.cause(type);
+        List<Problem> before = problems(type);
+        course.write("course.json", Files.readString(folder.resolve("course.json"))
+                .replace("\"kv\"", "\"one\"")
+                .replaceFirst("\"one\": \\{", "$0\"lab\": \"kv\", \"formerly\": \"kv\", "));
+        course.update();
+        assertEquals(List.of("one"), problems(type).stream().map(Problem::labId).toList());
+        before.forEach(problem -> course.decide(problem.acceptance()));
+        assertEquals(List.of(), problems(type));
     }
 
     /** The file has what earlier versions store when they accept each scenario's problem. Never regenerate it. */

@@ -35,7 +35,7 @@ public record Snapshot(
      *     that it has reverted
      * @param gradeScales the lab's maximum when a grade was set, if it has changed since; by the student's key in the
      *     course file
-     * @param courses every version of the course file, by the time when it was recorded
+     * @param courses every version of the course file, by the time when it was recorded, with the assignments' current names
      */
     public record Origins(
             Map<Revision, List<String>> oldCopies, Map<ReportedGrade.Key, Integer> gradeScales,

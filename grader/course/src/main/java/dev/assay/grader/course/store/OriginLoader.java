@@ -13,6 +13,7 @@ import dev.assay.grader.course.model.Snapshot;
 import dev.assay.grader.course.model.Source;
 import dev.assay.grader.course.read.CourseJson;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -38,8 +39,37 @@ record OriginLoader(Readings readings, List<Revision> revisions, List<Run> runs)
             }
         }
         NavigableMap<Instant, CourseFile> courses = new TreeMap<>();
-        ofField("", Source.Role.COURSE).forEach(one -> courses.put(one.recordedAt(), CourseJson.stored(readings.content(one))));
-        return new Snapshot.Origins(oldCopies, course.map(this::gradeScales).orElse(Map.of()), courses);
+        List<CourseFile> newestFirst = new ArrayList<>();
+        Map<String, String> currentNames = new HashMap<>();
+        for (Revision revision : ofField("", Source.Role.COURSE).reversed()) {
+            String text = readings.content(revision);
+            CourseFile version = withNames(currentNames, text);
+            CourseJson.stored(text).labs().forEach((name, lab) ->
+                    lab.formerly().forEach(former -> currentNames.put(former, currentNames.getOrDefault(name, name))));
+            newestFirst.add(version);
+            courses.putIfAbsent(revision.recordedAt(), version);
+        }
+        return new Snapshot.Origins(oldCopies, course.map(now -> gradeScales(now, newestFirst)).orElse(Map.of()), courses);
+    }
+
+    /** An earlier course file in which the assignments and set grades have their current names. */
+    private static CourseFile withNames(Map<String, String> currentNames, String text) {
+        JsonObject json = JsonParser.parseString(text).getAsJsonObject();
+        List<JsonElement> byName = new ArrayList<>();
+        if (json.get("labs") instanceof JsonObject labs) {
+            // A former name may be in use again, which would make this version invalid.
+            labs.asMap().values().forEach(lab -> lab.getAsJsonObject().remove("formerly"));
+            byName.add(labs);
+        }
+        if (json.get("students") instanceof JsonObject students) {
+            students.asMap().values().forEach(student -> byName.add(student.getAsJsonObject().get("grade")));
+        }
+        byName.forEach(element -> currentNames.forEach((former, name) -> {
+            if (element instanceof JsonObject entries && entries.has(former) && !entries.has(name)) {
+                entries.add(name, entries.remove(former));
+            }
+        }));
+        return CourseJson.stored(json.toString());
     }
 
     private List<Revision> ofField(String labId, Source.Role role) {
@@ -96,16 +126,12 @@ record OriginLoader(Readings readings, List<Revision> revisions, List<Run> runs)
     }
 
     /** A grade was set in the first of the consecutive revisions that have its points. */
-    private Map<ReportedGrade.Key, Integer> gradeScales(CourseFile course) {
+    private static Map<ReportedGrade.Key, Integer> gradeScales(CourseFile course, List<CourseFile> newestFirst) {
         Map<ReportedGrade.Key, Integer> scales = new HashMap<>();
         Map<ReportedGrade.Key, Integer> unchanged = gradesWithoutScale(course);
-        List<Revision> all = ofField("", Source.Role.COURSE);
-        for (int i = all.size() - 2; i >= 0 && !unchanged.isEmpty(); i--) {
-            CourseFile earlier = CourseJson.stored(readings.content(all.get(i)));
-            unchanged.entrySet().retainAll(course.renamed(gradesWithoutScale(earlier)).entrySet());
-            Map<String, String> namesThen = new HashMap<>();
-            earlier.labs().keySet().forEach(name -> namesThen.put(course.currentName(name), name));
-            unchanged.keySet().forEach(key -> scales.put(key, earlier.maxPoints(namesThen.getOrDefault(key.labId(), key.labId()))));
+        for (CourseFile earlier : newestFirst) {
+            unchanged.entrySet().retainAll(gradesWithoutScale(earlier).entrySet());
+            unchanged.keySet().forEach(key -> scales.put(key, earlier.maxPoints(key.labId())));
         }
         scales.entrySet()
                 .removeIf(one -> one.getValue() == course.maxPoints(one.getKey().labId()));
