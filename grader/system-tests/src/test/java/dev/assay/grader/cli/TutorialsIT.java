@@ -81,11 +81,12 @@ class TutorialsIT {
         follow(
                 "tutorials/first-term.md",
                 "Work <strong>alone</strong>",
-                "student-1,A,100,100\n",
-                "student-2,A,80,\n",
-                "student-6,A,90,\n",
+                "Continues Retries. New: step C",
+                "student-1,Tuesday,20,30\n",
+                "student-2,Thursday,15,\n",
+                "student-6,Thursday,18,\n",
                 "1 grade withheld",
-                "student-7,A,,\n");
+                "student-7,Tuesday,,\n");
     }
 
     @Test
@@ -234,6 +235,6 @@ class TutorialsIT {
     /** Masks what changes with the machine or the build: durations, sizes and digests. */
     private static String normalized(String page) {
         return page.replaceAll("\\b\\d+(\\.\\d+)? (s|MB|files written)\\b", "N $2")
-                .replaceAll("\\b[0-9a-f]{12}\\b", "DIGEST");
+                .replaceAll("\\b[0-9a-f]{12}\\b|(?<=\\[incomplete |--accept )[0-9a-f]{6}", "DIGEST");
     }
 }

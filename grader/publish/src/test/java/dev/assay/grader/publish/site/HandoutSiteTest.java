@@ -320,7 +320,7 @@ class HandoutSiteTest {
         write("handouts/clocks.md", "# Clocks\n");
         ZonedDateTime due = ZonedDateTime.parse("2026-10-01T09:00Z");
         List<Course.Assignment> both = Stream.of("walk", "run")
-                .map(name -> new Course.Assignment(name, Optional.empty(), List.of(), Optional.empty(), CLOCKS, text -> new AssignedHandout(text + "## %s\n[up](#%s)\n".formatted(name, name), Map.of()),
+                .map(name -> new Course.Assignment(name, Optional.empty(), List.of("old-" + name), Optional.empty(), CLOCKS, text -> new AssignedHandout(text + "## %s\n[up](#%s)\n".formatted(name, name), Map.of()),
                         1, 1, Optional.empty(), Optional.of(due), Map.of("<B>", due.plusDays(1)), Optional.of("Zip\n*it*")))
                 .toList();
         Course course = new Course(
@@ -328,6 +328,8 @@ class HandoutSiteTest {
         HandoutSite site = HandoutSite.of(List.of(checkout), course, List.of(), step -> {});
 
         assertEquals(List.of(), site.problems());
+        site.files().add("downloads/run.zip", "");
+        site.keepFormerAddresses(both.getLast());
         Document second = visible(site, "run.html");
         assertEquals("Clocks (run)", second.select("h1").text());
         assertEquals(List.of("downloads/run.html", "downloads/run.zip"), second.select("a[download]").eachAttr("href"));
@@ -336,6 +338,7 @@ class HandoutSiteTest {
         assertEquals("", second.select(".past-due").text());
         assertEquals("guide.run.html", page(site, "index.html").select("#guides + ul a").last().attr("href"));
         assertEquals(4, CourseCalendar.of(course).orElseThrow().lines().filter(line -> line.startsWith("UID")).distinct().count());
+        assertEquals(page(site, "run.html").html(), page(site, "old-run.html").html());
         String project = SubmissionText.of(both.getLast());
         assertTrue(project.contains("section \\<B\\>: Fri 2 Oct") && project.contains("```\nZip\n*it*\n```"), project);
     }
