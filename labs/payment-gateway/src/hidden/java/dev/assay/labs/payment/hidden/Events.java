@@ -319,5 +319,6 @@ final class Events {
             points = 4,
             schedules = 0)
     @AlsoRuns(stress = "Races#events", schedules = 200, submitted = "service")
+    @AlsoRuns(stress = "Races#earlyEvents", schedules = 1, submitted = "service")
     void races() {}
 }

@@ -487,6 +487,7 @@ final class Posting {
     @AlsoRuns(stress = "Gateway#quiet", schedules = 2, submitted = "service")
     @AlsoRuns(stress = "Gateway#retries", schedules = 6, submitted = "service")
     @AlsoRuns(stress = "Gateway#faults", schedules = 12, submitted = "service")
+    @AlsoRuns(stress = "QueuedRetries#payouts", schedules = 6, submitted = "service")
     void randomSettings() {}
 
     @Test

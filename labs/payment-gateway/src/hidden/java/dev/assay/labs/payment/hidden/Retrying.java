@@ -118,6 +118,7 @@ final class Retrying {
             hint = "An order gets exactly maxAttempts calls of create. Store the count and the time of the next"
                     + " attempt before each call.",
             hintFor = "tries")
+    @AlsoRuns(stress = "QueuedRetries#orders", schedules = 8, submitted = "service")
     void backoff(PaymentSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             backoff(solution, schedule, new Fault.Refused(), 0, "was refused");

@@ -47,6 +47,9 @@ final class Gateway {
     /** A process that has died is back by then. */
     private static final long RESTART_MILLIS = 8_000;
 
+    private static final List<String> MALFORMED_FIELDS = List.of(
+            "currency=usd", "currency=", "currency=%", "currency=ZZZ", "minor=", "minor=5.5", "minor=-5", "minor=0");
+
     @Test
     @Check(id = "X4", title = "Random requests, one at a time", schedules = 2)
     @GradedIn(
@@ -93,7 +96,30 @@ final class Gateway {
             }
             shop.settle(60_000);
             shop.audit().requireStatus("o", OrderStatus.PENDING);
+            for (String reference : List.of("unknown", "o")) {
+                for (String type : List.of(WebhookEvent.PROCESSING, WebhookEvent.CAPTURED, WebhookEvent.DECLINED)) {
+                    if (schedule.includes("malformed " + type + " " + reference)) {
+                        sendMalformed(shop, type, reference);
+                    }
+                }
+            }
         });
+    }
+
+    /** Checks only the replies, because a gateway may ignore a malformed amount or treat it as a mismatch. */
+    private static void sendMalformed(Shop shop, String type, String reference) {
+        for (String field : MALFORMED_FIELDS) {
+            String name = field.substring(0, field.indexOf('='));
+            String body = event("m" + shop.world().nowMillis(), type, reference).replaceFirst(name + "=[^&]*", field);
+            long now = shop.clockMillis(0);
+            Require.matches(
+                    "webhook",
+                    "webhook() did not return OK for a correctly signed event with a malformed amount or currency.",
+                    "The answer to the correctly signed event '" + body + "'",
+                    WebhookReply.OK,
+                    shop.world().await(shop.webhook(0, now, shop.signature(now, body), body), 60_000));
+            shop.world().runFor(100);
+        }
     }
 
     /** Sends an event that must not change the pending order o: it is either not authentic or says nothing new. */

@@ -23,11 +23,18 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.ObjIntConsumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Many short histories from an empty shop, in which a few requests meet each other and several faults. */
 @Part(id = Part.STRESS, title = "Stress")
 final class Races {
+    private static final List<List<ObjIntConsumer<History>>> EVENT_ORDERS = List.of(
+            List.of(History::deliverProcessing),
+            List.of(History::deliverProcessing, History::deliverOutcomes),
+            List.of(History::deliverOutcomes, History::deliverProcessing));
+
     /** Returns the moves of a history, each for a given instance. The first opens it, and the second is its main rival. */
     private interface Moves {
         List<IntConsumer> of(History history, RandomStream random);
@@ -150,6 +157,60 @@ final class Races {
             faults.switchOff();
             history.finish(false, 0);
         });
+    }
+
+    @Test
+    @Check(id = "X18", title = "Events overtake each kind of response before it is recorded")
+    void earlyEvents(PaymentSolution solution, Schedules schedules) {
+        // A canceled payment has no events.
+        List<String> cards = Stream.concat(Inputs.CARDS.stream().distinct(), Stream.of(Cards.PAGE_FOR_DAYS))
+                .filter(card -> !card.equals(Cards.CANCELED))
+                .toList();
+        schedules.forEach(schedule -> {
+            RandomStream random = schedule.stream("positions");
+            for (String card : cards) {
+                for (List<ObjIntConsumer<History>> deliveries : EVENT_ORDERS) {
+                    // At later positions an event may abort the transaction, and no event repeats a redirect URL.
+                    List<Integer> positions =
+                            card.equals(Cards.PAGE_FOR_DAYS) ? List.of(0) : List.of(0, 1 + random.nextInt(5));
+                    for (int position : positions) {
+                        int receiver = random.nextInt(2);
+                        Explorer.tryOne(
+                                schedule, () -> overtake(solution, schedule, card, deliveries, position, receiver));
+                    }
+                }
+            }
+        });
+    }
+
+    /** Delivers events while a charge is paused, {@code position} port calls after the provider's response. */
+    private static void overtake(
+            PaymentSolution solution,
+            Schedule schedule,
+            String card,
+            List<ObjIntConsumer<History>> deliveries,
+            int position,
+            int receiver) {
+        int[] pausedCall = {-1};
+        World world = new World(Shop.setup(solution, schedule, call -> {
+            if (pausedCall[0] < 0 && call.operation().startsWith("create")) {
+                pausedCall[0] = call.number() + 1 + position;
+            }
+            return call.number() == pausedCall[0] ? new Fault.Pause(4_000) : Faults.NONE;
+        }));
+        History history = new History(solution, schedule, world, 12);
+        history.pay(0, Inputs.sale("cart", card, List.of("book")));
+        if (!world.runUntil(() -> pausedCall[0] >= 0, 1_000)) {
+            history.tick(0); // a gateway may leave the charge to its ticks
+        }
+        world.runFor(2_000); // a slow card has its outcome by then
+        for (ObjIntConsumer<History> delivery : deliveries) {
+            delivery.accept(history, receiver);
+            world.runFor(300);
+            history.tick(1);
+            world.runFor(300);
+        }
+        history.finish(true, 0);
     }
 
     /** Makes a few additional moves while a call is delayed, because a rival does the most harm then. */

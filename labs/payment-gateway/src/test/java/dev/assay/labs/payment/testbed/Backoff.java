@@ -3,12 +3,19 @@ package dev.assay.labs.payment.testbed;
 import dev.assay.labs.payment.PaymentConfig;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Violation;
+import dev.assay.simulator.service.SimulatedPsp;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The waits between the tries of an order or a payout. */
 public final class Backoff {
     /** A try can begin with database calls, which take more or less time. */
     private static final long CALLS_MILLIS = 50;
+
+    /** Under contention, a try can also begin with a wait for a lock and a lookup at the provider. */
+    private static final long CONTENDED_CALLS_MILLIS = 1_000;
 
     private Backoff() {}
 
@@ -55,6 +62,36 @@ public final class Backoff {
                                 details + ". The backoff allows at most " + most + " ms.")
                         .at(times.get(n));
             }
+        }
+    }
+
+    /**
+     * Requires that no order or payout was retried too early. It may be late, because it can queue behind others.
+     *
+     * @param calls the provider calls of a run without pauses, crashes or clock skew, oldest first
+     */
+    public static void requireNoneEarly(List<SimulatedPsp.Asked> calls, PaymentConfig config) {
+        Map<String, List<Long>> times = new HashMap<>();
+        for (SimulatedPsp.Asked call : calls) {
+            String what = call.operation() + " for " + call.reference();
+            List<Long> earlier = times.computeIfAbsent(what, _ -> new ArrayList<>());
+            if (!earlier.isEmpty()) {
+                long wait = call.atMillis() - earlier.getLast();
+                long least = agreedMillis(config, earlier.size()) / 2;
+                if (wait < least - CONTENDED_CALLS_MILLIS) {
+                    throw Violation.of(
+                                    "backoff",
+                                    "While several orders or payouts were waiting, one was retried earlier than the"
+                                            + " backoff allows.",
+                                    "The call of " + what + " was repeated " + wait + " ms after attempt "
+                                            + earlier.size() + ". The backoff requires at least " + least + " ms.")
+                            .about(call.reference())
+                            .at(call.atMillis())
+                            .withHint("Claim each item just before its call, and check then that no other request or"
+                                    + " tick has claimed it since you stored it or found it due.");
+                }
+            }
+            earlier.add(call.atMillis());
         }
     }
 }

@@ -99,7 +99,8 @@ final class HeldEvents {
                                 "A PENDING order did not have the redirect URL of its payment.",
                                 "Order " + id + " must have the redirect URL '" + page + "', but is " + view + ".")
                         .about(id)
-                        .withHint("Store the URL that create or find returns. A processing event must not erase it.");
+                        .withHint("Store the URL that create or find returns, even if an event has already made the"
+                                + " order PENDING. A processing event must not erase it.");
             }
         }
         return null;

@@ -8,6 +8,7 @@ import dev.assay.labs.payment.PaymentConfig;
 import dev.assay.labs.payment.PaymentRequest;
 import dev.assay.labs.payment.PaymentSolution;
 import dev.assay.labs.payment.Schema;
+import dev.assay.labs.payment.WebhookEvent;
 import dev.assay.simulator.FinalAudit;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
@@ -91,6 +92,17 @@ public final class History {
                     .anyMatch(letter -> event.reference().equals(letter.value().orderId())));
             return true;
         });
+    }
+
+    /** Delivers a processing event for each payment, whatever its status is. */
+    public void deliverProcessing(int instance) {
+        events.addLateProcessing();
+        events.deliver(instance, event -> event.type().equals(WebhookEvent.PROCESSING));
+    }
+
+    /** Delivers each outstanding event that reports a payment's outcome. */
+    public void deliverOutcomes(int instance) {
+        events.deliver(instance, event -> !event.type().equals(WebhookEvent.PROCESSING));
     }
 
     /** Sends altered copies of the latest event, if there is one. */
