@@ -34,6 +34,7 @@ final class Recovery {
             hint = "Open the partition before you load its checkpoint, and retry a load that fails. Use one key per partition. Save at least"
                     + " every 1,000 records, also after a VersionConflict, but never over a newer checkpoint.",
             hintFor = {"again", "progress", "commit"})
+    @AlsoRuns(stress = "Pipeline#shortLives", schedules = 1, submitted = "worker")
     void retention(AdClickSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Scene scene = Scene.of(solution, schedule, 3_600);

@@ -23,6 +23,8 @@ import dev.assay.labs.adclick.testbed.Site;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
+import dev.assay.simulator.Violation;
+import dev.assay.simulator.service.Explorer;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.FaultSwarm;
 import dev.assay.simulator.service.Faults;
@@ -227,6 +229,44 @@ final class Pipeline {
             second.requireShortReplay();
             third.requireShortReplay();
         });
+    }
+
+    @Test
+    @Check(id = "X17", title = "Many owners in a row crash after a few records each")
+    void shortLives(AdClickSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            // 90 records are fewer than the shortest checkpoint interval that the contract allows.
+            for (int records : List.of(90, Draw.scaled(schedule.stream("life"), 150, 950))) {
+                Explorer.tryOne(schedule, () -> restartEvery(solution, schedule, records));
+            }
+        });
+    }
+
+    /** Owners crash only when they are idle, because a series of crashes before a due save defeats correct workers. */
+    private static void restartEvery(AdClickSolution solution, Schedule schedule, int records) {
+        RandomStream random = schedule.stream("short lives", records);
+        RandomLog source = new RandomLog(random);
+        int[] idleCallsLeft = {-1};
+        Faults faults =
+                call -> call.port().equals("clicks") && idleCallsLeft[0]-- == 0 ? new Fault.CrashBefore() : Faults.NONE;
+        World world = world(solution, schedule, Latency.millis(1, 4), faults);
+        Site site = new Site(world, solution, RunningTotals.unlessWritten(solution), source.config, 1);
+        List<LogEntry<LogEvent>> log = watchedLog(solution, site, source, random, 0, 2_200);
+        for (int from = 0; from < log.size(); from += records) {
+            int end = Math.min(log.size(), from + records);
+            idleCallsLeft[0] = -1;
+            Owner owner = site.load(log.subList(from, end)).own(0, "worker " + from / records);
+            world.runUntil(() -> owner.firstOffsetRead() + owner.entriesRead() >= end, PATIENCE_MILLIS);
+            idleCallsLeft[0] = 2;
+            world.runUntil(() -> owner.run().state() != Request.State.RUNNING, PATIENCE_MILLIS);
+            site.require();
+            try {
+                owner.requireShortReplay();
+            } catch (Violation violation) {
+                throw violation.withHint("Count the records since the stored checkpoint, not since this run began.");
+            }
+            crash(owner);
+        }
     }
 
     @Test
