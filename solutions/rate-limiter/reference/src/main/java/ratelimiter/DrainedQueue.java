@@ -23,8 +23,8 @@ final class DrainedQueue implements LeakingBucket {
     public Admission offer(long nowMs) {
         Ranges.time(nowMs);
         // BEGIN SOLUTION
-        // STUB: // TODO Count the requests that are still waiting. Return Dropped if the queue is full, and otherwise
-        // STUB: // Scheduled with the time at which this request leaves.
+        // STUB: // TODO Compute from the last departure how many requests are still waiting. Return Dropped if the
+        // STUB: // queue is full, and otherwise Scheduled with the time at which this request leaves.
         // STUB: throw new UnsupportedOperationException("DrainedQueue.offer");
         long now = Math.max(last, nowMs);
         last = now;

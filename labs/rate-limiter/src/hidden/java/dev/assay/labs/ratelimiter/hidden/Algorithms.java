@@ -508,6 +508,7 @@ final class Algorithms {
             points = 3,
             schedules = 0)
     @AlsoRuns(stress = "LoadStress#waves", schedules = 24)
+    @AlsoRuns(stress = "LoadStress#memory", schedules = 1)
     void waves() {}
 
     @Test

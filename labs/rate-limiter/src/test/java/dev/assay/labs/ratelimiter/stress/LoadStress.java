@@ -11,6 +11,7 @@ import dev.assay.labs.ratelimiter.LeakingBucket;
 import dev.assay.labs.ratelimiter.Limiter;
 import dev.assay.labs.ratelimiter.RateLimiterSolution;
 import dev.assay.labs.ratelimiter.Rejected;
+import dev.assay.labs.ratelimiter.testbed.Costs;
 import dev.assay.labs.ratelimiter.testbed.Definition;
 import dev.assay.labs.ratelimiter.testbed.Departures;
 import dev.assay.labs.ratelimiter.testbed.Describe;
@@ -21,6 +22,7 @@ import dev.assay.simulator.FixedText;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Violation;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
@@ -124,6 +126,23 @@ final class LoadStress {
                     "trackedKeys() after " + count + " keys had become idle and some had returned",
                     watched.size(),
                     keyed.trackedKeys());
+        });
+    }
+
+    @Test
+    @Check(id = "X21", title = "Memory stays constant while thousands of requests fill a large limit")
+    void memory(RateLimiterSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            int limit = 1_000 + schedule.stream("limit").nextInt(1_000);
+            for (LimiterKind kind : EnumSet.complementOf(EnumSet.of(LimiterKind.SLIDING_LOG))) {
+                Limiter limiter = kind.of(solution, limit, 1, 60_000);
+                Costs.ofBurst(kind.name(), limiter, 2 * limit, limiter::tryAcquire);
+                if (kind == LimiterKind.GCRA) {
+                    Costs.ofGcra(limiter);
+                }
+            }
+            LeakingBucket bucket = solution.leakingBucket(limit, 60_000);
+            Costs.ofBurst("LEAKING_BUCKET", bucket, 2 * limit, bucket::offer);
         });
     }
 

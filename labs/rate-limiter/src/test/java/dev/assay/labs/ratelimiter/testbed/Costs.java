@@ -8,8 +8,10 @@ import dev.assay.labs.ratelimiter.KeyedLimiter;
 import dev.assay.labs.ratelimiter.Limiter;
 import dev.assay.labs.ratelimiter.RateLimiterSolution;
 import dev.assay.labs.ratelimiter.Rejected;
+import dev.assay.simulator.FixedText;
 import java.util.OptionalLong;
 import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
 
 /** The limits on cost and memory. Only {@code assay} counts steps and memory; in an IDE these checks pass. */
 public final class Costs {
@@ -35,6 +37,22 @@ public final class Costs {
                                 + " memory must not grow with the number of calls.",
                         "After 1,000 calls with long gaps between them, the limiter may store 500 values, but it stored "
                                 + slots + "."));
+    }
+
+    /** Makes one call per millisecond, and checks the memory afterwards. {@code algorithm} must be fixed text. */
+    public static void ofBurst(String algorithm, Object limiter, int calls, LongConsumer call) {
+        LongStream.range(0, calls).forEach(call);
+        Footprint.slots(limiter)
+                .ifPresent(slots -> Require.that(
+                        "memory",
+                        slots <= 500,
+                        FixedText.of(
+                                "After a burst, a ",
+                                algorithm,
+                                " with a large limit stored more than 500 values. Only a sliding log may keep an"
+                                        + " entry for each request."),
+                        "After a burst of " + calls + " calls, a " + algorithm + " may store 500 values, but it stored "
+                                + slots + ". Only a sliding log may keep an entry for each request."));
     }
 
     /** GCRA keeps its parameters and two numbers. */
