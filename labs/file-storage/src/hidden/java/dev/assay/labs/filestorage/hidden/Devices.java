@@ -393,8 +393,8 @@ final class Devices {
             points = 4,
             schedules = 0)
     @AlsoRuns(stress = "SyncStress#histories", schedules = 240, submitted = "syncEngine")
-    @AlsoRuns(stress = "CommitRetries#pairs", schedules = 1, submitted = "syncEngine")
     @AlsoRuns(stress = "SyncStress#turns", schedules = 6, submitted = "syncEngine")
     @AlsoRuns(stress = "SyncStress#anyMoment", schedules = 4, submitted = "syncEngine")
+    @AlsoRuns(stress = "CommitRetries#pairs", schedules = 1, submitted = "syncEngine")
     void histories() {}
 }
