@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -125,11 +124,13 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
     private Optional<Doubt> changedSection(Person person, String lab) {
         Set<String> settled = Set.of();
         Set<String> previous = Set.of();
+        long lastChange = 0;
         for (var list : sections.history.entrySet()) {
             Set<String> cells = list.getValue().getOrDefault(person.id(), previous);
             if (settled.isEmpty() || (!cells.equals(previous) && mayMove(person, lab, settled, cells, list.getKey()))) {
                 settled = cells;
             }
+            lastChange = cells.equals(previous) ? lastChange : list.getKey().number();
             previous = cells;
         }
         List<String> now = ledger.sections(person);
@@ -142,7 +143,7 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
         String detail = "from %s to %s; %s%s".formatted(
                 String.join("; ", settled), now.isEmpty() ? "none" : String.join("; ", now),
                 entry(person, lab, date.plusDays(extraDays)), extraDays > 0 ? " in place of extraDays" : "");
-        return Optional.of(new Doubt(ProblemType.CHANGED_SECTION, lab, date, detail, Evidence.of(settled, now)));
+        return Optional.of(new Doubt(ProblemType.CHANGED_SECTION, lab, date, detail, Evidence.of(settled, now, lastChange)));
     }
 
     private boolean mayMove(Person person, String lab, Set<String> from, Set<String> to, Run list) {
@@ -157,7 +158,7 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
         return isClarified
                 || runs.isEmpty()
                 || (isInTime ? runs.getLast() : runs.getFirst()).number() > list.number()
-                || problems.isAccepted(ProblemType.CHANGED_SECTION, lab, person.id(), Evidence.of(from, to));
+                || problems.isAccepted(ProblemType.CHANGED_SECTION, lab, person.id(), Evidence.of(from, to, list.number()));
     }
 
     /** The present deadlines, or earlier ones if one of these sections has since been closed or renamed. */
@@ -185,18 +186,11 @@ record DeadlineChecks(Ledger ledger, Sections sections, Policy policy, Problems 
                 .ifPresent(_ -> problems.add(ProblemType.EARLIER_THAN_CANVAS, lab, person.student(), "", Evidence.of(regular(person, lab).toInstant())));
     }
 
-    /** A lab's deadlines in the versions of the course file up to a time, newest first, also under former names. */
+    /** A lab's deadlines in the versions of the course file up to a time, newest first. */
     private Stream<Deadlines> versions(String lab, Instant until) {
-        Set<String> names = new TreeSet<>(Set.of(lab));
-        List<Deadlines> found = new ArrayList<>();
-        ledger.origins().courses().descendingMap().forEach((time, old) ->
-                names.stream().filter(old.policy().due()::containsKey).findFirst().ifPresent(name -> {
-                    names.addAll(old.labs().get(name).formerly());
-                    if (!time.isAfter(until)) {
-                        found.add(new Deadlines(old, name));
-                    }
-                }));
-        return found.stream();
+        return ledger.origins().courses().headMap(until, true).descendingMap().values().stream()
+                .filter(old -> old.policy().due().containsKey(lab))
+                .map(old -> new Deadlines(old, lab));
     }
 
     /** Proposes to ignore only a section that has all students and no deadline. */
