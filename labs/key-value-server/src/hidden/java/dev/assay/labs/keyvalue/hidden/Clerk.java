@@ -159,6 +159,7 @@ final class Clerk {
     @Check(id = "B5", title = "Five clients, two keys, and one call in five is lost", points = 8, schedules = 40,
             keeps = "Only here do many clerks meet while several calls of one operation are lost.")
     @AlsoRuns(stress = "ClientStress#clerks", schedules = 30, submitted = "clerk")
+    @AlsoRuns(stress = "RetryStress#clerk", schedules = 1, submitted = "clerk")
     void chaos(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule ->
                 Explorer.seeds(schedule, KeyValueSystem.setup(solution, schedule), 200, Trouble.LOSSES, world -> {

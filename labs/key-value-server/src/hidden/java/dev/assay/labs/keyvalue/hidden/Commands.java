@@ -28,6 +28,7 @@ final class Commands {
             hint = "Store each client's latest number, and execute only larger ones. Numbers can have gaps, and"
                     + " a client's first number can be any long, even 0.",
             hintFor = "once")
+    @AlsoRuns(stress = "CrowdStress#clients", schedules = 1)
     void numbers(KeyValueSolution solution) {
         List<String> executed = new ArrayList<>();
         CommandServer server = solution.onceOnly(text -> {
@@ -125,6 +126,7 @@ final class Commands {
             keeps = "Only here do commands arrive long after their answer, while others are on their way.")
     @AlsoRuns(stress = "ServerStress#commands", schedules = 20, submitted = {"onceOnly", "session"})
     @AlsoRuns(stress = "ClientStress#sessions", schedules = 20, submitted = {"onceOnly", "session"})
+    @AlsoRuns(stress = "RetryStress#session", schedules = 1)
     void chaos(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule ->
                 Explorer.seeds(schedule, KeyValueSystem.setup(solution, schedule), 200, Trouble.LOSSES, world -> {

@@ -153,6 +153,7 @@ final class Locks {
             hintFor = "ends")
     @AlsoRuns(stress = "ClientStress#locks", schedules = 20, submitted = "lock")
     @AlsoRuns(stress = "ClientStress#waiting", schedules = 6, submitted = "lock")
+    @AlsoRuns(stress = "LockStress#races", schedules = 1, submitted = "lock")
     void chaos(KeyValueSolution solution, Schedules schedules) {
         schedules.forEach(schedule ->
                 Explorer.seeds(schedule, KeyValueSystem.setup(solution, schedule), 150, Trouble.LOSSES, world -> {

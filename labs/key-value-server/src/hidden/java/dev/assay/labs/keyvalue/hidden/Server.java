@@ -72,6 +72,7 @@ final class Server {
             hint = "Each key has its own value and version, starting with \"\" and 0. Keys are equal only if"
                     + " String.equals says so.",
             hintFor = {"put", "get"})
+    @AlsoRuns(stress = "CrowdStress#keys", schedules = 1)
     void keys(KeyValueSolution solution) {
         KeyValueServer server = solution.server();
         put(server, "left", "one", 0, true);

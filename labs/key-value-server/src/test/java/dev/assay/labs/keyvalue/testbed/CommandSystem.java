@@ -141,8 +141,8 @@ public final class CommandSystem {
      * @param mostMillis after so long they should be
      */
     public void await(long mostMillis) {
-        world.runUntil(() -> running.stream().allMatch(one -> one.state() != Request.State.RUNNING), mostMillis);
-        running.forEach(one -> KeyValueSystem.requireEnded(one, mostMillis));
+        world.runUntilPure(() -> KeyValueSystem.haveEnded(running), mostMillis);
+        running.forEach(one -> KeyValueSystem.requireEnded(world, one, mostMillis));
         world.runFor(MOST_LATE_MILLIS + TIMEOUT_MILLIS);
         for (String text : wanted) {
             int times = Collections.frequency(appended, text);

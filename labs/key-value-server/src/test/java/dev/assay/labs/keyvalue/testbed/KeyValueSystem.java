@@ -112,19 +112,29 @@ public final class KeyValueSystem {
      * @param mostMillis after so long it should have
      */
     public void await(long mostMillis) {
-        world.runUntil(() -> running.stream().allMatch(one -> one.state() != Request.State.RUNNING), mostMillis);
+        world.runUntilPure(() -> haveEnded(running), mostMillis);
         for (Request<?> one : running) {
-            requireEnded(one, mostMillis);
+            requireEnded(world, one, mostMillis);
         }
         running.clear();
         history.requireLinearizable("linearizable");
     }
 
-    static void requireEnded(Request<?> request, long mostMillis) {
+    /** This runs after every step of a world, so it avoids the cost of a stream. */
+    static boolean haveEnded(List<Request<?>> requests) {
+        for (Request<?> request : requests) {
+            if (request.state() == Request.State.RUNNING) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    static void requireEnded(World world, Request<?> request, long mostMillis) {
         if (request.state() == Request.State.RUNNING) {
             throw Violation.of("ends", "A client was still waiting long after its operation should have finished.",
                     "A client should have finished \"" + request.what() + "\", but was still waiting or retrying after "
-                            + mostMillis + " ms.");
+                            + mostMillis + " ms." + world.waiting());
         }
         if (request.failure() != null) {
             throw Violation.of("gives up",

@@ -75,7 +75,7 @@ public final class MemoryGrowth {
             return "";
         });
         world.runUntil(machine::isIdle, DEADLINE_MILLIS);
-        KeyValueSystem.requireEnded(request, DEADLINE_MILLIS);
+        KeyValueSystem.requireEnded(world, request, DEADLINE_MILLIS);
         if (names.size() != 1) {
             throw Violation.of(
                             "memory",
@@ -87,7 +87,8 @@ public final class MemoryGrowth {
         }
     }
 
-    private static void requireBounded(Object server, int rounds, String statement, IntConsumer round) {
+    /** Runs so many more rounds after the first ten, and fails with the statement if the server has grown. */
+    public static void requireBounded(Object server, int rounds, String statement, IntConsumer round) {
         IntStream.range(0, 10).forEach(round);
         long before = Footprint.slots(server).orElse(0);
         IntStream.range(10, 10 + rounds).forEach(round);

@@ -60,6 +60,7 @@ final class ObservedStore implements KeyValues {
                     what + " must write at most once, but its attempts wrote " + operation.writes() + " versions.");
         }
         boolean isWritten = operation.writes() == 1;
+        (isWritten ? Situation.REFUSED_BY_ITSELF : Situation.REFUSED_AFTER_LOSS).reachedIf(operation.isDoubtful());
         if (result == PutResult.DONE && !isWritten) {
             throw Violation.of("truth", "A clerk returned DONE, but the server had written nothing for that put.",
                     what + " returned DONE, but none of its attempts wrote the value.");

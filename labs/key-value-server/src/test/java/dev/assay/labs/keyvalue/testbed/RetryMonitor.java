@@ -21,7 +21,7 @@ final class RetryMonitor implements Time {
     private final Map<String, Long> sleptSinceUnavailableMillis = new HashMap<>();
 
     private long sleptSinceCallMillis;
-    private boolean hasLatestCallFailed;
+    private int failuresInARow;
     private boolean hasAnyCallFailed;
     private int calls;
 
@@ -42,7 +42,7 @@ final class RetryMonitor implements Time {
         clock.sleep(millis);
         sleptSinceCallMillis += millis;
         sleptSinceUnavailableMillis.replaceAll((_, slept) -> slept + millis);
-        if (isEnforced && hasLatestCallFailed && sleptSinceCallMillis > MAX_PAUSE_MILLIS) {
+        if (isEnforced && failuresInARow > 0 && sleptSinceCallMillis > MAX_PAUSE_MILLIS) {
             throw Violation.of(
                     "tries",
                     "A client slept for more than 1,000 ms before it retried a failed call.",
@@ -63,11 +63,13 @@ final class RetryMonitor implements Time {
         }
         calls++;
         sleptSinceCallMillis = 0;
-        hasLatestCallFailed = false;
         try {
-            return call.get();
+            R answer = call.get();
+            Situation.LONG_OUTAGE.reachedIf(failuresInARow > 1_000);
+            failuresInARow = 0;
+            return answer;
         } catch (PortException failure) {
-            hasLatestCallFailed = true;
+            failuresInARow++;
             hasAnyCallFailed = true;
             if (failure instanceof Unavailable) {
                 sleptSinceUnavailableMillis.put(method, 0L);

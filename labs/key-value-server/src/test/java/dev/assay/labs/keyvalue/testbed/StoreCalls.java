@@ -68,6 +68,7 @@ final class StoreCalls implements KeyValueServer {
                 boolean written = server.put(key, value, version);
                 world.attemptsWrite("server", key, written);
                 mine.writes += written ? 1 : 0;
+                Situation.WRITE_AFTER_REFUSAL.reachedIf(written && mine.isRefused);
                 return written;
             });
             mine.isRefused |= !isWritten;
