@@ -118,6 +118,7 @@ final class HealthyWorkers {
                     + " name from attempt 11 with partition 1.",
             hintFor = "result")
     @AlsoRuns(stress = "JobStress#healthy", schedules = 8, submitted = "worker")
+    @AlsoRuns(stress = "WorkerStress#sizes", schedules = 1, submitted = "worker")
     void many(MapReduceSolution solution, Schedules schedules) {
         String[] texts = Collections.nCopies(13, Workload.words(30)).toArray(String[]::new);
         schedules.forEach(schedule -> computed(solution, schedule, Workload.wordCount(12, texts), "a", "b", "c"));

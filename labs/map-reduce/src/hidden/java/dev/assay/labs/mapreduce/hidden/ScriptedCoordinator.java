@@ -189,6 +189,7 @@ final class ScriptedCoordinator {
     @Check(id = "B7", title = "Requests, reports and idle periods in random order", points = 3, schedules = 40,
             keeps = "It finds orders that no script has, for coordinators that are built unlike the reference.")
     @AlsoRuns(stress = "JobStress#coordinator", schedules = 15, submitted = "coordinator")
+    @AlsoRuns(stress = "CoordinatorStress#extremes", schedules = 1, submitted = "coordinator")
     void random(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("script");

@@ -90,6 +90,7 @@ final class TroubledWorkers {
             hint = "Renaming makes one file appear at once, but a map writes several. Can the files in your"
                     + " report come from two attempts?",
             hintFor = "mixed")
+    @AlsoRuns(stress = "WorkerStress#takeovers", schedules = 1, submitted = "worker")
     void varying(MapReduceSolution solution, Schedules schedules) {
         List<Fault> faults = List.of(new Fault.CrashAfter(), PAUSES.getLast());
         schedules.forEach(schedule -> explorer(solution, schedule).everyCallOf(TRIED, faults, world -> {
@@ -101,6 +102,7 @@ final class TroubledWorkers {
     @Test
     @Check(id = "C5", title = "A request or a report fails 120 times in a row", points = 3)
     @AlsoRuns(stress = "JobStress#losses", schedules = 8, submitted = "worker")
+    @AlsoRuns(stress = "WorkerStress#outages", schedules = 1, submitted = "worker")
     void outage(MapReduceSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (String method : List.of("next", "finished")) {

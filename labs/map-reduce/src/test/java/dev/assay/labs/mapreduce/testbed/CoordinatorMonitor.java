@@ -40,6 +40,9 @@ final class CoordinatorMonitor {
     void reported(long id, List<String> files) {
         String task = taskOfId.get(id);
         List<List<String>> all = reports.computeIfAbsent(task, _ -> new ArrayList<>());
+        Situation.RIVAL_REPORT.reachedIf(reportsInUse.containsKey(task) && !all.contains(files));
+        Situation.MANY_ATTEMPTS.reachedIf(all.isEmpty() && taskOfId.size() > 1_000);
+        Situation.ANCIENT_REPORT.reachedIf(all.isEmpty() && ageMillis(task) >= 86_400_000);
         all.add(files);
         world.writes("reports", task, all.size() - 1, all.size());
     }
@@ -90,6 +93,7 @@ final class CoordinatorMonitor {
                     "next() gave the reduce for " + output + " " + files.size() + " files, but it needs one from each of "
                             + inputs.size() + " maps.");
         }
+        Situation.MANY_MAPS.reachedIf(files.size() > 128);
         int partition = outputs.indexOf(output);
         Predicate<List<String>> isRead = report -> files.contains(report.get(partition));
         for (String input : inputs) {
@@ -130,6 +134,7 @@ final class CoordinatorMonitor {
                     "next() must give each attempt a new id, but used " + id + " for " + taskOfId.get(id)
                             + " and then again for " + task + ".");
         }
+        Situation.JUST_DUE.reachedIf(handedOutMillis.containsKey(task) && ageMillis(task) == LATEST_MILLIS + 1);
         handedOutMillis.put(task, world.nowMillis());
     }
 

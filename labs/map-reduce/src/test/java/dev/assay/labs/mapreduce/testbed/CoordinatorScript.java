@@ -42,9 +42,15 @@ public final class CoordinatorScript {
     /** Plays a script to a new coordinator of so many maps and reduces, whose clock begins at 0. */
     public static void play(
             MapReduceSolution solution, Schedule schedule, int maps, int reduces, Consumer<CoordinatorScript> script) {
+        play(solution, schedule, maps, reduces, 0, script);
+    }
+
+    /** The same with a clock that begins at {@code startMillis}, which is at least 0. */
+    public static void play(MapReduceSolution solution, Schedule schedule, int maps, int reduces, long startMillis,
+            Consumer<CoordinatorScript> script) {
         World world = new World(MapReduceSystem.setup(solution, schedule).withLatency(Latency.NONE));
         Coordinator coordinator = new CoordinatorService(world, new RunLimits(world), solution,
-                MapReduceSystem.inputNames(maps), MapReduceSystem.outputNames(reduces));
+                MapReduceSystem.inputNames(maps), MapReduceSystem.outputNames(reduces), startMillis);
         Instance workers = world.instance("workers");
         workers.begin("ask and report", () -> {
             script.accept(new CoordinatorScript(coordinator, workers.clock()));

@@ -11,6 +11,7 @@ import dev.assay.simulator.service.Service;
 import dev.assay.simulator.service.World;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** A solution's coordinator behind the network, with a monitor that sees each call when it takes effect. */
 final class CoordinatorService implements Coordinator {
@@ -22,25 +23,35 @@ final class CoordinatorService implements Coordinator {
     private final String studentPackage;
     private final CoordinatorMonitor monitor;
     private Coordinator coordinator;
+    private int requestsBeforeLull = Integer.MAX_VALUE;
+    private long lullEndMillis;
 
-    CoordinatorService(
-            World world, RunLimits limits, MapReduceSolution solution, List<String> inputs, List<String> outputs) {
+    CoordinatorService(World world, RunLimits limits, MapReduceSolution solution, List<String> inputs,
+            List<String> outputs, long skewMillis) {
         this.world = world;
         this.limits = limits;
         this.studentPackage = solution.getClass().getPackageName();
         this.monitor = new CoordinatorMonitor(world, limits, inputs, outputs);
-        Coordinator own = solution.coordinator(inputs, outputs, clockWithoutSleep());
+        Coordinator own = solution.coordinator(inputs, outputs, clockWithoutSleep(skewMillis));
         this.coordinator = own;
         world.show("memory of the coordinator", () -> own);
     }
 
-    void widenIds() {
-        coordinator = new WideIds(coordinator);
+    void renumber(UnaryOperator<Coordinator> numbering) {
+        coordinator = numbering.apply(coordinator);
+    }
+
+    void lull(int afterRequests, long endMillis) {
+        requestsBeforeLull = afterRequests;
+        lullEndMillis = endMillis;
     }
 
     @Override
     public Task next() {
         return call("next", () -> {
+            if (requestsBeforeLull-- <= 0 && world.nowMillis() < lullEndMillis) {
+                return new Task.Wait();
+            }
             Task answer = blamed("next()", () -> coordinator.next());
             monitor.answered(answer);
             return answer;
@@ -73,8 +84,8 @@ final class CoordinatorService implements Coordinator {
         }
     }
 
-    private Time clockWithoutSleep() {
-        Instance machine = world.instance(MapReduceSystem.COORDINATOR);
+    private Time clockWithoutSleep(long skewMillis) {
+        Instance machine = world.instance(MapReduceSystem.COORDINATOR, skewMillis);
         Time clock = machine.clock();
         return new Time() {
             @Override

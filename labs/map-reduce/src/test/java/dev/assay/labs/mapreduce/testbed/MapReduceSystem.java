@@ -22,7 +22,7 @@ public final class MapReduceSystem {
     /** The name of the coordinator's port. Only its calls may be lost or refused. */
     public static final String COORDINATOR = "coordinator";
 
-    /** No test has more than three minutes of work and trouble, even for workers that sleep as much as they may. */
+    /** No test has more than four minutes of work and trouble, even for workers that sleep as much as they may. */
     private static final long DEADLINE_MILLIS = 300_000;
     /** A call that is late has arrived after so long. */
     private static final long LATEST_CALL_MILLIS = 1_000;
@@ -55,7 +55,8 @@ public final class MapReduceSystem {
         this.outputNames = outputNames(workload.partitions());
         this.limits = new RunLimits(world);
         this.files = new SimulatedFiles(world, limits);
-        this.coordinator = new CoordinatorService(world, limits, coordinators, inputNames, outputNames);
+        this.coordinator = new CoordinatorService(world, limits, coordinators, inputNames, outputNames, 0);
+        world.onCall(Situation::observe);
         for (int input = 0; input < inputNames.size(); input++) {
             files.create(inputNames.get(input), workload.inputs().get(input));
         }
@@ -78,7 +79,19 @@ public final class MapReduceSystem {
 
     /** Spreads the ids that workers see over the whole range of long, as another coordinator might. Call it first. */
     public MapReduceSystem withWideIds() {
-        coordinator.widenIds();
+        coordinator.renumber(RenumberedIds::wide);
+        return this;
+    }
+
+    /** Shows workers ids that alternate in sign, as another coordinator might. Call it first. */
+    public MapReduceSystem withZigzagIds() {
+        coordinator.renumber(RenumberedIds::zigzag);
+        return this;
+    }
+
+    /** After so many requests, answers Wait until the given time, as if other workers took every task that is due. */
+    public MapReduceSystem withLull(int afterRequests, long endMillis) {
+        coordinator.lull(afterRequests, endMillis);
         return this;
     }
 
@@ -145,8 +158,9 @@ public final class MapReduceSystem {
      * @return the values of all outputs, by key
      */
     public SortedMap<String, String> awaitOutputs() {
-        if (!world.runUntil(() -> active == 0, DEADLINE_MILLIS)) {
-            throw Violation.of("ends", "Worker.run had not returned after five minutes of simulated time.");
+        if (!world.runUntilPure(() -> active == 0, DEADLINE_MILLIS)) {
+            String statement = "Worker.run had not returned after five minutes of simulated time.";
+            throw Violation.of("ends", statement, statement + world.waiting());
         }
         world.runFor(LATEST_CALL_MILLIS);
         SortedMap<String, String> all = new TreeMap<>();

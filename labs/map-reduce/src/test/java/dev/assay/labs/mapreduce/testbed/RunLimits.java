@@ -5,7 +5,7 @@ import dev.assay.simulator.service.World;
 
 /** What ends a run early: a broken rule, or more calls than any job here needs. */
 final class RunLimits {
-    /** Four workers that ask every 100 ms for five minutes make 12,000; no job has 1,000 pairs to write. */
+    /** Four workers that ask every 100 ms for five minutes make 12,000; a large job writes under 5,000 pairs. */
     private static final int MOST_CALLS = 20_000;
 
     private final World world;
@@ -32,7 +32,8 @@ final class RunLimits {
     /** One more call of the coordinator or the files. */
     void countCall() {
         if (++calls > MOST_CALLS) {
-            throw broken("ends", "The workers made more than 20,000 calls. Look for a loop that never ends.");
+            String statement = "The workers made more than 20,000 calls. Look for a loop that never ends.";
+            throw broken("ends", statement, statement + world.waiting());
         }
     }
 }

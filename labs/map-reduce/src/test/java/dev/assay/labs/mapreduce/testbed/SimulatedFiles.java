@@ -76,6 +76,7 @@ final class SimulatedFiles implements SharedFiles {
         return call("rename " + named(file) + " to " + named(name), () -> {
             List<Pair> content = existing(file);
             if (exists(name)) {
+                Situation.OUTPUT_EXISTS.reachedIf(frozen.contains(name));
                 return false;
             }
             if (frozen.contains(file)) {

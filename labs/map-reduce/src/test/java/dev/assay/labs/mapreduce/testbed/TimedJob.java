@@ -33,6 +33,7 @@ final class TimedJob implements Job {
     @Override
     public String reduce(String key, List<String> values) {
         List<String> copy = Returned.list("The list of values for reduce", String.class, values);
+        Situation.HOT_KEY.reachedIf(copy.size() > 2_000);
         spend("reduce", key, workload.reduceMillis());
         return workload.reduce().apply(key, copy);
     }

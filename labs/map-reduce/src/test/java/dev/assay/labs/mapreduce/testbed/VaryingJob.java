@@ -3,8 +3,10 @@ package dev.assay.labs.mapreduce.testbed;
 import dev.assay.exam.Require;
 import dev.assay.labs.mapreduce.Pair;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -12,6 +14,7 @@ import java.util.TreeSet;
 public final class VaryingJob {
     private final int keys;
     private final Set<String> answers = new HashSet<>();
+    private final Map<String, String> reducedFrom = new HashMap<>();
 
     /** A job whose map gives so many keys, at least 1. Use it for one run only. */
     public VaryingJob(int keys) {
@@ -22,6 +25,15 @@ public final class VaryingJob {
     public Workload workload(int partitions) {
         return Workload.wordCount(partitions, Workload.words(keys))
                 .withFunctions(this::map, (_, values) -> Workload.joined(values));
+    }
+
+    /** Like {@link #workload}, but reduce also gives a different result on every call. */
+    public Workload workloadWithVaryingReduce(int partitions) {
+        return workload(partitions).withFunctions(this::map, (_, values) -> {
+            String result = Workload.joined(values) + ", reduce " + reducedFrom.size();
+            reducedFrom.put(result, Workload.joined(values));
+            return result;
+        });
     }
 
     private List<Pair> map(String key, String line) {
@@ -38,7 +50,8 @@ public final class VaryingJob {
                 values.size() == keys,
                 "The outputs do not hold exactly the keys that map produced.",
                 "The outputs hold " + values.size() + " keys, but Job.map produced " + keys + ".");
-        Set<String> different = new TreeSet<>(values);
+        Set<String> different = new TreeSet<>();
+        values.forEach(value -> different.add(reducedFrom.getOrDefault(value, value)));
         Require.that(
                 "mixed",
                 different.size() == 1 && answers.containsAll(different),

@@ -35,6 +35,7 @@ final class WorkerMonitor implements Coordinator, Time {
     /** What the worker was told and has yet to do; null if it is free to ask. */
     private Task pending;
     private long sleptMillis;
+    private long idleSinceMillis;
 
     WorkerMonitor(Instance machine, Coordinator coordinator, SimulatedFiles files, RunLimits limits) {
         this.name = machine.name();
@@ -43,6 +44,7 @@ final class WorkerMonitor implements Coordinator, Time {
         this.coordinator = coordinator;
         this.files = files;
         this.limits = limits;
+        this.idleSinceMillis = clock.now();
     }
 
     @Override
@@ -57,6 +59,8 @@ final class WorkerMonitor implements Coordinator, Time {
         } else if (answer instanceof ReduceTask reduce) {
             given.put(reduce.id(), reduce);
         }
+        Situation.LONG_IDLE.reachedIf(
+                (answer instanceof MapTask || answer instanceof ReduceTask) && now() - idleSinceMillis > 180_000);
         pending = answer;
         return answer;
     }
@@ -94,6 +98,7 @@ final class WorkerMonitor implements Coordinator, Time {
         files.freeze(names);
         sleptMillis = 0;
         coordinator.finished(id, names);
+        idleSinceMillis = now();
         if (task.equals(pending)) {
             pending = null;
         }
