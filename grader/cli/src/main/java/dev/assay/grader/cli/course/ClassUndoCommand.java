@@ -15,7 +15,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "undo",
         description = {
-            "Undo `withdraw`, `retime`, `link`, `separate`, `drop`, `points`, `correct` or `update --accept`.",
+            "Undo a manual change.",
+            "It undoes `withdraw`, `retime`, `link`, `separate`, `drop`, `points`, `correct` or `update --accept`.",
             "The history keeps both the original action and the undo."
         },
         footer = {"  assay class undo 3 --reason \"It was the wrong student.\""})
