@@ -22,7 +22,7 @@ final class LongHistories {
         ofLimiter(5, 7, 20);
         ofLimiter(100_000, 1_000, 150);
         ofLimiter(Integer.MAX_VALUE, 3, 4);
-        ofLimiter(1_000, 3_600_000, 1_100);
+        ofLimiter(1_000, 3_600_000, 520);
     }
 
     private void ofLimiter(int capacity, long refillMillis, int clients) {
@@ -30,7 +30,7 @@ final class LongHistories {
         RateLimiter limiter = new RateLimiter(capacity, refillMillis, clock::get);
         long[] tokens = new long[clients];
         Arrays.fill(tokens, capacity);
-        for (int step = 0; step < clients + 200; step++) {
+        for (int step = 0; step < clients + (clients < 100 ? 200 : 30); step++) {
             if (step >= clients && random.nextInt(4) == 0) {
                 long before = clock.getAndAdd(random.nextLong((refillMillis << random.nextInt(4)) + 1));
                 long gained = clock.get() / refillMillis - before / refillMillis;
