@@ -2,6 +2,7 @@ package dev.assay.labs.transactions.hidden;
 
 import static dev.assay.labs.transactions.testbed.Programs.get;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
@@ -65,6 +66,7 @@ final class CrashChecks {
             title = "A paused coordinator is overtaken, its replacement crashes, and it resumes",
             points = 4,
             keeps = "It is the only test in which a replacement crashes before the first coordinator resumes.")
+    @AlsoRuns(stress = "TransactionsStress#troubledRecovery", schedules = 1)
     void crashedReplacement(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (Conflict conflict :

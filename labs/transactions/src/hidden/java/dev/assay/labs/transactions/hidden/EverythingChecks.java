@@ -22,6 +22,8 @@ final class EverythingChecks {
     @AlsoRuns(stress = "TransactionsStress#moveDuringRecovery", schedules = 60)
     @AlsoRuns(stress = "TransactionsStress#overtakenTwice", schedules = 80)
     @AlsoRuns(stress = "TransactionsStress#moveDuringPause", schedules = 40)
+    @AlsoRuns(stress = "TransactionsStress#large", schedules = 1)
+    @AlsoRuns(stress = "TransactionsStress#pooled", schedules = 100)
     void randomFaults(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> ConcurrentWorkload.run(schedule, solution, 6));
     }

@@ -3,6 +3,7 @@ package dev.assay.labs.transactions.hidden;
 import static dev.assay.labs.transactions.testbed.Programs.put;
 import static dev.assay.labs.transactions.testbed.Programs.update;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
@@ -125,6 +126,7 @@ final class IsolationChecks {
             title = "Two competing coordinators pause at each pair of calls",
             points = 3,
             keeps = "It is the only test that pauses a coordinator while it cleans up after another one.")
+    @AlsoRuns(stress = "TransactionsStress#repeatedAborts", schedules = 1)
     void bothPaused(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Conflict conflict = Conflict.twoShards(schedule, solution);

@@ -1,5 +1,6 @@
 package dev.assay.labs.transactions.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
@@ -71,6 +72,7 @@ final class MoveChecks {
 
     @Test
     @Check(id = "E2", title = "Groups that have lost their shards free the memory, or are switched off", points = 2)
+    @AlsoRuns(stress = "TransactionsStress#repeatedMoves", schedules = 1)
     void retiredGroups(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Conflict conflict = Conflict.overlap(schedule, solution);

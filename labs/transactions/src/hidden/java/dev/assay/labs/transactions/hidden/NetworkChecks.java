@@ -2,6 +2,7 @@ package dev.assay.labs.transactions.hidden;
 
 import static dev.assay.labs.transactions.testbed.Programs.update;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
@@ -65,6 +66,7 @@ final class NetworkChecks {
 
     @Test
     @Check(id = "C4", title = "All calls fail for a minute", points = 2)
+    @AlsoRuns(stress = "TransactionsStress#outages", schedules = 1)
     void longOutage(TransactionsSolution solution, Schedules schedules) {
         Program program = update("red", "a", "b");
         schedules.forEach(schedule -> {

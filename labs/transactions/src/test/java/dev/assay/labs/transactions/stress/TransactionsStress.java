@@ -11,7 +11,10 @@ import dev.assay.labs.transactions.TransactionsSolution;
 import dev.assay.labs.transactions.testbed.ConcurrentWorkload;
 import dev.assay.labs.transactions.testbed.Deployment;
 import dev.assay.labs.transactions.testbed.Execution;
+import dev.assay.labs.transactions.testbed.LargeWorkloads;
+import dev.assay.labs.transactions.testbed.LastingFaults;
 import dev.assay.labs.transactions.testbed.MemoryLimits;
+import dev.assay.labs.transactions.testbed.PooledWorkload;
 import dev.assay.labs.transactions.testbed.Programs;
 import dev.assay.labs.transactions.testbed.ProgressLimits;
 import dev.assay.labs.transactions.testbed.SerialWorkload;
@@ -166,6 +169,48 @@ final class TransactionsStress {
             system.client("rival").run(update("blue", keys));
             victim.await();
         }));
+    }
+
+    @Test
+    @Check(id = "X9", title = "An outage begins at each call in turn, and then the client moves on")
+    void outages(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> new LastingFaults(schedule, solution).outages());
+    }
+
+    @Test
+    @Check(id = "X10", title = "The recovery from a crash meets an outage, or another crash")
+    void troubledRecovery(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            new LastingFaults(schedule, solution).outagesInRecovery();
+            new LastingFaults(schedule, solution).repeatedCrashes();
+        });
+    }
+
+    @Test
+    @Check(id = "X11", title = "A slow coordinator is overtaken again and again")
+    void repeatedAborts(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> new LastingFaults(schedule, solution).repeatedAborts());
+    }
+
+    @Test
+    @Check(id = "X12", title = "Shards move back and forth between the calls of a transaction")
+    void repeatedMoves(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> new LastingFaults(schedule, solution).repeatedMoves());
+    }
+
+    @Test
+    @Check(id = "X13", title = "Many clients and many keys meet crashes and moves")
+    void large(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> {
+            LargeWorkloads.manyKeys(schedule, solution);
+            LargeWorkloads.manyClients(schedule, solution);
+        });
+    }
+
+    @Test
+    @Check(id = "X14", title = "Clients share long-lived coordinators under random faults", schedules = 25)
+    void pooled(TransactionsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> PooledWorkload.run(schedule, solution));
     }
 
     private static List<String> keysOfTwoShards(RandomStream random) {

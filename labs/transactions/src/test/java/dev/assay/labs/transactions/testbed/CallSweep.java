@@ -36,10 +36,10 @@ public record CallSweep(Schedule schedule, Deployment deployment, int first, int
 
     /** Runs the scenario without its fault, and then with the fault at each call. */
     public void run(Scenario scenario) {
-        for (int call : calls(scenario)) {
-            Explorer.tryOne(
-                    schedule, () -> TransactionSystem.run(schedule, deployment, system -> scenario.run(system, call)));
-        }
+        Explorer.everyCase(
+                schedule,
+                calls(scenario),
+                call -> TransactionSystem.run(schedule, deployment, system -> scenario.run(system, call)));
     }
 
     /** Runs the scenario without its fault, and returns the calls to try. */

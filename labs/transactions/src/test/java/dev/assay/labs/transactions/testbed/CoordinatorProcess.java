@@ -69,6 +69,7 @@ final class CoordinatorProcess {
                     throw thrown;
                 }
             }
+            Situation.SUPERSEDED.reached();
             return "ignored, because the client already has an answer";
         });
     }
@@ -119,7 +120,7 @@ final class CoordinatorProcess {
         @Override
         public List<Integer> owners() {
             lease.require();
-            return call("directory", "owners", system.groups()::owners);
+            return call(ShardedGroups.DIRECTORY, "owners", system.groups()::owners);
         }
 
         private <R> R call(String service, String operation, Supplier<R> effect) {

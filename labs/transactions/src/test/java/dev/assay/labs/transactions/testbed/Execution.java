@@ -1,13 +1,17 @@
 package dev.assay.labs.transactions.testbed;
 
 import dev.assay.labs.transactions.Transaction;
+import dev.assay.simulator.CallOutcome;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Instance;
+import dev.assay.simulator.service.Outage;
+import dev.assay.simulator.service.PortCall;
 import dev.assay.simulator.service.Request;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** One call of a coordinator's {@code execute}. A test can plan faults for it, and wait for it within a time limit. */
 public final class Execution {
@@ -21,13 +25,19 @@ public final class Execution {
     private final Transaction transaction;
     private final Request<?> request;
     private final Map<Integer, Fault> plannedFaults = new HashMap<>();
+    private final boolean isRetry;
     private int calls;
+    private int failedCalls;
+    private boolean isInDoubt;
+    private boolean isOutagePlanned;
 
-    Execution(TransactionSystem system, Instance instance, Transaction transaction, Request<?> request) {
+    Execution(
+            TransactionSystem system, Instance instance, Transaction transaction, Request<?> request, boolean isRetry) {
         this.system = system;
         this.instance = instance;
         this.transaction = transaction;
         this.request = request;
+        this.isRetry = isRetry;
     }
 
     /**
@@ -37,6 +47,34 @@ public final class Execution {
      */
     public Execution failAt(int call, Fault fault) {
         plannedFaults.put(call, fault);
+        return this;
+    }
+
+    /** Plans an outage that begins at a call, which is counted as in {@link #failAt}. */
+    Execution outageAt(int call, Outage outage) {
+        int index = instance.calls() - calls + call;
+        return outageAt(made -> made.index() == index, outage);
+    }
+
+    /** Plans an outage that begins at the first of its calls that is selected. */
+    Execution outageAt(Predicate<PortCall> isFirst, Outage outage) {
+        isOutagePlanned = true;
+        Predicate<PortCall> trigger = call -> {
+            boolean begins = !hasEnded() && call.instance().equals(instance.name()) && isFirst.test(call);
+            if (begins) {
+                isOutagePlanned = false;
+                system.noteOutage(outage, call);
+            }
+            return begins;
+        };
+        system.world().outages().beginAt(trigger, outage);
+        return this;
+    }
+
+    /** Lets time pass until it has ended without an outage, or its outage is over. */
+    Execution awaitOutage() {
+        awaitFault();
+        system.world().runFor(system.world().outages().remainingMillis());
         return this;
     }
 
@@ -58,7 +96,7 @@ public final class Execution {
 
     /** Lets time pass until it has ended or the planned faults have been injected, and then for 50 ms more. */
     public Execution awaitFault() {
-        system.await(() -> hasEnded() || plannedFaults.isEmpty());
+        system.await(() -> hasEnded() || (plannedFaults.isEmpty() && !isOutagePlanned));
         system.world().runFor(SETTLE_MILLIS);
         return this;
     }
@@ -88,12 +126,13 @@ public final class Execution {
     }
 
     private Execution awaitWithin(long limitMillis, String rule, String statement) {
-        if (!system.world().runUntil(this::hasEnded, limitMillis)) {
+        if (!system.world().runUntilPure(this::hasEnded, limitMillis)) {
             throw Violation.of(
                     rule,
                     statement,
                     "execute must return within " + limitMillis + " ms, but " + instance.name()
-                            + " is still executing [" + Programs.describe(transaction.program()) + "]. " + statement);
+                            + " is still executing [" + Programs.describe(transaction.program()) + "]. " + statement
+                            + system.world().waiting());
         }
         return this;
     }
@@ -109,5 +148,24 @@ public final class Execution {
     /** Counts a call, and returns the fault that was planned for it, if any. */
     Optional<Fault> nextCall() {
         return Optional.ofNullable(plannedFaults.remove(calls++));
+    }
+
+    int failedCalls() {
+        return failedCalls;
+    }
+
+    /** Reports the situations of a call that has a fault. */
+    void reportSituations(PortCall call, CallOutcome outcome) {
+        boolean isToDirectory = call.port().equals(ShardedGroups.DIRECTORY);
+        (isToDirectory ? Situation.DIRECTORY_CALL : Situation.GROUP_CALL).reached(outcome);
+        if (isRetry) {
+            Situation.RETRY_CALL.reached(outcome);
+        }
+        if (outcome != CallOutcome.SLOW && outcome != CallOutcome.CRASH) {
+            failedCalls++;
+            Situation.RETIRED_GROUP.reachedIf(system.groups().isToRetiredGroup(call));
+            Situation.REFUSED_IN_DOUBT.reachedIf(isInDoubt && outcome == CallOutcome.REFUSED);
+            isInDoubt |= !isToDirectory && outcome != CallOutcome.REFUSED;
+        }
     }
 }

@@ -6,7 +6,6 @@ import static dev.assay.labs.transactions.testbed.Programs.update;
 import dev.assay.labs.transactions.Group;
 import dev.assay.labs.transactions.Program.Copy;
 import dev.assay.labs.transactions.Program.Update;
-import dev.assay.labs.transactions.Shards;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Fault;
 import java.util.Set;
@@ -38,9 +37,7 @@ public final class MemoryLimits {
                     .failAt(1 + round % 5, new Fault.CrashAfter())
                     .await();
             system.client("rival").run(update("blue", "b"));
-            if (teller.isWaiting()) {
-                teller.retry().await();
-            }
+            teller.retryIfWaiting();
         });
     }
 
@@ -67,11 +64,7 @@ public final class MemoryLimits {
         long empty = system.groups().memory(owner);
         String padding = "-".repeat(400);
         TransactionClient teller = system.client("teller");
-        IntStream.iterate(0, suffix -> suffix + 1)
-                .mapToObj(suffix -> padding + suffix)
-                .filter(key -> Shards.of(key) == shard)
-                .limit(40)
-                .forEach(key -> teller.run(put("red", key)));
+        Programs.keysIn(shard, padding).limit(40).forEach(key -> teller.run(put("red", key)));
         system.groups().move(shard, owner == 1 ? 2 : 1);
         long left = system.groups().memory(owner) - empty;
         if (left > MAX_SLOTS_LEFT) {

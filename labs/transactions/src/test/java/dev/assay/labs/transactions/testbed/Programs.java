@@ -29,6 +29,13 @@ public final class Programs {
         return Character.toString('a' + Math.floorMod(shard - Shards.of("a"), Shards.COUNT) + index * Shards.COUNT);
     }
 
+    /** Any number of different keys in a shard, each of which is the stem and a number. */
+    static Stream<String> keysIn(int shard, String stem) {
+        return Stream.iterate(0, suffix -> suffix + 1)
+                .map(suffix -> stem + suffix)
+                .filter(key -> Shards.of(key) == shard);
+    }
+
     /** Reads the keys. */
     public static Program get(String... keys) {
         return new MultiGet(Set.of(keys));

@@ -21,7 +21,9 @@ import java.util.stream.IntStream;
 
 /** The groups of a {@link TransactionSystem}, the shards that they own, and the requests that they have been sent. */
 public final class ShardedGroups {
-    private record Sent(int group, Record request) {}
+    static final String DIRECTORY = "directory";
+
+    private record Sent(int group, Record request, int earlierMoves) {}
 
     private final World world;
     private final Deployment deployment;
@@ -32,6 +34,7 @@ public final class ShardedGroups {
     private final Map<Integer, String> latestOperations = new TreeMap<>();
 
     private final boolean isRecorded;
+    private int moves;
 
     ShardedGroups(World world, Deployment deployment, boolean isRecorded) {
         this.isRecorded = isRecorded;
@@ -53,12 +56,21 @@ public final class ShardedGroups {
         return List.copyOf(owners);
     }
 
+    /** Whether a call goes to a group that owns no shard. */
+    boolean isToRetiredGroup(PortCall call) {
+        return moves > 0
+                && !call.port().equals(DIRECTORY)
+                && owners.stream().noneMatch(owner -> name(owner).equals(call.port()));
+    }
+
     /** Moves a shard to a group, which is created if it is new. Does nothing if the group already owns the shard. */
     public void move(int shard, int group) {
         int previous = owners.get(shard);
         if (previous == group) {
             return;
         }
+        moves++;
+        Situation.SHARD_RETURNS.reachedIf(group == deployment.owners().get(shard));
         world.outside(
                 "operator", () -> "moves shard " + shard + " from " + name(previous) + " to " + name(group), () -> {
                     Record state = guarded(() -> groups.get(previous)
@@ -102,6 +114,7 @@ public final class ShardedGroups {
      */
     public void repeat(int index) {
         Sent old = sent.get(index);
+        Situation.DUPLICATE_AFTER_MOVE.reachedIf(moves > old.earlierMoves());
         world.outside(
                 "network",
                 () -> "repeats to " + name(old.group()) + ": " + RecordValues.asOperation(old.request()),
@@ -126,7 +139,7 @@ public final class ShardedGroups {
         if (!groups.containsKey(group)) {
             throw new IllegalArgumentException("there is no group " + group + "; use an id from Groups.owners()");
         }
-        sent.add(new Sent(group, request));
+        sent.add(new Sent(group, request, moves));
     }
 
     Record apply(int group, Record request) {

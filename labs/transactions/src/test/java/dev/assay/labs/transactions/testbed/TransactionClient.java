@@ -17,6 +17,8 @@ public final class TransactionClient {
     private long number;
     /** The latest transaction, as an index into the history. */
     private int latest = NONE;
+    /** The last execution of the latest transaction; null until it has one. */
+    private Execution execution;
 
     TransactionClient(TransactionSystem system, String name) {
         this.system = system;
@@ -32,6 +34,8 @@ public final class TransactionClient {
         if (isWaiting()) {
             throw new IllegalStateException(name + " must get an answer before it begins another transaction");
         }
+        Situation.NEXT_AFTER_OUTAGE.reachedIf(execution != null && execution.failedCalls() >= 100);
+        execution = null;
         latest = system.history().begin(new Transaction(name, ++number, program));
         return coordinator != null && coordinator.isAvailable() ? submit() : retry();
     }
@@ -47,9 +51,26 @@ public final class TransactionClient {
         return submit();
     }
 
+    /** Gives an available coordinator the latest transaction if it has no answer, and otherwise the next one. */
+    Execution continueAt(CoordinatorProcess available, Program next) {
+        coordinator = available;
+        Situation.RETRY_AT_USED_COORDINATOR.reachedIf(
+                isWaiting() && available.instance().calls() > 0);
+        return isWaiting() ? submit() : begin(next);
+    }
+
+    /** Gets an answer from a new coordinator, if the latest transaction has none. */
+    void retryIfWaiting() {
+        if (isWaiting()) {
+            retry().await();
+        }
+    }
+
     private Execution submit() {
-        return system.track(new Execution(
-                system, coordinator.instance(), system.history().transaction(latest), coordinator.begin(latest)));
+        Transaction transaction = system.history().transaction(latest);
+        execution = new Execution(
+                system, coordinator.instance(), transaction, coordinator.begin(latest), execution != null);
+        return system.track(execution);
     }
 
     /** Whether the latest transaction has no answer yet. */

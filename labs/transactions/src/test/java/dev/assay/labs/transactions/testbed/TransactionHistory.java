@@ -66,8 +66,24 @@ final class TransactionHistory {
         return keys;
     }
 
+    /**
+     * Checks the transactions of some work separately and then forgets them, which keeps the search for an order short.
+     * They must all be answered, and no other transaction may have the same keys or clients.
+     */
+    void checkSeparately(Runnable work) {
+        int start = operations.size();
+        work.run();
+        var added = operations.subList(start, operations.size());
+        requireSerializable(added);
+        added.clear();
+    }
+
     void requireSerializable() {
-        Linearizability.firstUnexplained(new Database(), operations).ifPresent(wrong -> {
+        requireSerializable(operations);
+    }
+
+    private void requireSerializable(List<Operation<Transaction, Map<String, String>>> part) {
+        Linearizability.firstUnexplained(new Database(), part).ifPresent(wrong -> {
             throw violation(wrong);
         });
     }

@@ -2,10 +2,12 @@ package dev.assay.labs.transactions.testbed;
 
 import dev.assay.kit.port.Ids;
 import dev.assay.labs.transactions.Program.MultiGet;
+import dev.assay.simulator.CallOutcome;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
+import dev.assay.simulator.service.Outage;
 import dev.assay.simulator.service.PortCall;
 import dev.assay.simulator.service.SimulatedIds;
 import dev.assay.simulator.service.World;
@@ -15,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -40,6 +41,7 @@ public final class TransactionSystem {
             List.of(new Fault.LostRequest(), new Fault.LostReply(), new Fault.Refused(), new Fault.LateEffect(4_000));
 
     private static final long PROGRESS_MILLIS = 60_000;
+    private static final int MAX_FAULTS_SHOWN = 6;
 
     private final Schedule schedule;
     private final Deployment deployment;
@@ -65,6 +67,11 @@ public final class TransactionSystem {
         ids = new SimulatedIds(schedule);
         groups = new ShardedGroups(world, deployment, schedule.trial().isRecorded());
         history = new TransactionHistory(world);
+        world.onCall((call, outcome) -> {
+            if (outcome != CallOutcome.ANSWERED) {
+                running.get(call.instance()).reportSituations(call, outcome);
+            }
+        });
     }
 
     /**
@@ -80,9 +87,15 @@ public final class TransactionSystem {
             system.finish();
         } catch (Violation violation) {
             String kinds = Fault.kinds(system.world.injectedFaults());
-            String planned = String.join("; ", system.plannedFaultsInjected);
+            String planned = system.latestPlannedFaults();
             throw kinds.isEmpty() ? violation : violation.during(kinds, planned.isEmpty() ? kinds : planned);
         }
+    }
+
+    private String latestPlannedFaults() {
+        int omitted = Math.max(0, plannedFaultsInjected.size() - MAX_FAULTS_SHOWN);
+        return (omitted > 0 ? "after earlier faults, " : "")
+                + String.join("; ", plannedFaultsInjected.subList(omitted, plannedFaultsInjected.size()));
     }
 
     void finish() {
@@ -126,26 +139,31 @@ public final class TransactionSystem {
         await(running::isEmpty);
     }
 
-    /** Lets time pass until a condition is true, and requires progress meanwhile. */
+    /** Lets time pass until a condition without side effects is true, and requires progress meanwhile. */
     void await(BooleanSupplier isDone) {
         restartProgressTimer(0);
         long since;
         do {
             since = quietSinceMillis;
-            if (world.runUntil(isDone, since + PROGRESS_MILLIS - world.nowMillis())) {
+            if (world.runUntilPure(isDone, since + PROGRESS_MILLIS - world.nowMillis())) {
                 return;
             }
         } while (quietSinceMillis > since);
         throw Violation.of(
                 "progress",
                 "No execute returned for 60 s, although the owners of all shards were reachable.",
-                "No execute returned for 60 s, although the owners of all shards were reachable. Still running: "
-                        + new TreeSet<>(running.keySet()) + ".");
+                "No execute returned for 60 s, although the owners of all shards were reachable." + world.waiting());
     }
 
     /** The 60 s in which an execution must end begin after this delay, at the earliest. */
     void restartProgressTimer(long delayMillis) {
         quietSinceMillis = Math.max(quietSinceMillis, world.nowMillis() + delayMillis);
+    }
+
+    /** Records that an outage begins. No progress is required while it lasts. */
+    void noteOutage(Outage outage, PortCall first) {
+        plannedFaultsInjected.add(outage.inWords(first));
+        restartProgressTimer(outage.millis());
     }
 
     Execution track(Execution execution) {

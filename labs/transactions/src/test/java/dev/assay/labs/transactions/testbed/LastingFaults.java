@@ -1,0 +1,182 @@
+package dev.assay.labs.transactions.testbed;
+
+import static dev.assay.labs.transactions.testbed.Programs.get;
+import static dev.assay.labs.transactions.testbed.Programs.keyIn;
+import static dev.assay.labs.transactions.testbed.Programs.put;
+import static dev.assay.labs.transactions.testbed.Programs.update;
+
+import dev.assay.labs.transactions.Program;
+import dev.assay.labs.transactions.Shards;
+import dev.assay.labs.transactions.TransactionsSolution;
+import dev.assay.simulator.Schedule;
+import dev.assay.simulator.service.Fault;
+import dev.assay.simulator.service.Faults;
+import dev.assay.simulator.service.Outage;
+import dev.assay.simulator.service.PortCall;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Sweeps in which a fault lasts or repeats. A teller updates two keys in different groups. It also works before and
+ * after that, because a coordinator that has given up may do harm only when its client moves on.
+ */
+public final class LastingFaults {
+    private static final Fault CRASH = new Fault.CrashAfter();
+    private static final Outage REFUSALS = new Outage(Outage.Scope.LINK, new Fault.Refused(), 15_000);
+    private static final Outage SILENCE = new Outage(Outage.Scope.LINK, new Fault.LostRequest(), 70_000);
+    private static final Outage CUT_OFF = new Outage(Outage.Scope.CALLER, new Fault.Refused(), 8_000);
+
+    private final Schedule schedule;
+    private final Deployment deployment;
+    private final CallSweep sweep;
+    private final String[] keys;
+
+    /** The schedule chooses the shards. */
+    public LastingFaults(Schedule schedule, TransactionsSolution solution) {
+        this.schedule = schedule;
+        deployment = Deployment.of(solution);
+        sweep = new CallSweep(schedule, deployment, 4, 8);
+        int shard = schedule.stream("shards").nextInt(Shards.COUNT - 1);
+        keys = new String[] {keyIn(shard, 0), keyIn(shard + 1, 0)};
+    }
+
+    /** An outage begins at each call. */
+    public void outages() {
+        sweep(sweep, (system, call) -> begin(system).outageAt(call, REFUSALS).awaitOutage().awaitDespiteStalls());
+        sweep(sweep, (system, call) -> begin(system).outageAt(call, SILENCE).awaitOutage().awaitDespiteStalls());
+        // The refusals say nothing about the first try.
+        sweep(sweep, (system, call) -> {
+            Execution execution = begin(system).failAt(call, new Fault.LostReply());
+            return execution.outageAt(
+                    made -> execution.calls() > call && !made.port().equals(ShardedGroups.DIRECTORY), REFUSALS);
+        });
+        Outage lostReplies = new Outage(Outage.Scope.LINK, new Fault.LostReply(), 15_000);
+        sweep(sweep, (system, call) -> begin(system).outageAt(call, lostReplies));
+        sweep(sweep, (system, call) -> {
+            teller(system).run(get(keys));
+            system.client("rival").run(update("blue", keys));
+            return teller(system).begin(get(keys)).outageAt(call, CUT_OFF);
+        });
+        Outage minutes = new Outage(Outage.Scope.CALLER, new Fault.LostRequest(), 450_000);
+        sweep(
+                new CallSweep(schedule, deployment, 0, 1),
+                (system, call) -> begin(system).outageAt(call, minutes).awaitOutage().awaitDespiteStalls());
+    }
+
+    /** A coordinator crashes at each call. The next one, a rival's or the teller's, cannot reach one of the groups. */
+    public void outagesInRecovery() {
+        for (int away = 0; away < keys.length; away++) {
+            String group = ShardedGroups.name(deployment.owners().get(Shards.of(keys[away])));
+            Predicate<PortCall> isToGroup = call -> call.port().equals(group);
+            Program rival = update("blue", keys[1 - away]);
+            for (Outage outage : List.of(REFUSALS, SILENCE)) {
+                afterCrash(system -> system.client("rival").begin(rival).outageAt(isToGroup, outage));
+            }
+            afterCrash(system -> {
+                if (teller(system).isWaiting()) {
+                    teller(system).retry().outageAt(isToGroup, REFUSALS);
+                }
+            });
+        }
+    }
+
+    /** One coordinator cleans up after the teller twice: after two attempts, or after two transactions. */
+    public void repeatedCrashes() {
+        CallSweep.Scenario crash = (system, call) -> begin(system).failAt(call, CRASH).await();
+        for (int first : sweep.calls(crash)) {
+            for (boolean movesOn : List.of(false, true)) {
+                new CallSweep(schedule, deployment, 0, 5).run((system, call) -> {
+                    crash.run(system, first);
+                    updateEachKey(system, "blue");
+                    if (movesOn) {
+                        teller(system).retryIfWaiting();
+                    }
+                    Execution second = teller(system).isWaiting()
+                            ? teller(system).retry()
+                            : teller(system).begin(update("grey", keys));
+                    second.failAt(call, CRASH).await();
+                    updateEachKey(system, "green");
+                    return second;
+                });
+            }
+        }
+    }
+
+    /** A rival overtakes an execution that is cut off, and then one that pauses at every second call. */
+    public void repeatedAborts() {
+        sweep(sweep, (system, call) -> {
+            Execution execution = begin(system).outageAt(call, CUT_OFF).awaitFault();
+            system.client("rival").run(update("blue", keys[1]));
+            return execution;
+        });
+        TransactionSystem.run(schedule, deployment, system -> {
+            Execution execution = begin(system);
+            for (int left = schedule.size("rivals", 200); left > 0 && !execution.hasEnded(); left--) {
+                execution.failAt(execution.calls() + 1, TransactionSystem.LONG_PAUSE).awaitFault();
+                system.client("rival").run(update("blue" + left, keys));
+            }
+            moveOn(system);
+        });
+    }
+
+    /** From each call on, the shards move back and forth between any two calls. Former owners answer or are off. */
+    public void repeatedMoves() {
+        List<Integer> away = deployment.owners().stream().map(owner -> owner + 1_000).toList();
+        for (int moves : List.of(1, 2, 24)) {
+            for (Fault retired : List.of(Faults.NONE, new Fault.Refused())) {
+                sweep(sweep, (system, call) -> {
+                    system.setNetwork(made -> system.groups().isToRetiredGroup(made) ? retired : Faults.NONE);
+                    Execution execution = begin(system);
+                    for (int move = 0; move < moves && !execution.hasEnded(); move++) {
+                        execution.failAt(call + move, new Fault.Pause(100)).awaitFault();
+                        system.groups().moveTo(move % 2 == 0 ? away : deployment.owners());
+                    }
+                    execution.await();
+                    system.groups().moveTo(deployment.owners());
+                    return execution;
+                });
+            }
+        }
+    }
+
+    private void sweep(CallSweep calls, CallSweep.Scenario scenario) {
+        calls.run((system, call) -> {
+            Execution execution = scenario.run(system, call);
+            moveOn(system);
+            return execution;
+        });
+    }
+
+    private void afterCrash(Consumer<TransactionSystem> recovery) {
+        sweep(sweep, (system, call) -> {
+            Execution crashed = begin(system).failAt(call, CRASH).await();
+            recovery.accept(system);
+            return crashed;
+        });
+    }
+
+    private Execution begin(TransactionSystem system) {
+        teller(system).run(put("first", keys));
+        return teller(system).begin(update("red", keys));
+    }
+
+    private void updateEachKey(TransactionSystem system, String label) {
+        for (String key : keys) {
+            system.client("rival").begin(update(label, key)).awaitDespiteStalls();
+        }
+    }
+
+    /** Replaces what the shards remember about the teller, without touching the keys that it may have left locked. */
+    private void moveOn(TransactionSystem system) {
+        system.awaitAll();
+        teller(system).retryIfWaiting();
+        for (String key : keys) {
+            teller(system).run(update("next", keyIn(Shards.of(key), 1)));
+        }
+    }
+
+    private static TransactionClient teller(TransactionSystem system) {
+        return system.client("teller");
+    }
+}
