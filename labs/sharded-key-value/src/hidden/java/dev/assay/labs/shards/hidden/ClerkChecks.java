@@ -103,6 +103,7 @@ final class ClerkChecks {
 
     @Test
     @Check(id = "D2", title = "Attempts of a write fail while its shard moves or stays", points = 5)
+    @AlsoRuns(stress = "ShardsStress#clerkPauses", schedules = 1, submitted = "clerk")
     void doubtMovesAlong(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofClerks(solution, schedules, runs -> {
             for (Fault first : ShardedSystem.LOSSES) {
@@ -143,6 +144,7 @@ final class ClerkChecks {
 
     @Test
     @Check(id = "D3", title = "A shard is frozen, or its group is unreachable, for a long time", points = 3)
+    @AlsoRuns(stress = "ShardsStress#clerkOutages", schedules = 1, submitted = "clerk")
     void clerkWaitsForShard(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofClerks(solution, schedules, runs -> OPERATIONS.forEach(operation -> {
             runs.run(system -> {

@@ -93,8 +93,8 @@ final class ControllerChecks {
     }
 
     private static void loseEachCall(ShardedRuns runs, BiConsumer<ShardedSystem, Participant<Controller>> job) {
-        runs.callsIn(job).forEach(call -> ShardedSystem.LOSSES.forEach(loss ->
-                runs.run(system -> job.accept(system, system.controller("c1").failAt(call, loss)))));
+        runs.callsIn(job).forEach(call -> runs.runEach(ShardedSystem.LOSSES,
+                (system, loss) -> job.accept(system, system.controller("c1").failAt(call, loss))));
     }
 
     @Test
@@ -117,6 +117,7 @@ final class ControllerChecks {
             title = "The controller that recovers dies too",
             points = 3,
             keeps = "It finds a recovery that cannot be repeated, without two controllers running at once.")
+    @AlsoRuns(stress = "ShardsStress#largeChanges", schedules = 1, submitted = "controller")
     void deathInRecovery(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofControllers(solution, schedules, runs -> {
             List<Integer> recoveryWrites = runs.writesIn(ControllerChecks::recovering);
@@ -159,6 +160,7 @@ final class ControllerChecks {
             title = "A paused controller resumes during another controller's unfinished change",
             points = 6,
             keeps = "It finds two reads that do not fit together every time; E1 does so by chance.")
+    @AlsoRuns(stress = "ShardsStress#controllerReturns", schedules = 1, submitted = "controller")
     void pauseIntoUnfinishedChange(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofControllers(solution, schedules, runs -> {
             List<Integer> changeWrites = runs.writesIn(ControllerChecks::changing);
@@ -182,6 +184,7 @@ final class ControllerChecks {
 
     @Test
     @Check(id = "C7", title = "Two controllers compete, and each call of one in turn is lost", points = 6)
+    @AlsoRuns(stress = "ShardsStress#pooledControllers", schedules = 30, submitted = "controller")
     void rivalChanges(ShardsSolution solution, Schedules schedules) {
         Configuration other = Reconfigurations.after(ShardedSystem.FIRST);
         List<Consumer<Controller>> rivals = List.of(
@@ -213,6 +216,7 @@ final class ControllerChecks {
     @Test
     @Check(id = "C8", title = "A group is unreachable for a long time while a controller needs it", points = 3)
     @AlsoRuns(stress = "ShardsStress#controllers", schedules = 20, submitted = "controller")
+    @AlsoRuns(stress = "ShardsStress#controllerOutages", schedules = 1, submitted = "controller")
     void changeWaitsForGroup(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofControllers(solution, schedules, runs -> ShardedSystem.OUTAGES.forEach(outage -> {
             IntStream.of(1, 3).forEach(away -> runs.run(system -> {

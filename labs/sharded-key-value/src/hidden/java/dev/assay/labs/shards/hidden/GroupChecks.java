@@ -50,6 +50,7 @@ final class GroupChecks {
 
     @Test
     @Check(id = "B4", title = "A deleted shard takes no memory", points = 2)
+    @AlsoRuns(stress = "ShardsStress#groupMemory", schedules = 1, submitted = "group")
     void deletionFreesMemory(ShardsSolution solution) {
         GroupMemory.requireFreedByDelete(solution);
     }
@@ -64,6 +65,7 @@ final class GroupChecks {
                     + " everything.",
             hintFor = {"group"})
     @AlsoRuns(stress = "ShardsStress#group", schedules = 15, submitted = "group")
+    @AlsoRuns(stress = "ShardsStress#largeShard", schedules = 1, submitted = "group")
     void snapshotsKeepEverything(ShardsSolution solution) {
         for (int interval = 1; interval <= 5; interval++) {
             new GroupScripts(solution, interval).readsAndWrites();

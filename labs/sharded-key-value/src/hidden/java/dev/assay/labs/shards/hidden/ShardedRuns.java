@@ -34,6 +34,12 @@ record ShardedRuns(Schedule schedule, ShardedSystem.Deployment deployment) {
         Explorer.tryOne(schedule, () -> ShardedSystem.run(schedule, deployment, scenario));
     }
 
+    /** One run for each case of an exhaustive search. */
+    <T> void runEach(List<T> cases, BiConsumer<ShardedSystem, T> scenario) {
+        Explorer.everyCase(
+                schedule, cases, one -> ShardedSystem.run(schedule, deployment, system -> scenario.accept(system, one)));
+    }
+
     /** The indexes of the calls that a controller makes in a scenario if none of them goes wrong. */
     List<Integer> callsIn(BiConsumer<ShardedSystem, Participant<Controller>> scenario) {
         return undisturbed(scenario).map(PortCall::index).toList();

@@ -4,6 +4,7 @@ import dev.assay.exam.Require;
 import dev.assay.kit.port.KeyValues;
 import dev.assay.labs.shards.Configuration;
 import dev.assay.labs.shards.Controller;
+import dev.assay.labs.shards.testbed.Changes;
 import dev.assay.labs.shards.testbed.Participant;
 import dev.assay.labs.shards.testbed.RetryPace;
 import dev.assay.labs.shards.testbed.ShardKeys;
@@ -14,8 +15,6 @@ import dev.assay.simulator.Schedule;
 import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.Request;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Consumer;
 
 /** A clerk reads and writes one key while its calls fail, its shard moves, and another clerk writes equal values. */
@@ -44,9 +43,7 @@ final class RandomClerks {
 
     /** The next configuration, in which one shard belongs to another group. */
     static Configuration withShardMoved(Configuration now, int shard) {
-        List<Integer> owners = new ArrayList<>(now.owners());
-        owners.set(shard, now.owner(shard) % 3 + 1);
-        return new Configuration(now.number() + 1, owners);
+        return Changes.withOwner(now, shard, now.owner(shard) % 3 + 1);
     }
 
     void run() {

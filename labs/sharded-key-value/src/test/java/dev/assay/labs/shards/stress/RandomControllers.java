@@ -7,6 +7,7 @@ import dev.assay.labs.shards.testbed.Changes;
 import dev.assay.labs.shards.testbed.Participant;
 import dev.assay.labs.shards.testbed.RetryPace;
 import dev.assay.labs.shards.testbed.ShardedSystem;
+import dev.assay.simulator.ActorPool;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
@@ -25,12 +26,21 @@ final class RandomControllers {
     private final ShardedSystem system;
     private final Schedule schedule;
     private final List<Request<?>> jobs = new ArrayList<>();
-    private int controllers;
+    private final Supplier<Participant<Controller>> source;
+    private final List<Participant<Controller>> controllers = new ArrayList<>();
     private boolean isNextNumberWanted;
 
-    RandomControllers(ShardedSystem system, Schedule schedule) {
+    /** Gives each job to a new controller, or to one from a pool of long-lived ones. */
+    RandomControllers(ShardedSystem system, Schedule schedule, boolean isPooled) {
         this.system = system;
         this.schedule = schedule;
+        if (isPooled) {
+            ActorPool<Participant<Controller>> pool = new ActorPool<>(2, _ -> create(), Participant::isAvailable);
+            RandomStream random = schedule.stream("pool");
+            source = () -> pool.next(random);
+        } else {
+            source = this::create;
+        }
     }
 
     void run() {
@@ -51,6 +61,7 @@ final class RandomControllers {
             system.writeEveryShard();
         }
         for (int round = 0; round < ROUNDS; round++) {
+            controllers.forEach(Participant::cancelFaults);
             RandomStream choices = schedule.stream("round", round);
             switch (schedule.choose(8, "round", round)) {
                 case 0 -> {}
@@ -62,7 +73,12 @@ final class RandomControllers {
     }
 
     private Participant<Controller> next() {
-        return system.controller("c" + ++controllers);
+        return source.get();
+    }
+
+    private Participant<Controller> create() {
+        controllers.add(system.controller("c" + (controllers.size() + 1)));
+        return controllers.getLast();
     }
 
     private void workUndisturbed(RandomStream random) {

@@ -5,6 +5,8 @@ import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
 import dev.assay.labs.shards.Configuration;
 import dev.assay.labs.shards.ShardsSolution;
+import dev.assay.labs.shards.testbed.ClerkLives;
+import dev.assay.labs.shards.testbed.ControllerLives;
 import dev.assay.labs.shards.testbed.GroupMemory;
 import dev.assay.labs.shards.testbed.PlanRules;
 import dev.assay.labs.shards.testbed.ShardedSystem;
@@ -60,7 +62,7 @@ final class ShardsStress {
     @Check(id = "X3", title = "Controllers compete, lose calls, are paused and die at random points", schedules = 30)
     void controllers(ShardsSolution solution, Schedules schedules) {
         schedules.forEach(schedule ->
-                ShardedSystem.run(schedule, own(solution), system -> new RandomControllers(system, schedule).run()));
+                ShardedSystem.run(schedule, own(solution), system -> new RandomControllers(system, schedule, false).run()));
     }
 
     @Test
@@ -91,6 +93,55 @@ final class ShardsStress {
             new ShardedWorkload(schedule, 1 + random.nextInt(4), shards, Draw.oneOf(random, 10, 40, 100))
                     .run(solution, random.nextInt(10));
         });
+    }
+
+    @Test
+    @Check(id = "X6", title = "A large shard passes through a group that is restored from snapshots")
+    void largeShard(ShardsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> LargeShard.run(solution, schedule));
+    }
+
+    @Test
+    @Check(id = "X7", title = "A controller is used again after others have made changes or crashed")
+    void controllerReturns(ShardsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> ControllerLives.comebacks(schedule, own(solution)));
+    }
+
+    @Test
+    @Check(id = "X8", title = "An outage begins at each call of a controller to a group")
+    void controllerOutages(ShardsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> ControllerLives.outages(schedule, own(solution)));
+    }
+
+    @Test
+    @Check(id = "X9", title = "Controllers move and recover large shards, and make many changes")
+    void largeChanges(ShardsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> ControllerLives.sizes(schedule, own(solution)));
+    }
+
+    @Test
+    @Check(id = "X10", title = "Long-lived controllers compete under random faults", schedules = 20)
+    void pooledControllers(ShardsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> ShardedSystem.run(
+                schedule, own(solution), system -> new RandomControllers(system, schedule, true).run()));
+    }
+
+    @Test
+    @Check(id = "X11", title = "A shard moves on, moves back or freezes between the calls of a clerk")
+    void clerkPauses(ShardsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> ClerkLives.pauses(schedule, own(solution)));
+    }
+
+    @Test
+    @Check(id = "X12", title = "A clerk waits through a long outage, and is used again")
+    void clerkOutages(ShardsSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> ClerkLives.outages(schedule, own(solution)));
+    }
+
+    @Test
+    @Check(id = "X13", title = "A group keeps nothing for each operation")
+    void groupMemory(ShardsSolution solution, Schedules schedules) {
+        schedules.forEach(_ -> GroupMemory.requireNoHistory(solution));
     }
 
     private static ShardedSystem.Deployment own(ShardsSolution solution) {

@@ -4,6 +4,8 @@ import dev.assay.exam.Require;
 import dev.assay.labs.shards.Configuration;
 import dev.assay.labs.shards.Controller;
 import dev.assay.simulator.Violation;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /** Changes of the configuration that nothing disturbs, and that therefore have to succeed. */
@@ -18,6 +20,13 @@ public final class Changes {
         return IntStream.range(0, Configuration.SHARDS)
                 .filter(shard -> from.owner(shard) != to.owner(shard))
                 .count();
+    }
+
+    /** The next configuration, in which one shard has this owner. */
+    public static Configuration withOwner(Configuration now, int shard, int owner) {
+        List<Integer> owners = new ArrayList<>(now.owners());
+        owners.set(shard, owner);
+        return new Configuration(now.number() + 1, owners);
     }
 
     /** A change while no other controller makes calls: it has to succeed and to leave the service settled. */

@@ -32,6 +32,7 @@ final class ConfigurationHistory {
         Proposal proposal = new Proposal(next);
         proposal.mayBeRefused = !follows(next) || !open.isEmpty();
         open.forEach(other -> other.mayBeRefused = true);
+        Situation.RIVAL_CHANGE.reachedIf(!open.isEmpty());
         open.add(proposal);
         return proposal;
     }
@@ -53,6 +54,11 @@ final class ConfigurationHistory {
                     "The change to configuration " + proposal.next.number() + " returned false, although its number"
                             + " follows the published one and no other change is unfinished.");
         }
+    }
+
+    /** Whether a configuration with a higher number has been published. */
+    boolean isOutdated(long number) {
+        return number < published.size();
     }
 
     private boolean follows(Configuration next) {
@@ -84,6 +90,7 @@ final class ConfigurationHistory {
                             + (published.size() + 1) + ".");
         }
         published.add(next);
+        Situation.LARGE_NUMBER.reachedIf(next.number() > 128);
         return next;
     }
 

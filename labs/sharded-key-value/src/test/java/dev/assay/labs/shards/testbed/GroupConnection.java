@@ -17,6 +17,9 @@ import java.util.Objects;
 final class GroupConnection implements Groups {
     private final ShardedSystem system;
     private PutTries tries = new PutTries();
+    private int attemptsSinceAnswer;
+    /** The group that gave the latest answer, if that was NotHere; otherwise 0. */
+    private int groupWithoutShard;
 
     GroupConnection(ShardedSystem system) {
         this.system = system;
@@ -36,12 +39,19 @@ final class GroupConnection implements Groups {
         }
         // A request that arrives late still belongs to the write that it was sent for.
         PutTries write = tries;
+        attemptsSinceAnswer++;
         try {
-            return system.call(ObservedGroups.name(group), inWords(sent), () -> {
+            GroupAnswer received = system.call(ObservedGroups.name(group), inWords(sent), () -> {
                 GroupAnswer answer = system.groups().apply(group, sent);
                 write.executed(sent, answer);
                 return answer;
             });
+            boolean isServed = !(received instanceof GroupAnswer.NotHere);
+            Situation.LONG_OUTAGE.reachedIf(attemptsSinceAnswer > 100);
+            Situation.SHARD_RETURNS.reachedIf(isServed && group == groupWithoutShard);
+            attemptsSinceAnswer = 0;
+            groupWithoutShard = isServed ? 0 : group;
+            return received;
         } catch (OutcomeUnknown silence) {
             write.unanswered(sent);
             throw silence;

@@ -17,7 +17,7 @@ import dev.assay.simulator.service.PlainData;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Measures what a group keeps of a shard that it has deleted. */
+/** Measures what a group keeps of a shard that it has deleted, and of its operations. */
 public final class GroupMemory {
     /** The keys of the test of memory take 10,000 slots, and so do the values; empty tables take a few hundred. */
     private static final long MAX_SLOTS_LEFT = 2_000;
@@ -49,6 +49,28 @@ public final class GroupMemory {
                     "A group still kept keys, values or answers of a shard after it had deleted the shard.",
                     "After a shard was deleted the group keeps " + left + " words of memory"
                             + " more than before it was installed.");
+        }
+    }
+
+    /** Reads and overwrites one key 3,000 times, and requires that the group's memory does not grow with that number. */
+    public static void requireNoHistory(ShardsSolution solution) {
+        StateMachine<GroupOperation, GroupAnswer> machine = solution.group();
+        machine.apply(new Install(0, 1, Map.of()));
+        String key = ShardKeys.in(0, "k");
+        machine.apply(new Put(key, "v0", 0));
+        long before = Footprint.slots(machine).orElse(0);
+        for (int version = 1; version <= 3_000; version++) {
+            machine.apply(new GroupOperation.Get(key));
+            machine.apply(new Put(key, "v" + version, version));
+            machine.apply(new Put(key, "refused", version));
+        }
+        long growth = Footprint.slots(machine).orElse(0) - before;
+        if (growth > MAX_SLOTS_LEFT) {
+            throw Violation.of(
+                            "memory",
+                            "A group's memory grew with the number of operations on one key.",
+                            "A group's memory grew by " + growth + " words while one key was read and written 3,000 times.")
+                    .withHint("Keep only the latest value and version of each key, and no operations or answers.");
         }
     }
 }

@@ -54,6 +54,10 @@ final class ObservedGroups {
     /** Executes an operation that has arrived. */
     GroupAnswer apply(int group, GroupOperation operation) {
         GroupAnswer answer = group(group).apply(operation);
+        if (operation instanceof Install install) {
+            Situation.STALE_INSTALL.reachedIf(configurations.isOutdated(install.number()));
+            Situation.LARGE_SHARD.reachedIf(install.data().size() > 1_000);
+        }
         if (answer instanceof Applied || answer instanceof Frozen) {
             note(new Copy(group, operation.shard()), operation);
         }
@@ -171,7 +175,11 @@ final class ObservedGroups {
     }
 
     void writeEveryShard() {
-        for (String key : PROBES) {
+        write(PROBES);
+    }
+
+    void write(List<String> keys) {
+        for (String key : keys) {
             long version = written.containsKey(key) ? written.get(key).version() : 0;
             Put put = new Put(key, "v" + (version + 1), version);
             Require.matches(

@@ -22,11 +22,13 @@ public final class Participant<T> {
     private final Instance process;
     private final T role;
     private final Deque<PlannedFault> planned = new ArrayDeque<>();
+    private boolean hasDied;
 
     Participant(ShardedSystem system, Instance process, T role) {
         this.system = system;
         this.process = process;
         this.role = role;
+        process.whenDead(() -> hasDied = true);
     }
 
     /** Begins something now. It runs when time passes. */
@@ -81,6 +83,22 @@ public final class Participant<T> {
     public Participant<T> failAt(String beginning, Fault fault, Runnable meanwhile) {
         planned.add(new PlannedFault(made -> made.operation().startsWith(beginning), fault, meanwhile));
         return this;
+    }
+
+    /** Whether it is alive, has nothing to do, and has no planned fault left. */
+    public boolean isAvailable() {
+        return !hasDied && process.isIdle() && planned.isEmpty();
+    }
+
+    /** Drops the planned faults that have not been injected. */
+    public void cancelFaults() {
+        planned.clear();
+    }
+
+    /** Lets time pass until the planned faults have been injected, or the request has ended without them. */
+    void awaitFaults(Request<?> request) {
+        system.await(request, planned::isEmpty);
+        cancelFaults();
     }
 
     Instance process() {

@@ -19,6 +19,7 @@ final class PutTries {
         if (operation instanceof Put) {
             applied += answer instanceof Applied ? 1 : 0;
             isRefusedAfterSilence |= hadSilence && answer instanceof Refused;
+            Situation.REFUSED_IN_DOUBT.reachedIf(isRefusedAfterSilence);
             Require.that("once", applied <= 1, "One call of put() wrote the key twice. It may write at most once.");
         }
     }

@@ -39,6 +39,23 @@ public final class RetryPace {
         system.setNetwork(Faults.none());
     }
 
+    /** Lets time pass until the outages are over or the request has ended. No other request may make calls. */
+    static void watchOutage(ShardedSystem system, Request<?> waiting) {
+        World world = system.world();
+        RetryPace pace = new RetryPace(world);
+        system.setNetwork(call -> {
+            pace.count(call);
+            return Faults.NONE;
+        });
+        world.runUntilPure(waiting::isAnswered, world.outages().remainingMillis());
+        if (!waiting.isAnswered()) {
+            world.runFor(world.outages().remainingMillis());
+            pace.requireShortGap();
+        }
+        system.setNetwork(Faults.none());
+        world.outages().end();
+    }
+
     private void count(PortCall call) {
         requireShortGap();
         callsWithoutPause = world.nowMillis() - lastMillis < SHORTEST_GAP_MILLIS ? callsWithoutPause + 1 : 1;

@@ -13,6 +13,7 @@ import dev.assay.simulator.service.Fault;
 import dev.assay.simulator.service.Faults;
 import dev.assay.simulator.service.Instance;
 import dev.assay.simulator.service.Latency;
+import dev.assay.simulator.service.Outage;
 import dev.assay.simulator.service.PortCall;
 import dev.assay.simulator.service.Request;
 import dev.assay.simulator.service.Service;
@@ -24,7 +25,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The whole service in one world. A group exists as soon as somebody asks it. */
@@ -45,6 +48,7 @@ public final class ShardedSystem {
     /** The two ways in which a group can be away. */
     public static final List<Fault> OUTAGES = List.of(new Fault.Refused(), new Fault.LostRequest());
 
+    private static final int MAX_FAULTS_SHOWN = 6;
     private static final long TIMEOUT_MILLIS = 300;
     /** A lost call costs at most 1.3 s, and no test loses more than a few dozen calls of one process. */
     private static final long PATIENCE_MILLIS = 120_000;
@@ -84,6 +88,7 @@ public final class ShardedSystem {
         groups = new ObservedGroups(
                 world, () -> new ReplicatedGroup(deployment.groups(), deployment.snapshotInterval()), configurations);
         store = new ConfigurationStore(world, text -> groups.requireReadyFor(configurations.publish(text)));
+        world.onCall(Situation::report);
     }
 
     /**
@@ -101,8 +106,13 @@ public final class ShardedSystem {
             String kinds = Fault.kinds(system.world.injectedFaults());
             throw kinds.isEmpty()
                     ? violation
-                    : violation.during(kinds, system.struck.isEmpty() ? kinds : String.join("; ", system.struck));
+                    : violation.during(kinds, system.struck.isEmpty() ? kinds : system.latestPlannedFaults());
         }
+    }
+
+    private String latestPlannedFaults() {
+        int omitted = Math.max(0, struck.size() - MAX_FAULTS_SHOWN);
+        return (omitted > 0 ? "after earlier faults, " : "") + String.join("; ", struck.subList(omitted, struck.size()));
     }
 
     void finish() {
@@ -181,11 +191,18 @@ public final class ShardedSystem {
 
     /** Lets time pass until one thing has ended, or has died. */
     public void await(Request<?> request) {
-        if (!world.runUntil(() -> request.state() != Request.State.RUNNING, PATIENCE_MILLIS)) {
+        await(request, () -> false);
+    }
+
+    /** The same, but stops early when a condition without side effects is true. */
+    void await(Request<?> request, BooleanSupplier stops) {
+        if (!world.runUntilPure(
+                () -> request.state() != Request.State.RUNNING || stops.getAsBoolean(), PATIENCE_MILLIS)) {
             throw Violation.of(
                     "ends",
                     "A controller or a clerk had still not returned after two minutes.",
-                    "A controller or a clerk had not finished \"" + request.what() + "\" after two minutes.");
+                    "A controller or a clerk had not finished \"" + request.what() + "\" after two minutes."
+                            + world.waiting());
         }
         world.runFor(0); // a violation may be due at this very moment, see endWith
     }
@@ -205,6 +222,11 @@ public final class ShardedSystem {
             }
         });
         return request;
+    }
+
+    /** Begins an outage at the next call that is selected, and names it in a failure's message. */
+    void planOutage(Predicate<PortCall> isFirst, Outage outage) {
+        world.outages().beginAt(call -> isFirst.test(call) && struck.add(outage.inWords(call)), outage);
     }
 
     private Fault faultAt(PortCall call) {

@@ -36,6 +36,7 @@ final class StoreConnection implements KeyValues {
         if (untilAnswered("put " + key + " over version " + version, () -> system.store().put(key, value, version))) {
             return PutResult.DONE;
         }
+        Situation.STORE_MAYBE.reachedIf(unanswered > before);
         return unanswered == before ? PutResult.REFUSED : PutResult.MAYBE;
     }
 

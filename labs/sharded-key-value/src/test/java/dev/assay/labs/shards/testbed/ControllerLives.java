@@ -1,0 +1,220 @@
+package dev.assay.labs.shards.testbed;
+
+import dev.assay.labs.shards.Configuration;
+import dev.assay.labs.shards.Controller;
+import dev.assay.simulator.Schedule;
+import dev.assay.simulator.service.Explorer;
+import dev.assay.simulator.service.Fault;
+import dev.assay.simulator.service.Faults;
+import dev.assay.simulator.service.Outage;
+import dev.assay.simulator.service.PortCall;
+import dev.assay.simulator.service.Request;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** Scenarios in which the controller c1 lives through outages, and through changes that other controllers make. */
+public final class ControllerLives {
+    private static final int MAX_CALLS = 12;
+    private static final List<Outage> OUTAGES = List.of(
+            new Outage(Outage.Scope.LINK, new Fault.Refused(), 8_000),
+            new Outage(Outage.Scope.LINK, new Fault.LostReply(), 8_000),
+            new Outage(Outage.Scope.LINK, new Fault.LostRequest(), 140_000));
+
+    /** What c1 does first. */
+    private enum Job { INITIALIZE, CHANGE, RECOVER, QUERY, REFUSED_CHANGE }
+
+    private final ShardedSystem system;
+    private final int shard;
+    private final Participant<Controller> subject;
+    private final Participant<Controller> other;
+    private int crashes;
+
+    private ControllerLives(ShardedSystem system, Schedule schedule) {
+        this.system = system;
+        shard = schedule.stream("shard").nextInt(Configuration.SHARDS);
+        subject = system.controller("c1");
+        other = system.controller("c2");
+    }
+
+    /** After each kind of job, c1 misses up to two changes and perhaps an unfinished one, and is then used again. */
+    public static void comebacks(Schedule schedule, ShardedSystem.Deployment deployment) {
+        List<Consumer<ControllerLives>> cases = new ArrayList<>();
+        List<Consumer<ControllerLives>> returns = new ArrayList<>(List.of(
+                life -> life.subject.run("query", Controller::query),
+                life -> life.move(life.subject),
+                ControllerLives::proposeUsedNumbers,
+                ControllerLives::changeDespiteCrash));
+        for (String step : List.of("freeze", "install", "delete", "put config")) {
+            returns.add(life -> life.recoverFromCrash(step));
+        }
+        for (Job job : Job.values()) {
+            for (int missed : List.of(0, 1, 2)) {
+                returns.forEach(comeback -> cases.add(life -> life.comeBack(job, missed, comeback)));
+            }
+        }
+        run(schedule, deployment, cases);
+    }
+
+    /** An outage begins at each call of c1. In some runs, others take over meanwhile, and the last of them crashes. */
+    public static void outages(Schedule schedule, ShardedSystem.Deployment deployment) {
+        List<Consumer<ControllerLives>> cases = new ArrayList<>();
+        for (Job job : List.of(Job.INITIALIZE, Job.CHANGE, Job.RECOVER)) {
+            List<PortCall> calls = new ArrayList<>();
+            ShardedSystem.run(schedule, deployment, system -> {
+                system.await(new ControllerLives(system, schedule).begin(job));
+                system.world().calls().stream()
+                        .filter(call -> call.instance().equals("c1") && !call.port().equals(ConfigurationStore.NAME))
+                        .limit(job == Job.INITIALIZE ? 1 : MAX_CALLS)
+                        .forEach(calls::add);
+            });
+            for (PortCall call : calls) {
+                OUTAGES.forEach(outage -> cases.add(life -> life.outlast(job, call.index(), outage)));
+                if (job != Job.INITIALIZE) {
+                    List.of(0, 1, 2).forEach(missed -> cases.add(life -> life.beOvertaken(job, call.index(), missed)));
+                }
+            }
+        }
+        run(schedule, deployment, cases);
+    }
+
+    /** Changes and recoveries follow up to 130 earlier changes, or move a shard with up to 1,100 keys. */
+    public static void sizes(Schedule schedule, ShardedSystem.Deployment deployment) {
+        List<Consumer<ControllerLives>> cases = new ArrayList<>();
+        for (int missed : List.of(7, schedule.size("changes", 130))) {
+            cases.add(life -> life.comeBack(Job.CHANGE, missed, same -> same.recoverFromCrash("install")));
+        }
+        for (int keys : List.of(40, schedule.size("keys", 1_100))) {
+            cases.add(life -> life.moveKeys(keys));
+        }
+        run(schedule, deployment, cases);
+    }
+
+    private static void run(Schedule schedule, ShardedSystem.Deployment deployment, List<Consumer<ControllerLives>> cases) {
+        Explorer.everyCase(schedule, cases, one ->
+                ShardedSystem.run(schedule, deployment, system -> one.accept(new ControllerLives(system, schedule))));
+    }
+
+    private Request<?> begin(Job job) {
+        if (job != Job.INITIALIZE) {
+            system.initialize();
+        }
+        if (job == Job.RECOVER || job == Job.REFUSED_CHANGE) {
+            crashBefore("install");
+        }
+        return switch (job) {
+            case INITIALIZE -> subject.begin("initialize", controller -> controller.initialize(ShardedSystem.FIRST));
+            case CHANGE -> subject.begin("change", controller -> controller.change(next()));
+            case RECOVER -> subject.begin("recover", Controller::recover);
+            case QUERY -> subject.begin("recover and query", controller -> {
+                controller.recover();
+                controller.query();
+            });
+            case REFUSED_CHANGE -> propose(2);
+        };
+    }
+
+    private void comeBack(Job job, int missed, Consumer<ControllerLives> comeback) {
+        system.await(begin(job));
+        takeOver(missed);
+        int earlierCrashes = crashes;
+        comeback.accept(this);
+        Situation.OUTDATED_RECOVERY.reachedIf(missed > 0 && crashes > earlierCrashes);
+        move(subject);
+    }
+
+    private void proposeUsedNumbers() {
+        for (long number = 2; number <= system.published().number(); number++) {
+            system.await(propose(number));
+            system.requireSettled();
+        }
+    }
+
+    private void changeDespiteCrash() {
+        crashBefore("delete");
+        system.await(propose(system.published().number() + 1));
+        recover(subject);
+    }
+
+    private void recoverFromCrash(String step) {
+        crashBefore(step);
+        recover(subject);
+    }
+
+    private void outlast(Job job, int call, Outage outage) {
+        Request<?> request = beginWithOutage(job, call, outage);
+        RetryPace.watchOutage(system, request);
+        system.await(request);
+        system.requireSettled();
+        system.writeEveryShard();
+        move(subject);
+    }
+
+    private void beOvertaken(Job job, int call, int missed) {
+        Request<?> request = beginWithOutage(job, call, new Outage(Outage.Scope.LINK, new Fault.LostRequest(), 8_000));
+        other.run("recover and change", controller -> {
+            controller.recover();
+            for (int made = 0; made < missed; made++) {
+                controller.change(next());
+            }
+        });
+        if (missed > 0) {
+            crashBefore("install");
+        }
+        system.await(request);
+        recover(subject);
+        move(subject);
+    }
+
+    private Request<?> beginWithOutage(Job job, int call, Outage outage) {
+        Request<?> request = begin(job);
+        system.planOutage(made -> made.instance().equals("c1") && made.index() == call, outage);
+        subject.failAt(call, Faults.NONE).awaitFaults(request);
+        return request;
+    }
+
+    private void moveKeys(int count) {
+        system.initialize();
+        system.groups().write(IntStream.range(0, count).mapToObj(i -> ShardKeys.in(shard, "k" + i)).toList());
+        subject.run("change", controller -> Changes.makeCheaply(system, subject, controller, next()));
+        recoverFromCrash("install");
+    }
+
+    private void takeOver(int changes) {
+        recover(other);
+        for (int made = 0; made < changes; made++) {
+            move(other);
+        }
+    }
+
+    private void recover(Participant<Controller> process) {
+        process.run("recover", Controller::recover);
+        system.requireSettled();
+        system.writeEveryShard();
+    }
+
+    private void move(Participant<Controller> process) {
+        process.run("change", controller -> Changes.makeAlone(system, controller, next()));
+    }
+
+    private void crashBefore(String step) {
+        crashes++;
+        system.controller("c" + (2 + crashes))
+                .failAt(step, new Fault.CrashBefore())
+                .run("change", controller -> controller.change(next()));
+    }
+
+    /** Asks for owners that no other controller asks for. */
+    private Request<?> propose(long number) {
+        Configuration wanted = new Configuration(number, Changes.withOwner(ShardedSystem.FIRST, shard, 9).owners());
+        return subject.begin("change to " + number, controller -> controller.change(wanted));
+    }
+
+    /** Moves the shard away from its first owner, or back to it. */
+    private Configuration next() {
+        int first = ShardedSystem.FIRST.owner(shard);
+        Configuration now = system.published();
+        return Changes.withOwner(now, shard, now.owner(shard) == first ? first % 3 + 1 : first);
+    }
+}
