@@ -181,8 +181,10 @@ final class TransactionsStress {
     @Check(id = "X10", title = "The recovery from a crash meets an outage, or another crash")
     void troubledRecovery(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
-            new LastingFaults(schedule, solution).outagesInRecovery();
-            new LastingFaults(schedule, solution).repeatedCrashes();
+            LastingFaults faults = new LastingFaults(schedule, solution);
+            faults.apparentCrashes();
+            faults.outagesInRecovery();
+            faults.repeatedCrashes();
         });
     }
 

@@ -81,6 +81,15 @@ public final class LastingFaults {
         }
     }
 
+    /** A coordinator is cut off at each call, so a rival takes it for crashed. */
+    public void apparentCrashes() {
+        sweep(sweep, (system, call) -> {
+            Execution execution = begin(system).outageAt(call, CUT_OFF).awaitFault();
+            system.client("rival").run(update("blue", keys[1]));
+            return execution;
+        });
+    }
+
     /** One coordinator cleans up after the teller twice: after two attempts, or after two transactions. */
     public void repeatedCrashes() {
         CallSweep.Scenario crash = (system, call) -> begin(system).failAt(call, CRASH).await();
@@ -103,13 +112,8 @@ public final class LastingFaults {
         }
     }
 
-    /** A rival overtakes an execution that is cut off, and then one that pauses at every second call. */
+    /** A rival overtakes one execution at every second call, so that it may need dozens of attempts. */
     public void repeatedAborts() {
-        sweep(sweep, (system, call) -> {
-            Execution execution = begin(system).outageAt(call, CUT_OFF).awaitFault();
-            system.client("rival").run(update("blue", keys[1]));
-            return execution;
-        });
         TransactionSystem.run(schedule, deployment, system -> {
             Execution execution = begin(system);
             for (int left = schedule.size("rivals", 200); left > 0 && !execution.hasEnded(); left--) {
