@@ -165,7 +165,8 @@ final class ClerkChecks {
             points = 2,
             hint = "A group that has left may never answer NotHere. Catch OutcomeUnknown and Unavailable, read the"
                     + " configuration again after them too, and retry.",
-            hintFor = {"ends"})
+            hintFor = {"ends"},
+            keeps = "It switches off a former owner without any other fault.")
     @AlsoRuns(stress = "ShardsStress#clerks", schedules = 8, submitted = "clerk")
     void formerOwnerIsGone(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofClerks(solution, schedules, runs -> OPERATIONS.forEach(operation ->

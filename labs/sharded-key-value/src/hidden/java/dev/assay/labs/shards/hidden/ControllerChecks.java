@@ -184,7 +184,6 @@ final class ControllerChecks {
 
     @Test
     @Check(id = "C7", title = "Two controllers compete, and each call of one in turn is lost", points = 6)
-    @AlsoRuns(stress = "ShardsStress#pooledControllers", schedules = 30, submitted = "controller")
     void rivalChanges(ShardsSolution solution, Schedules schedules) {
         Configuration other = Reconfigurations.after(ShardedSystem.FIRST);
         List<Consumer<Controller>> rivals = List.of(
@@ -217,6 +216,7 @@ final class ControllerChecks {
     @Check(id = "C8", title = "A group is unreachable for a long time while a controller needs it", points = 3)
     @AlsoRuns(stress = "ShardsStress#controllers", schedules = 20, submitted = "controller")
     @AlsoRuns(stress = "ShardsStress#controllerOutages", schedules = 1, submitted = "controller")
+    @AlsoRuns(stress = "ShardsStress#pooledControllers", schedules = 30, submitted = "controller")
     void changeWaitsForGroup(ShardsSolution solution, Schedules schedules) {
         ShardedRuns.ofControllers(solution, schedules, runs -> ShardedSystem.OUTAGES.forEach(outage -> {
             IntStream.of(1, 3).forEach(away -> runs.run(system -> {

@@ -20,7 +20,11 @@ final class CrashChecks {
     private static final Fault CRASH = new Fault.CrashAfter();
 
     @Test
-    @Check(id = "D1", title = "A coordinator crashes at each call in turn, and its client never retries", points = 8)
+    @Check(
+            id = "D1",
+            title = "A coordinator crashes at each call in turn, and its client never retries",
+            points = 8,
+            keeps = "It tries every crash with every kind of conflict; F1 meets a few by chance.")
     void abandonedTransaction(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (Conflict conflict : Conflict.all(schedule, solution)) {

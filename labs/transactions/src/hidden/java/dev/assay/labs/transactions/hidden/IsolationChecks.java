@@ -43,7 +43,11 @@ final class IsolationChecks {
     }
 
     @Test
-    @Check(id = "B2", title = "A paused coordinator resumes after its client has retried and moved on", points = 5)
+    @Check(
+            id = "B2",
+            title = "A paused coordinator resumes after its client has retried and moved on",
+            points = 5,
+            keeps = "It replaces a coordinator at every call; F1 does so by chance.")
     void supersededVictim(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (Conflict conflict : Conflict.basic(schedule, solution)) {

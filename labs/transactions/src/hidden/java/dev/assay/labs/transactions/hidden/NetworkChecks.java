@@ -55,7 +55,11 @@ final class NetworkChecks {
     }
 
     @Test
-    @Check(id = "C3", title = "Old requests are executed again in the middle of a later transaction", points = 4)
+    @Check(
+            id = "C3",
+            title = "Old requests are executed again in the middle of a later transaction",
+            points = 4,
+            keeps = "It repeats old requests at every call; F1 does so by chance.")
     void oldRequestsMeetNewLocks(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             Conflict conflict = Conflict.twoShards(schedule, solution);
@@ -65,7 +69,11 @@ final class NetworkChecks {
     }
 
     @Test
-    @Check(id = "C4", title = "All calls fail for a minute", points = 2)
+    @Check(
+            id = "C4",
+            title = "All calls fail for a minute",
+            points = 2,
+            keeps = "It tests outages without needing a solution that survives pauses and crashes.")
     @AlsoRuns(stress = "TransactionsStress#outages", schedules = 1)
     void longOutage(TransactionsSolution solution, Schedules schedules) {
         Program program = update("red", "a", "b");

@@ -22,7 +22,8 @@ final class NoFaultChecks {
             id = "A1",
             title = "Programs of all kinds run one at a time, on one to six groups",
             points = 8,
-            schedules = 12)
+            schedules = 12,
+            keeps = "It gives points for correct results without concurrency, faults or time limits.")
     void serialPrograms(TransactionsSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             RandomStream random = schedule.stream("workload");
