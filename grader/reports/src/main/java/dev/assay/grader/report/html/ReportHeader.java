@@ -43,7 +43,7 @@ final class ReportHeader {
             words.add(table);
         }
         if (grade.isPresent() && card.status() == Scorecard.Status.GRADED) {
-            words.text("p", "summary", "The rest of this page shows the test score of %s.".formatted(scoreInWords(card)));
+            words.text("p", "summary", "The parts below make up the test score of %s.".formatted(scoreInWords(card)));
         }
         return Element.of("header", "masthead").add(words).add(score);
     }
