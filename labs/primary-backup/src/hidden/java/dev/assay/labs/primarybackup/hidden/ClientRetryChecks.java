@@ -39,6 +39,7 @@ final class ClientRetryChecks {
             points = 5,
             schedules = 8)
     @AlsoRuns(stress = "PrimaryBackupStress#client", schedules = 4)
+    @AlsoRuns(stress = "PrimaryBackupStress#longLivedClient", schedules = 2)
     void silenceAndRefusals(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             ClientBench bench = new ClientBench(solution, schedule).begin();

@@ -1,5 +1,6 @@
 package dev.assay.labs.primarybackup.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
@@ -27,11 +28,15 @@ final class ReplicationChecks {
             SteadyCost.require(bench, 200);
             SteadyCost.require(bench.failOver(), 50);
             bench.finish();
+            if (schedule.includes("cost after faults")) {
+                SteadyCost.requireAfterFaults(bench);
+            }
         });
     }
 
     @Test
     @Check(id = "B2", title = "Messages between primary and backup are lost for a while", points = 4, schedules = 2)
+    @AlsoRuns(stress = "PrimaryBackupStress#outages", schedules = 1)
     void linkCutDuringAppends(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int sender : List.of(1, 2)) {
@@ -79,6 +84,7 @@ final class ReplicationChecks {
             title = "A primary that has missed its replacement is asked to read and to append",
             points = 6,
             schedules = 2)
+    @AlsoRuns(stress = "PrimaryBackupStress#takeovers", schedules = 2)
     void replacedPrimaryIsAsked(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int variant = 0; variant < 3; variant++) {

@@ -1,5 +1,6 @@
 package dev.assay.labs.primarybackup.hidden;
 
+import dev.assay.exam.AlsoRuns;
 import dev.assay.exam.Check;
 import dev.assay.exam.Part;
 import dev.assay.exam.Schedules;
@@ -21,6 +22,7 @@ final class StateTransferChecks {
             title = "A state transfer is interrupted, and the backup takes over as soon as the view is acknowledged",
             points = 9,
             schedules = 2)
+    @AlsoRuns(stress = "PrimaryBackupStress#transferOutages", schedules = 1)
     void interruptedTransferThenTakeover(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int backup : List.of(2, 3)) {
@@ -115,6 +117,7 @@ final class StateTransferChecks {
             points = 6,
             schedules = 2,
             keeps = "Carries a retry across a transfer on purpose, so that the failure names its cause.")
+    @AlsoRuns(stress = "PrimaryBackupStress#longHistories", schedules = 1)
     void retryAfterTransfer(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int primary : List.of(1, 2)) {

@@ -41,6 +41,7 @@ final class ViewDecisionChecks {
             title = "Any of primary, backup and idle server fall silent, before or after the acknowledgement",
             points = 8,
             schedules = 2)
+    @AlsoRuns(stress = "PrimaryBackupStress#longSilences", schedules = 1)
     void everySubsetFallsSilent(PrimaryBackupSolution solution, Schedules schedules) {
         schedules.forEach(schedule -> {
             for (int subset = 1; subset < 8; subset++) {

@@ -70,6 +70,13 @@ final class PrimaryBackupTest {
             ServerBench bench = new ServerBench(solution, schedule).withPrimaryAndBackup();
             bench.hideNewViewsFrom(1).establishView(2, View.NONE).appendTimes(1);
             bench.tryAt(1, bench.client(1).get(KEY)).finish();
+            if (schedule.includes("late confirmation")) {
+                ServerBench late = new ServerBench(solution, schedule).withPrimaryAndBackup();
+                late.network().cut(2, 1);
+                late.tryAt(1, late.client(2).append(KEY));
+                late.hideNewViewsFrom(1).establishView(2, View.NONE).appendTimes(1);
+                late.repeatMessages(2, 1).tryAt(1, late.client(1).get(KEY)).finish();
+            }
         });
     }
 

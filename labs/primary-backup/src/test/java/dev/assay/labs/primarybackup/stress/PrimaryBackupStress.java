@@ -9,8 +9,11 @@ import dev.assay.labs.primarybackup.ViewServiceNode;
 import dev.assay.labs.primarybackup.testbed.Churn;
 import dev.assay.labs.primarybackup.testbed.ClientBench;
 import dev.assay.labs.primarybackup.testbed.FullSystem;
+import dev.assay.labs.primarybackup.testbed.LongHistories;
+import dev.assay.labs.primarybackup.testbed.LongOutages;
 import dev.assay.labs.primarybackup.testbed.ServerBench;
 import dev.assay.labs.primarybackup.testbed.SteadyCost;
+import dev.assay.labs.primarybackup.testbed.Takeovers;
 import dev.assay.labs.primarybackup.testbed.ViewBench;
 import dev.assay.simulator.Draw;
 import dev.assay.simulator.LinkOptions;
@@ -51,8 +54,13 @@ final class PrimaryBackupStress {
     @Test
     @Check(id = "X5", title = "Operations are cheap while the view stays the same")
     void cost(PrimaryBackupSolution solution, Schedules schedules) {
-        schedules.forEach(
-                schedule -> SteadyCost.require(new ServerBench(solution, schedule).withPrimaryAndBackup(), 100));
+        schedules.forEach(schedule -> {
+            ServerBench bench = new ServerBench(solution, schedule).withPrimaryAndBackup();
+            SteadyCost.require(bench, 100);
+            if (schedule.includes("cost after faults")) {
+                SteadyCost.requireAfterFaults(bench);
+            }
+        });
     }
 
     @Test
@@ -77,5 +85,47 @@ final class PrimaryBackupStress {
             }
             system.awaitResults();
         });
+    }
+
+    @Test
+    @Check(id = "X7", title = "Late messages and new requests reach a replaced primary in every order")
+    void takeovers(PrimaryBackupSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> Takeovers.run(solution, schedule));
+    }
+
+    @Test
+    @Check(id = "X8", title = "Views change quickly, old messages follow, and idle servers stay cut off", schedules = 30)
+    void quickViews(PrimaryBackupSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> Churn.runQuickViews(solution, schedule));
+    }
+
+    @Test
+    @Check(id = "X9", title = "A link fails for up to a minute while clients wait")
+    void outages(PrimaryBackupSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> LongOutages.run(solution, schedule, false));
+    }
+
+    @Test
+    @Check(id = "X10", title = "A link fails for up to a minute during a state transfer")
+    void transferOutages(PrimaryBackupSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> LongOutages.run(solution, schedule, true));
+    }
+
+    @Test
+    @Check(id = "X11", title = "Many clients or views come between a request and its retry")
+    void longHistories(PrimaryBackupSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> LongHistories.run(solution, schedule));
+    }
+
+    @Test
+    @Check(id = "X12", title = "The view service meets long silences and many views")
+    void longSilences(PrimaryBackupSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> LongSilences.run(solution, schedule));
+    }
+
+    @Test
+    @Check(id = "X13", title = "One client meets long outages and many views")
+    void longLivedClient(PrimaryBackupSolution solution, Schedules schedules) {
+        schedules.forEach(schedule -> new ClientBench(solution, schedule).runLongLife());
     }
 }

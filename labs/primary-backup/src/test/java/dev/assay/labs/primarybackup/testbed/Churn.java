@@ -53,6 +53,62 @@ public final class Churn {
         run(bench, schedule, 200);
     }
 
+    /**
+     * Changes the view up to four times in quick succession. An old message of each type arrives after each change, and
+     * servers outside the view are never repaired.
+     */
+    public static void runQuickViews(PrimaryBackupSolution solution, Schedule schedule) {
+        ServerBench bench = new ServerBench(solution, schedule);
+        bench.network().options(Deployment.FAST_LINKS);
+        if (schedule.choose(3, "equal texts") == 1) {
+            bench.history().repeatText();
+        }
+        Churn churn = new Churn(bench.withPrimaryAndBackup(), schedule);
+        for (int round = 0; round < 4; round++) {
+            if (schedule.includes("view", round)) {
+                churn.quickView(schedule.stream("view", round));
+            }
+        }
+        if (schedule.choose(2, "idle servers cut off") == 1) {
+            bench.idleServers().forEach(bench.network()::isolate);
+        }
+        bench.finishInView();
+    }
+
+    private void quickView(RandomStream random) {
+        View before = bench.view();
+        for (int step = random.nextInt(6); step > 0; step--) {
+            quickStep(before, random);
+        }
+        List<Runnable> late = bench.oldMessages().ofEachType(random);
+        changeView(random);
+        servers.forEach(bench::sendViewTo);
+        if (random.chance(500)) {
+            bench.repairView();
+        }
+        for (Runnable delivery : late) {
+            if (random.chance(400)) {
+                quickStep(before, random);
+            }
+            delivery.run();
+        }
+        if (!bench.isAcknowledged()) {
+            bench.repairView();
+        }
+    }
+
+    private void quickStep(View before, RandomStream random) {
+        ScriptedClient client = bench.client(random.nextInt(3));
+        if (random.chance(250)) {
+            cutLink(random);
+        }
+        request(client, random);
+        if (random.chance(300)) {
+            client.sendTo(before.primary());
+        }
+        bench.runFor(Draw.oneOf(random, 0, 1, 2, 5, 5, 30));
+    }
+
     private static void run(ServerBench bench, Schedule schedule, int steps) {
         RandomStream random = schedule.stream("conditions");
         Network network = bench.withPrimaryAndBackup().network();

@@ -9,11 +9,15 @@ import dev.assay.labs.primarybackup.Request;
 import dev.assay.labs.primarybackup.View;
 import dev.assay.labs.primarybackup.ViewServiceNode;
 import dev.assay.simulator.Draw;
+import dev.assay.simulator.LinkOptions;
 import dev.assay.simulator.Monitor;
+import dev.assay.simulator.Orders;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
 import dev.assay.simulator.Violation;
+import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 
 /**
  * The solution's client S4, with a scripted view service and the scripted servers S1 to S3. Messages take 1 ms. At first
@@ -211,6 +215,34 @@ public final class ClientBench {
             }
         }
         changePrimary(false).requireRememberedView(20);
+    }
+
+    /** Takes one client through a long outage of each kind, a long idle time, and every order of four events. */
+    public void runLongLife() {
+        RandomStream random = schedule.stream("long life");
+        changePrimary(false).begin().awaitResult();
+        for (Outage kind : Outage.values()) {
+            if (schedule.includes(kind.name())) {
+                // A client may retry at once after a refusal, so only slow links keep its messages few.
+                nodes.cluster().network().options(LinkOptions.delay(20_000, 20_000));
+                begin().runDuring(kind, kind.serversRefuse() ? 12_000 : 130_000);
+                (random.chance(500) ? changePrimary(false) : this).awaitResult().runFor(100);
+                nodes.cluster().network().options(Deployment.FAST_LINKS);
+                requireRememberedView(3);
+            }
+        }
+        runFor(100 * Draw.scaled(random, 100L, 700L)).begin().awaitResult();
+        List<List<Runnable>> orders = Orders.of(List.of(
+                this::begin,
+                () -> runDuring(Draw.oneOf(random, Outage.SERVERS_REFUSE, Outage.ONLY_REFUSALS), Draw.scaled(random, 1, 120)),
+                () -> oldMessages.repeatSome(CLIENT, random),
+                () -> IntStream.rangeClosed(0, random.nextInt(12)).forEach(_ -> changePrimary(random.chance(500)))));
+        for (int index = 0; index < orders.size(); index++) {
+            if (schedule.includes("order", index)) {
+                orders.get(index).forEach(Runnable::run);
+                requireRememberedView(10);
+            }
+        }
     }
 
     private void serve(int server, Request request) {

@@ -55,6 +55,8 @@ final class ClientRules implements Monitor<Record> {
             primaries.put(view.number(), view.primary());
         } else if (message instanceof Reply reply && request != null && reply.number() == request.number()) {
             replies.add(reply.value());
+        } else {
+            Situation.OLD_REPLY.reachedIf(message instanceof Reply && isWaiting());
         }
     }
 

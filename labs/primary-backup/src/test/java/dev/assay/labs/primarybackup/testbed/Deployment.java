@@ -14,7 +14,12 @@ import dev.assay.simulator.Machine;
 import dev.assay.simulator.Monitor;
 import dev.assay.simulator.NodeContext;
 import dev.assay.simulator.Schedule;
+import dev.assay.simulator.Stall;
+import dev.assay.simulator.Violation;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** The nodes of one run: the view service is S0, the servers follow, and the clients come last. None is booted yet. */
@@ -22,11 +27,15 @@ final class Deployment {
     /** Links on which every message takes exactly 1 ms. */
     static final LinkOptions FAST_LINKS = LinkOptions.delay(1_000, 1_000);
 
+    /** How much of the end of a stall its report covers. */
+    static final long REPORTED_MILLIS = 1_000;
+
     private final Cluster<Record, Node<Record, Context<Record>>, Context<Record>> cluster;
     private final PrimaryBackupSolution solution;
     private final List<Integer> servers;
     private final List<Integer> clients;
     private final boolean[] crashed;
+    private final View[] newestView;
     private int snapshots;
 
     Deployment(PrimaryBackupSolution solution, Schedule schedule, int serverCount, int clientCount) {
@@ -35,6 +44,8 @@ final class Deployment {
         this.servers = IntStream.rangeClosed(1, serverCount).boxed().toList();
         this.clients = IntStream.range(1 + serverCount, size).boxed().toList();
         this.crashed = new boolean[size];
+        this.newestView = new View[size];
+        Arrays.fill(newestView, View.INITIAL);
         this.cluster = new Cluster<>(new Cluster.Setup<>(
                 size,
                 this::newNode,
@@ -70,6 +81,20 @@ final class Deployment {
     /** Whether the solution's code runs on this node; false for {@link View#NONE}. */
     boolean isRunning(int id) {
         return id != View.NONE && cluster.isAlive(id) && !crashed[id];
+    }
+
+    /** The newest view that a node has received, or that the view service has sent. */
+    View newestView(int id) {
+        return newestView[id];
+    }
+
+    /** Runs until a condition is true. Otherwise it throws the failure, with each node's view, messages and timers. */
+    void requireProgress(BooleanSupplier isDone, long maxMillis, Supplier<Violation> failure) {
+        long reportedMillis = Math.min(maxMillis, REPORTED_MILLIS);
+        if (!cluster.runUntil(isDone, maxMillis - reportedMillis)) {
+            Stall.requireProgress(
+                    cluster, isDone, reportedMillis, id -> "knows of view " + newestView[id].number(), failure);
+        }
     }
 
     /** How many snapshots all servers together have taken. */
@@ -121,8 +146,6 @@ final class Deployment {
 
     /** Notes crashes, and shows in traces the newest view that each node has sent or received. */
     private final class Status implements Monitor<Record> {
-        private final long[] newestView = new long[crashed.length];
-
         @Override
         public void sent(int from, int to, Record message) {
             if (from == ViewServiceNode.ID) {
@@ -132,6 +155,14 @@ final class Deployment {
 
         @Override
         public void delivered(int from, int to, Record message) {
+            if (message instanceof View view && view.number() != newestView[to].number() && !cluster.isPuppet(to)) {
+                View known = newestView[to];
+                boolean skips = view.number() > known.number() + 1;
+                Situation.OLD_VIEW.reachedIf(isServer(to) && view.number() < known.number());
+                Situation.CLIENT_SKIPS_VIEWS.reachedIf(isClient(to) && skips);
+                Situation.SAME_ROLES_AGAIN.reachedIf(
+                        skips && to == view.backup() && to == known.backup() && view.primary() == known.primary());
+            }
             show(to, message);
         }
 
@@ -141,8 +172,8 @@ final class Deployment {
         }
 
         private void show(int id, Record message) {
-            if (message instanceof View view && view.number() > newestView[id]) {
-                newestView[id] = view.number();
+            if (message instanceof View view && view.number() > newestView[id].number()) {
+                newestView[id] = view;
                 cluster.show(
                         id,
                         isServer(id)

@@ -1,6 +1,5 @@
 package dev.assay.labs.primarybackup.testbed;
 
-import dev.assay.exam.Require;
 import dev.assay.labs.primarybackup.PrimaryBackupSolution;
 import dev.assay.labs.primarybackup.View;
 import dev.assay.labs.primarybackup.ViewServiceNode;
@@ -10,6 +9,7 @@ import dev.assay.simulator.Monitor;
 import dev.assay.simulator.Network;
 import dev.assay.simulator.RandomStream;
 import dev.assay.simulator.Schedule;
+import dev.assay.simulator.Violation;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -134,16 +134,18 @@ public final class FullSystem {
     private boolean await(BooleanSupplier condition, String statement) {
         network().heal();
         network().options(LinkOptions.LAN);
-        if (nodes.cluster().runUntil(condition, PROGRESS_WITHIN_MILLIS)) {
+        if (nodes.cluster().runUntil(condition, PROGRESS_WITHIN_MILLIS - Deployment.REPORTED_MILLIS)) {
             return true;
         }
-        Require.that(
+        if (isStoppedForGood()) {
+            return nodes.cluster().runUntil(condition, Deployment.REPORTED_MILLIS);
+        }
+        nodes.requireProgress(() -> condition.getAsBoolean() || isStoppedForGood(), Deployment.REPORTED_MILLIS, () -> Violation.of(
                 "progress",
-                isStoppedForGood(),
                 statement,
                 statement + " The last view was " + Deployment.describe(view()) + ", which was "
-                        + (views.isAcknowledged() ? "" : "not ") + "acknowledged.");
-        return false;
+                        + (views.isAcknowledged() ? "" : "not ") + "acknowledged."));
+        return condition.getAsBoolean();
     }
 
     /** The protocol survives a crash only in an acknowledged view, and only if the other server of the view is left. */

@@ -37,4 +37,11 @@ final class OldMessages {
             }
         }
     }
+
+    /** Chooses one message of each link and record type now. Each result delivers one of them again. */
+    List<Runnable> ofEachType(RandomStream random) {
+        return sent.oldOfEachType(random).stream()
+                .<Runnable>map(message -> () -> sent.deliverAgain(message))
+                .toList();
+    }
 }

@@ -10,9 +10,10 @@ public final class ScriptedClient {
     private final int id;
     private long nextNumber = 1;
 
-    /** Both are null while no operation is in progress. */
+    /** Null while no operation is in progress. */
     private ValueHistory.Call call;
 
+    /** The request of the latest operation; null before the first. */
     private Request request;
 
     ScriptedClient(Deployment nodes, ValueHistory history, int id) {
@@ -22,7 +23,6 @@ public final class ScriptedClient {
         nodes.cluster().puppet(id, (from, message) -> {
             if (message instanceof Reply reply && awaits(reply)) {
                 call = null;
-                request = null;
             }
         });
     }
@@ -65,6 +65,11 @@ public final class ScriptedClient {
             nodes.cluster().sendAs(id, server, request);
         }
         return this;
+    }
+
+    /** Sends the latest request again, as a retry that was delayed until now. */
+    void repeatLatestRequest(int server) {
+        nodes.cluster().sendAs(id, server, request);
     }
 
     /** Checks a reply as it is sent. The network might deliver it at once, so it must be right even if it is lost. */

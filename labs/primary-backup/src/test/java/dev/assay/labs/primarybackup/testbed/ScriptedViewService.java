@@ -48,6 +48,10 @@ final class ScriptedViewService implements Puppet<Record> {
         }
     }
 
+    void unfreeze(int server) {
+        frozen[server] = null;
+    }
+
     void unfreezeAll() {
         Arrays.fill(frozen, null);
     }

@@ -12,6 +12,7 @@ import dev.assay.simulator.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * The solution's servers S1 to S3, with a scripted view service and the scripted clients S4 to S6. The bench never reads
@@ -49,13 +50,18 @@ public final class ServerBench {
 
     /** Starts the servers in view 0. */
     public ServerBench(PrimaryBackupSolution solution, Schedule schedule) {
-        this.nodes = new Deployment(solution, schedule, 3, 3);
+        this(solution, schedule, 3);
+    }
+
+    ServerBench(PrimaryBackupSolution solution, Schedule schedule, int clientCount) {
+        this.nodes = new Deployment(solution, schedule, 3, clientCount);
         this.views = new ScriptedViewService(nodes);
         this.pings = new PingRules(nodes, views);
         this.oldMessages = new OldMessages(nodes);
         nodes.cluster().puppet(ViewServiceNode.ID, views);
         nodes.clients().forEach(id -> clients.add(new ScriptedClient(nodes, history, id)));
         nodes.cluster().watch(pings);
+        nodes.cluster().watch(new ServerSituations(this));
         nodes.cluster().watch(new Monitor<>() {
             @Override
             public void sent(int from, int to, Record message) {
@@ -120,15 +126,13 @@ public final class ServerBench {
 
     /** Requires that the current view is acknowledged in time. Its servers must be able to reach each other. */
     public ServerBench awaitAcknowledgement() {
-        if (!runUntil(views::isAcknowledged, PROGRESS_WITHIN_MILLIS)) {
-            throw Violation.of(
-                            "ack",
-                            "A primary did not acknowledge its view within 2 s, although the network was working.",
-                            "The primary must acknowledge " + Deployment.describe(view()) + " with Ping("
-                                    + view().number()
-                                    + ") within 2 s, but it did not, although the network was working.")
-                    .withHint(view().backup() == View.NONE ? ACK_ALONE_HINT : ACK_WITH_BACKUP_HINT);
-        }
+        requireProgress(views::isAcknowledged, PROGRESS_WITHIN_MILLIS, () -> Violation.of(
+                        "ack",
+                        "A primary did not acknowledge its view within 2 s, although the network was working.",
+                        "The primary must acknowledge " + Deployment.describe(view()) + " with Ping("
+                                + view().number()
+                                + ") within 2 s, but it did not, although the network was working.")
+                .withHint(view().backup() == View.NONE ? ACK_ALONE_HINT : ACK_WITH_BACKUP_HINT));
         return this;
     }
 
@@ -198,20 +202,83 @@ public final class ServerBench {
      */
     public ServerBench complete(ScriptedClient client) {
         for (long waited = 0; client.isWaiting(); waited += RETRY_MILLIS) {
-            if (waited >= HEAD_START_MILLIS + PROGRESS_WITHIN_MILLIS) {
-                throw Violation.of(
-                        "progress",
-                        "A request got no reply within 2 s, although the view was acknowledged, the network was"
-                                + " working and the client kept retrying.",
-                        client.describe() + " got no Reply within 2 s in " + Deployment.describe(view())
-                                + ", although the network was working and the client kept retrying.");
-            }
             for (ScriptedClient retrying : waited < HEAD_START_MILLIS ? List.of(client) : clients) {
                 retrying.sendTo(view().primary());
             }
-            runUntil(() -> !client.isWaiting(), RETRY_MILLIS);
+            if (waited + RETRY_MILLIS < HEAD_START_MILLIS + PROGRESS_WITHIN_MILLIS) {
+                runUntil(() -> !client.isWaiting(), RETRY_MILLIS);
+            } else {
+                requireProgress(() -> !client.isWaiting(), RETRY_MILLIS, () -> noReply(client));
+            }
         }
         return this;
+    }
+
+    /** All waiting clients retry at evenly spread times. They may be many, so only the next reply has a deadline. */
+    ServerBench completeAll() {
+        List<ScriptedClient> waiting = new ArrayList<>(clients);
+        waiting.removeIf(client -> !client.isWaiting());
+        for (int index = 0; index < waiting.size(); index++) {
+            keepRetrying(waiting.get(index), index * RETRY_MILLIS / waiting.size(), waiting);
+        }
+        while (!waiting.isEmpty()) {
+            requireProgress(
+                    () -> waiting.removeIf(client -> !client.isWaiting()),
+                    HEAD_START_MILLIS + PROGRESS_WITHIN_MILLIS,
+                    () -> noReply(waiting.getFirst()));
+        }
+        return this;
+    }
+
+    private void keepRetrying(ScriptedClient client, long delayMillis, List<ScriptedClient> waiting) {
+        nodes.cluster().after(delayMillis, () -> {
+            if (waiting.contains(client)) {
+                keepRetrying(client.sendTo(view().primary()), RETRY_MILLIS, waiting);
+            }
+        });
+    }
+
+    private Violation noReply(ScriptedClient client) {
+        return Violation.of(
+                "progress",
+                "A request got no reply within 2 s, although the view was acknowledged, the network was"
+                        + " working and the client kept retrying.",
+                client.describe() + " got no Reply within 2 s in " + Deployment.describe(view())
+                        + ", although the network was working and the client kept retrying.");
+    }
+
+    private void requireProgress(BooleanSupplier isDone, long maxMillis, Supplier<Violation> failure) {
+        nodes.requireProgress(isDone, maxMillis, () -> {
+            pings.requireRecentPings();
+            return failure.get();
+        });
+        pings.requireRecentPings();
+    }
+
+    /** Repairs only what the current view needs, and requires its acknowledgement. Idle servers keep their faults. */
+    ServerBench repairView() {
+        List<Integer> idle = idleServers();
+        for (int server : nodes.servers()) {
+            if (!idle.contains(server)) {
+                views.unfreeze(server);
+                for (int other = 0; other < nodes.cluster().size(); other++) {
+                    if (!idle.contains(other)) {
+                        network().mend(server, other);
+                        network().mend(other, server);
+                    }
+                }
+            }
+        }
+        return awaitAcknowledgement();
+    }
+
+    /** Like {@link #finish}, but without the idle servers, and so with at most one promotion. */
+    void finishInView() {
+        repairView().completeAll().appendTimes(1).readAllKeys();
+        Situation.OUTSIDER_CUT_OFF.reachedIf(idleServers().stream().anyMatch(network()::isIsolated));
+        if (view().backup() != View.NONE) {
+            failOver().readAllKeys();
+        }
     }
 
     /** Completes so many appends to {@link #KEY} by client 0. */
@@ -260,6 +327,10 @@ public final class ServerBench {
 
     Deployment nodes() {
         return nodes;
+    }
+
+    ValueHistory history() {
+        return history;
     }
 
     OldMessages oldMessages() {

@@ -44,6 +44,15 @@ public final class SteadyCost {
         cost.measure(0, () -> bench.runFor(1_000));
     }
 
+    /** Measures again after a promotion and an outage. The current view must be acknowledged, and have a backup. */
+    public static void requireAfterFaults(ServerBench bench) {
+        int primary = bench.view().backup();
+        int backup = bench.idleServers().getFirst();
+        bench.establishView(primary, backup).network().cut(backup, primary);
+        bench.tryAt(primary, bench.client(0).append(ServerBench.KEY)).runFor(2_000);
+        require(bench.heal().complete(bench.client(0)).runFor(2_000), 50);
+    }
+
     private void operate(int index) {
         ScriptedClient client = bench.client(index % 3);
         (index % 2 == 0 ? client.append(ServerBench.KEY) : client.get(ServerBench.KEY))

@@ -3,14 +3,13 @@ package dev.assay.labs.primarybackup.testbed;
 import dev.assay.labs.primarybackup.Operation;
 import dev.assay.labs.primarybackup.View;
 import dev.assay.simulator.Violation;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Creates operations, and checks that their results are linearizable. Every appended text is unique, so a value shows
+ * Creates operations, and checks that their results are linearizable. A value shows
  * the whole history of its key. No search is needed: of any two values, one must be a prefix of the other, and no value
  * may be shorter than one that was returned before its operation began.
  */
@@ -24,19 +23,29 @@ final class ValueHistory {
     record Call(int client, Operation operation, Result before) {}
 
     private static final class Key {
-        private final Set<String> begun = new HashSet<>();
-        private final Set<String> inValue = new HashSet<>();
+        /** For each text, how many of its appends are not in the longest value yet. */
+        private final Map<String, Integer> unseen = new HashMap<>();
+
+        /** The client whose append returned the value of each length. */
+        private final Map<Integer, Integer> appenders = new HashMap<>();
+
         private Result longest = new Result("", View.NONE);
     }
 
     private final Map<String, Key> keys = new TreeMap<>();
     private int appends;
+    private boolean repeatsText;
+
+    /** From now on, all appends have the same text. */
+    void repeatText() {
+        repeatsText = true;
+    }
 
     /** Begins an append. Its text is the next of {@code 1;}, {@code 2;} and so on. */
     Call append(int client, String name) {
         Key key = key(name);
-        String text = Integer.toString(++appends) + END_OF_TEXT;
-        key.begun.add(text);
+        String text = Integer.toString(repeatsText ? 0 : ++appends) + END_OF_TEXT;
+        Situation.EQUAL_APPENDS.reachedIf(key.unseen.merge(text, 1, Integer::sum) > 1);
         return new Call(client, new Operation.Append(name, text), key.longest);
     }
 
@@ -70,9 +79,20 @@ final class ValueHistory {
                     "An append returned a value that does not end with the appended text.",
                     describe(call, result) + ", which does not end with the appended text.");
         }
+        if (repeatsText
+                && call.operation() instanceof Operation.Append
+                && (value.equals(call.before().value())
+                        || key.appenders.computeIfAbsent(value.length(), _ -> call.client()) != call.client())) {
+            throw Violation.of(
+                            "value",
+                            "An append returned the result of another append with the same text.",
+                            describe(call, result) + ", which is the result of another append with the same text.")
+                    .withHint("One of the two appends was lost, or taken for a retry. Only the client and the number"
+                            + " together identify a request.");
+        }
     }
 
-    private static void extend(Key key, Call call, Result result) {
+    private void extend(Key key, Call call, Result result) {
         String value = result.value();
         if (!value.startsWith(key.longest.value())) {
             throw Violation.of(
@@ -86,17 +106,18 @@ final class ValueHistory {
         while (start < value.length()) {
             int last = value.indexOf(END_OF_TEXT, start);
             String text = last < 0 ? value.substring(start) : value.substring(start, last + 1);
-            if (!key.begun.contains(text)) {
+            if (!key.unseen.containsKey(text)) {
                 throw Violation.of(
                         "value",
                         "An operation returned a value with a text that no client had appended to its key.",
                         describe(call, result) + ", but no client has appended " + quote(text) + " to that key.");
             }
-            if (!key.inValue.add(text)) {
+            if (key.unseen.merge(text, -1, Integer::sum) < 0) {
                 throw Violation.of(
                         "once",
                         "An append was executed more than once.",
-                        describe(call, result) + ", which contains " + quote(text) + " twice.");
+                        describe(call, result) + ", which contains " + quote(text)
+                                + (repeatsText ? " more often than it was appended." : " twice."));
             }
             start += text.length();
         }

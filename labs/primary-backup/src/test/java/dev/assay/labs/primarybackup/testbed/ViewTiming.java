@@ -2,6 +2,7 @@ package dev.assay.labs.primarybackup.testbed;
 
 import dev.assay.labs.primarybackup.Ping;
 import dev.assay.labs.primarybackup.View;
+import dev.assay.labs.primarybackup.ViewServiceNode;
 import dev.assay.simulator.FixedText;
 import dev.assay.simulator.Monitor;
 import dev.assay.simulator.Violation;
@@ -44,7 +45,13 @@ final class ViewTiming implements Monitor<Record> {
     @Override
     public void delivered(int from, int to, Record message) {
         updateReason(); // The reason may have lapsed since the last message.
-        if (message instanceof Ping) {
+        if (to == ViewServiceNode.ID && view.backup() != View.NONE) {
+            Situation.BOTH_SILENT.reachedIf(isLongDead(view.primary()) && isLongDead(view.backup()));
+        }
+        if (message instanceof Ping ping) {
+            Situation.SERVER_RETURNS.reachedIf(isLongDead(from));
+            Situation.OLD_PING.reachedIf(
+                    from == view.primary() && rules.isAcknowledged() && ping.viewNumber() < view.number());
             lastPingMillis[from] = now();
         }
     }
@@ -153,6 +160,10 @@ final class ViewTiming implements Monitor<Record> {
 
     private boolean isDead(int server) {
         return now() - lastPingMillis[server] > DEAD_MILLIS;
+    }
+
+    private boolean isLongDead(int server) {
+        return lastPingMillis[server] != NEVER && now() - lastPingMillis[server] >= 30_000;
     }
 
     private long now() {
